@@ -8,7 +8,7 @@ dsmsg_layer(messaging WITHOUT_MOC
           queues/Jobs.cpp queues/Jobs.h queues/JobStatus.h compat/LegacyQueues.cpp compat/LegacyQueues.h queues/QueueLimits.h
           queues/QueueRows.cpp queues/QueueRows.h queues/QueueState.cpp queues/QueueState.h queues/QueueUpkeep.cpp
           queues/Schedule.h queues/ScheduleTable.cpp queues/ScheduleTable.h queues/UniqueJobs.cpp
-          StateMachineRemovals.cpp StateMachineTopics.cpp topics/FilterTree.h topics/TopicFilter.cpp topics/TopicFilter.h topics/TopicsFormat.h
+          StateMachineCommits.cpp Tail.cpp Tail.h StateMachineRemovals.cpp StateMachineTopics.cpp topics/FilterTree.h topics/TopicFilter.cpp topics/TopicFilter.h topics/TopicsFormat.h
           sessions/AgeScan.cpp sessions/AgeScan.h sessions/Retained.cpp sessions/Retained.h sessions/SessionRows.cpp sessions/SessionRows.h
           sessions/SessionState.cpp sessions/SessionState.h sessions/Steps.cpp sessions/Steps.h sessions/Unstored.h
           compat/ArrayForms.h compat/ChunkVersions.h compat/CommandVersions.h

@@ -119,12 +119,14 @@ BatchRecord::Shared sharedBy(std::string_view command, std::string_view entry,
 
 } // namespace
 
-StateMachine::StateMachine(Store& store, const QueueLimits& limits)
+StateMachine::StateMachine(Store& store, const QueueLimits& limits, SharedTail* shown)
     : store_(store)
+    , shown_(shown)
     , queues_(store, limits)
     , recentRemovals_(limits.recentRemovals)
     , removalBytes_(limits.removalBytes)
 {
+    showTail();
 }
 
 Result<void> StateMachine::load()
@@ -175,37 +177,11 @@ Result<std::vector<AppliedEntry>> StateMachine::apply(std::span<const raft::Entr
                                       : applyTogether(rest.first(std::max<std::size_t>(before, 1)), outcomes);
         if (done)
             continue;
-        loaded_ = false;
-        if (done.error().kind != Error::Kind::DiskFull)
-            return done.error();
-        // The node goes on with a full disk, and the queues must not show what was rolled back.
-        if (auto loaded = load(); !loaded)
-            return loaded.error();
-        if (outcomes.empty())
-            return done.error();
+        if (Error error = recover(done.error()); error.kind != Error::Kind::DiskFull || outcomes.empty())
+            return error;
         break;
     }
     return outcomes;
-}
-
-Result<void> StateMachine::transact(const std::function<Result<void>(AppliedState&)>& work)
-{
-    recentRemovals_.begin();
-    AppliedState state = store_.applied();
-    if (auto begun = store_.begin(); !begun)
-        return begun;
-    Result<void> done = work(state);
-    if (done)
-        done = queues_.write();
-    if (!done) {
-        store_.rollback();
-        return done;
-    }
-    if (auto committed = store_.commit(state); !committed)
-        return committed;
-    queues_.committed();
-    recentRemovals_.committed();
-    return {};
 }
 
 Result<void> StateMachine::applyTogether(std::span<const raft::EntryPtr> entries,
@@ -215,7 +191,7 @@ Result<void> StateMachine::applyTogether(std::span<const raft::EntryPtr> entries
     auto done = transact([&](AppliedState& state) -> Result<void> {
         for (const raft::EntryPtr& entry : entries) {
             DSMSG_ASSERT(entry->index == state.index.next(), "entries must be applied one after another");
-            auto outcome = applyOne(*entry, state);
+            auto outcome = applyOne(entry, state);
             if (!outcome)
                 return outcome.error();
             outcomes.push_back(std::move(*outcome));
@@ -231,37 +207,58 @@ Result<void> StateMachine::applyTogether(std::span<const raft::EntryPtr> entries
     return done;
 }
 
+bool StateMachine::needsStore(const Batch& batch) const
+{
+    const auto canWait = [this](const Order& order) {
+        if (const auto* change = std::get_if<JobChange>(&order))
+            return change->reopened.empty();
+        return std::holds_alternative<JobOffer>(order) ||
+               (std::holds_alternative<SessionSteps>(order) && hasTopicsMark_);
+    };
+    return (batch.rules.indexesTopics && store_.lacksTopicIndex()) ||
+           !std::ranges::all_of(batch.orders, canWait);
+}
+
 Result<void> StateMachine::beginCommand(const Batch& batch)
 {
+    if (auto opened = needsStore(batch) ? openStore() : Result<void>(); !opened)
+        return opened;
     queues_.beginCommand(batch.rules, batch.stamp);
-    if (auto indexed = batch.rules.indexesTopics ? store_.indexTopics() : Result<void>(); !indexed)
+    if (auto indexed = batch.rules.indexesTopics && isStoreOpen_ ? store_.indexTopics() : Result<void>();
+        !indexed)
         return indexed;
     const auto removes = [](const Order& order) { return std::holds_alternative<Removal>(order); };
     return batch.rules.marksRemnants && std::ranges::any_of(batch.orders, removes) ? store_.markRemnants()
                                                                                    : Result<void>();
 }
 
-Result<AppliedEntry> StateMachine::applyOne(const raft::Entry& entry, AppliedState& state)
+Result<AppliedEntry> StateMachine::applyOne(const raft::EntryPtr& entry, AppliedState& state)
 {
     AppliedEntry outcome;
-    outcome.index = entry.index;
-    outcome.term = entry.term;
-    const DeliverySeq before = state.delivery.last;
-    if (entry.kind == raft::EntryKind::Command) {
-        if (auto applied = applyBatch(entry, state, outcome); !applied)
-            return applied.error();
-    }
-    state.index = entry.index;
-    state.term = entry.term;
+    outcome.index = entry->index;
+    outcome.term = entry->term;
+    auto added = std::make_shared<TailEntry>();
+    added->entry = entry;
+    added->deliveredBefore = state.delivery.last;
+    if (auto applied =
+            entry->kind == raft::EntryKind::Command ? applyBatch(*added, state, outcome) : openStore();
+        !applied)
+        return applied.error();
+    state.index = entry->index;
+    state.term = entry->term;
     outcome.lastDelivery = state.delivery.last;
-    outcome.delivered = state.delivery.last - before;
-    state.hash = nextHash(state, entry, outcome);
+    outcome.delivered = state.delivery.last - added->deliveredBefore;
+    state.hash = nextHash(state, *entry, outcome);
     outcome.stateHash = state.hash;
+    added->state = state;
+    if (!isStoreOpen_)
+        tail_.add(std::move(added));
     return outcome;
 }
 
-Result<void> StateMachine::applyBatch(const raft::Entry& entry, AppliedState& state, AppliedEntry& out)
+Result<void> StateMachine::applyBatch(TailEntry& added, AppliedState& state, AppliedEntry& out)
 {
+    const raft::Entry& entry = *added.entry;
     auto batch = readBatch(entry.data);
     if (!batch)
         return cannotApply(entry, batch.error());
@@ -269,19 +266,36 @@ Result<void> StateMachine::applyBatch(const raft::Entry& entry, AppliedState& st
     if (auto begun = beginCommand(*batch); !begun)
         return begun;
     const auto effect = applySessions(*batch, state, out);
-    const std::vector<std::string_view>& messages = effect ? effect->messages : batch->messages;
     order_.advance(watermarkOf(entry.data), state.delivery);
-    BatchRecord record;
+    Result<void> done = addMessages(*batch, effect ? &*effect : nullptr, added, state, out);
+    added.deliveries = order_.takeRuns();
+    // The tail keeps the entry, but a will is no part of that.
+    if (done && (!tail_.hasRoomFor(added) || (effect && !effect->wills.empty())))
+        done = openStore();
+    if (done && isStoreOpen_)
+        done = added.writeTo(store_);
+    return done ? applyOrders(std::move(batch->orders), state, out) : done;
+}
+
+Result<void> StateMachine::addMessages(const Batch& batch, const SessionState::Effect* effect,
+                                       TailEntry& added, AppliedState& state, AppliedEntry& out)
+{
+    const raft::Entry& entry = *added.entry;
+    const std::vector<std::string_view>& messages = effect != nullptr ? effect->messages : batch.messages;
+    BatchRecord& record = added.batch;
     record.firstSeq = state.lastSeq.next();
+    if (messages.empty())
+        return {};
     record.term = entry.term;
     record.index = entry.index;
     // The state keeps only the messages of a command, in a version that every member reads.
-    const std::string unsummed = batch->rules.isSummed ? joinBatch(messages, watermarkOf(entry.data)) : "";
-    record.command = unsummed.empty() ? entry.data : unsummed;
-    if (!effect || (effect->wills.empty() && messages.size() == batch->messages.size()))
+    added.command = batch.rules.isSummed ? joinBatch(messages, watermarkOf(entry.data)) : "";
+    record.command = added.command.empty() ? entry.data : added.command;
+    if (effect == nullptr || (effect->wills.empty() && messages.size() == batch.messages.size()))
         record.shared = sharedBy(record.command, entry.data, messages);
     out.messages.reserve(messages.size());
 
+    added.messages.reserve(messages.size());
     record.ids.reserve(messages.size());
     record.senders.reserve(messages.size());
     record.recipients.reserve(messages.size());
@@ -289,7 +303,7 @@ Result<void> StateMachine::applyBatch(const raft::Entry& entry, AppliedState& st
     auto read = readMessages(messages);
     if (!read)
         return cannotApply(entry, read.error());
-    auto found = store_.findIds(read->ids);
+    auto found = findIds(read->ids);
     if (!found)
         return found.error();
     const std::vector<std::uint32_t> firsts = firstPositions(read->ids);
@@ -306,7 +320,7 @@ Result<void> StateMachine::applyBatch(const raft::Entry& entry, AppliedState& st
             known = out.messages[firsts[position]].seq;
             yielded = out.messages[firsts[position]].yielded;
         } else if (const Seq holder =
-                       known || message.job.empty() ? Seq() : queues_.holderOfName(message, batch->orders)) {
+                       known || message.job.empty() ? Seq() : queues_.holderOfName(message, batch.orders)) {
             known = holder;
             yielded = true;
         }
@@ -324,23 +338,18 @@ Result<void> StateMachine::applyBatch(const raft::Entry& entry, AppliedState& st
         state.kept.bytes += contentBytes(message);
         queues_.added(message, state.lastSeq);
         if (!message.job.empty())
-            queues_.takeName(message, state.lastSeq, batch->orders, out.jobs);
-        if (effect && effect->retains[position])
+            queues_.takeName(message, state.lastSeq, batch.orders, out.jobs);
+        if (effect != nullptr && effect->retains[position])
             sessions_.retain(message, state.lastSeq);
         if (const auto expiry = message.expiry())
             record.expiries.push_back({state.lastSeq, *expiry});
+        added.messages.push_back(messages[position]);
         record.ids.push_back(id);
         record.senders.push_back(message.sender);
         record.recipients.push_back(message.recipient);
         ++record.count;
     }
-    if (record.count > 0) {
-        if (auto added = store_.addBatch(record); !added)
-            return added;
-    }
-    if (auto delivered = store_.addDeliveries(order_.takeRuns()); !delivered)
-        return delivered;
-    return applyOrders(std::move(batch->orders), state, out);
+    return {};
 }
 
 Result<void> StateMachine::applyOrders(std::vector<Order> orders, AppliedState& state, AppliedEntry& out)

@@ -13,7 +13,7 @@
 
 #include "core/base/Result.h"
 #include "core/messaging/RecentRemovals.h"
-#include "core/messaging/Store.h"
+#include "core/messaging/Tail.h"
 #include "core/messaging/queues/QueueState.h"
 #include "core/messaging/sessions/SessionState.h"
 #include "core/messaging/sessions/Unstored.h"
@@ -48,19 +48,26 @@ struct AppliedEntry
 class StateMachine
 {
 public:
-    /// `store` must outlive the state machine.
-    explicit StateMachine(Store& store, const QueueLimits& limits = {});
+    /// `store` and `shown` must outlive the state machine. Without `shown`, apply() commits all that it
+    /// applies.
+    explicit StateMachine(Store& store, const QueueLimits& limits = {}, SharedTail* shown = nullptr);
 
     /// Asked before each transaction that removes messages. False: not now.
     using MayRemove = std::function<bool()>;
 
-    /// Applies consecutive entries, the first right after applied().index. They share a transaction, but a
-    /// removal has its own, or several (StateMachineRemovals.cpp). The result has fewer entries if
-    /// `mayRemove` says no, or if the disk becomes full after the first. After DiskFull no entry is applied,
-    /// and the call may be repeated. After any other error the caller must stop applying.
+    /// Applies consecutive entries, the first right after applied().index. They join the tail or share a
+    /// transaction, but a removal has its own, or several (StateMachineRemovals.cpp). The result has fewer
+    /// entries if `mayRemove` says no, or if the disk becomes full after the first. After DiskFull no entry
+    /// is applied, and the call may be repeated. After any other error the caller must stop applying.
     Result<std::vector<AppliedEntry>> apply(std::span<const raft::EntryPtr> entries,
                                             const MayRemove& mayRemove = {});
-    AppliedState applied() const { return store_.applied(); }
+    AppliedState applied() const { return tail_.newest() ? tail_.newest()->state : store_.applied(); }
+    const Tail& tail() const { return tail_; }
+    /// Writes the tail into the store. After DiskFull it is still there.
+    Result<void> commit();
+    /// As those of the store, with the ids of the tail.
+    Result<std::vector<std::optional<Seq>>> findIds(std::span<const IdHash> ids) const;
+    Result<std::optional<Seq>> findId(const IdHash& id) const;
 
     /// What is applied and waits for its time; to be asked after load() or apply() succeeded.
     const DeliveryOrder& order() const { return order_; }
@@ -82,12 +89,14 @@ public:
     Result<void> load();
 
 private:
-    /// Runs `work` in one transaction.
-    Result<void> transact(const std::function<Result<void>(AppliedState&)>& work);
     Result<void> applyTogether(std::span<const raft::EntryPtr> entries, std::vector<AppliedEntry>& outcomes);
     Result<void> beginCommand(const Batch& batch);
-    Result<AppliedEntry> applyOne(const raft::Entry& entry, AppliedState& state);
-    Result<void> applyBatch(const raft::Entry& entry, AppliedState& state, AppliedEntry& out);
+    Result<AppliedEntry> applyOne(const raft::EntryPtr& entry, AppliedState& state);
+    Result<void> applyBatch(TailEntry& added, AppliedState& state, AppliedEntry& out);
+    Result<void> addMessages(const Batch& batch, const SessionState::Effect* effect, TailEntry& added,
+                             AppliedState& state, AppliedEntry& out);
+    /// Whether the command changes more than can wait in memory.
+    bool needsStore(const Batch& batch) const;
     Result<void> applyOrders(std::vector<Order> orders, AppliedState& state, AppliedEntry& out);
     Result<OrderOutcome> carryOut(const MoveCursor& order, AppliedState& state, AppliedEntry& out);
     Result<OrderOutcome> carryOut(const SetCursor& order, AppliedState& state, AppliedEntry& out);
@@ -111,6 +120,14 @@ private:
         return OrderOutcome{true};
     }
 
+    // --- StateMachineCommits.cpp ---
+    /// Runs `work`, and commits if that has opened the store. After an error, call recover().
+    Result<void> transact(const std::function<Result<void>(AppliedState&)>& work);
+    Result<void> openStore();
+    Result<void> commitStore(const AppliedState& state);
+    void showTail();
+    /// Returns `error`, or a worse one.
+    Error recover(const Error& error);
     // --- StateMachineRemovals.cpp ---
     /// True: a slice was removed, and more is left. False: the entry can be applied at once.
     Result<bool> removeSlice(const raft::Entry& entry);
@@ -127,6 +144,9 @@ private:
     Result<OrderOutcome> placeCursor(const InboxCursor& cursor, std::optional<Seq> before);
 
     Store& store_;
+    SharedTail* const shown_;
+    Tail tail_;
+    bool isStoreOpen_ = false; ///< then the tail is empty
     DeliveryOrder order_;
     std::shared_ptr<const Access> access_ = std::make_shared<const Access>();
     std::shared_ptr<Access> changedAccess_; ///< `access_`, if the present entry has made it

@@ -58,6 +58,8 @@ Result<bool> StateMachine::keepsAny(std::span<const SeqRange> ranges)
 
 Result<bool> StateMachine::removeSlice(const raft::Entry& entry)
 {
+    if (auto committed = commit(); !committed)
+        return committed.error();
     const auto batch = readBatch(entry.data);
     const Seq lastSeq = store_.applied().lastSeq;
     const auto ranges = batch ? partsWithin(removedBy(*batch, lastSeq), slicedBefore_, lastSeq.next())

@@ -230,6 +230,8 @@ public:
     /// From now on a filter need not read every batch.
     virtual Result<void> indexTopics() { return {}; }
     virtual bool indexesTopics() const { return false; }
+    /// Whether indexTopics() would write something.
+    virtual bool lacksTopicIndex() const { return false; }
     /// Until the transaction ends, remove() leaves remnants with this time.
     virtual void stampRemnants(UnixTime removedAt) = 0;
     /// Deletes the remnants in `ranges`, and returns their seqs. Kept messages stay.

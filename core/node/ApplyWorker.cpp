@@ -18,6 +18,7 @@ namespace {
 
 constexpr std::size_t recentMax = 5;
 constexpr std::chrono::milliseconds recentPause{100};
+constexpr std::chrono::milliseconds commitPause{1000};
 constexpr std::chrono::milliseconds spaceLook{1000};
 
 Instant bootTime()
@@ -41,12 +42,14 @@ ApplyWorker::ApplyWorker(const storage::DataDirectory& directory, Settings setti
                                      "this node's storage has failed, or it is shutting down"};
                     return state_->chunk(position, messaging::chunkBytes, reader);
                 },
-                [this] { return store_ ? store_->applied().lastSeq : Seq(); },
+                [this] { return state_ ? state_->machine().applied().lastSeq : Seq(); },
                 [this] { return directory_.freeBytes() / 2 > settings_.reserveBytes; }, bootTime},
                this)
 {
     recentTimer_.setSingleShot(true);
     retryTimer_.setSingleShot(true);
+    commitTimer_.setSingleShot(true);
+    connect(&commitTimer_, &QTimer::timeout, this, &ApplyWorker::commit);
     connect(&retryTimer_, &QTimer::timeout, this, &ApplyWorker::applyPending);
     connect(&recentTimer_, &QTimer::timeout, this, &ApplyWorker::tellRecent);
     connect(&scrubTimer_, &QTimer::timeout, this, &ApplyWorker::scrub);
@@ -74,13 +77,13 @@ Result<ApplyReport> ApplyWorker::openState()
     reader_ = std::move(*reader);
     state_ = std::make_unique<replica::State>(
         *store_, *reader_, messaging::QueueLimits{.pages = {}, .removalBytes = brake_.sliceBytes()},
-        settings_.answerBudget);
+        settings_.answerBudget, &directory_.tail());
     if (auto loaded = state_->load(); !loaded)
         return loaded.error();
     auto recent = readRecent();
     if (!recent)
         return recent.error();
-    toldThrough_ = store_->applied().delivery.last;
+    toldThrough_ = state_->machine().applied().delivery.last;
     ApplyReport report{state_->report(), std::move(*recent), {}, reusableBytes()};
     report.durable = store_->durableIndex();
     postMaintenance();
@@ -90,7 +93,7 @@ Result<ApplyReport> ApplyWorker::openState()
 Result<std::vector<RecentDelivery>> ApplyWorker::readRecent()
 {
     messaging::DeliveryQuery query;
-    query.after = DeliverySeq(store_->applied().delivery.last - DeliverySeq(recentMax));
+    query.after = DeliverySeq(state_->machine().applied().delivery.last - DeliverySeq(recentMax));
     query.limit = recentMax;
     auto page = reader_->deliveries(query);
     if (!page)
@@ -106,7 +109,7 @@ void ApplyWorker::tellRecent()
 {
     if (!state_)
         return;
-    toldThrough_ = store_->applied().delivery.last;
+    toldThrough_ = state_->machine().applied().delivery.last;
     auto recent = readRecent();
     if (!recent)
         return fail(recent.error());
@@ -126,6 +129,7 @@ void ApplyWorker::applyPending()
     applyPosted_ = false;
     if (!state_ || pending_.empty())
         return;
+    const bool hadTail = state_->machine().tail().newest() != nullptr;
     const auto begun = std::chrono::steady_clock::now();
     auto applied = state_->apply(
         pending_, [this] { return reclaimIfShort() && brake_.allows(directory_.freeBytes(), bootTime()); });
@@ -145,7 +149,22 @@ void ApplyWorker::applyPending()
     report.durable = store_->durableIndex();
     callbacks_.applied(std::move(report));
     tellProgress();
-    postMaintenance();
+    const messaging::Tail& tail = state_->machine().tail();
+    if (!tail.newest() || tail.isLong() || isShortOfSpace_)
+        commit();
+    else if (!hadTail || !commitTimer_.isActive())
+        commitTimer_.start(commitPause);
+}
+
+void ApplyWorker::commit()
+{
+    const auto committed = state_ ? state_->commit() : Result<void>();
+    if (committed)
+        postMaintenance();
+    else if (committed.error().kind == Error::Kind::DiskFull)
+        commitTimer_.start(commitPause);
+    else
+        fail(committed.error());
 }
 
 void ApplyWorker::postMaintenance()
@@ -197,7 +216,7 @@ Result<RetentionStatus> ApplyWorker::retention()
     auto rules = store_->rules();
     if (!rules)
         return rules.error();
-    const messaging::AppliedState state = store_->applied();
+    const messaging::AppliedState state = state_->machine().applied();
     return RetentionStatus{std::move(*rules), state.kept, state.lastSeq,    removedMessages_,
                            removedBytes_,     {},         state.remnants(), state.forgetting.forgotten};
 }
@@ -222,7 +241,7 @@ void ApplyWorker::waitForSpace()
 /// The store remembers any other failure, and reports it with the next transaction.
 bool ApplyWorker::reclaimIfShort()
 {
-    const bool isShort = directory_.freeBytes() < settings_.reserveBytes;
+    const bool isShort = isShortOfSpace_ = directory_.freeBytes() < settings_.reserveBytes;
     store_->setShortOfSpace(isShort);
     if (!isShort || bootTime() < reclaimsAt_)
         return !isShort;
@@ -271,8 +290,8 @@ Result<OrderingStatus> ApplyWorker::ordering(UnixTime now, Duration window, std:
     OrderingStatus status;
     status.heldMax = heldMax;
     status.window = window;
-    status.applied = store_->applied().lastSeq.value;
-    status.delivery = store_->applied().delivery;
+    status.applied = state_->machine().applied().lastSeq.value;
+    status.delivery = state_->machine().applied().delivery;
     Duration sum{};
     for (const messaging::HeldMessage& message : state_->machine().order().waiting()) {
         const Duration age = std::max(now - message.orderTs, Duration::zero());
@@ -332,15 +351,15 @@ void ApplyWorker::setProgressSink(std::function<void(const Progress&)> sink)
 void ApplyWorker::tellProgress() const
 {
     if (progressSink_ && state_)
-        progressSink_({store_->applied().lastSeq, store_->applied().delivery.last});
+        progressSink_({state_->machine().applied().lastSeq, state_->machine().applied().delivery.last});
 }
 
 void ApplyWorker::findId(const messaging::IdHash& id,
                          const std::function<void(Result<std::optional<Seq>>)>& answer)
 {
-    if (!store_)
+    if (!state_)
         return answer(Error{Error::Kind::Refused, "this node's storage has failed, or it is shutting down"});
-    const auto found = store_->findId(id);
+    const auto found = state_->machine().findId(id);
     answer(found);
     if (!found)
         fail(found.error());
@@ -348,6 +367,7 @@ void ApplyWorker::findId(const messaging::IdHash& id,
 
 void ApplyWorker::sync(const std::function<void(const Result<LogIndex>&)>& done)
 {
+    commit();
     const Result<LogIndex> durable =
         store_ ? store_->sync()
                : Error{Error::Kind::Refused, "this node's storage has failed, or it is shutting down"};
@@ -397,6 +417,7 @@ void ApplyWorker::install(LogIndex index)
     if (!store_)
         return;
     pending_.clear(); // the snapshot covers them
+    directory_.tail().show({directory_.tail().view().newest, true});
     staging_.reset();
     state_.reset();
     reader_.reset();
@@ -423,6 +444,8 @@ void ApplyWorker::close()
     recentTimer_.stop();
     backups_.close();
     applyPending();
+    commit();
+    commitTimer_.stop();
     retryTimer_.stop();
     staging_.reset();
     state_.reset();

@@ -95,6 +95,8 @@ public:
 
 private:
     void applyPending();
+    /// Writes the tail of the state into its database, unless the disk is full.
+    void commit();
     void waitForSpace();
     /// False: there is no room even for a checkpoint.
     bool reclaimIfShort();
@@ -134,6 +136,8 @@ private:
     PieceSizes pieceSizes_;
     RemovalBrake brake_{settings_.reserveBytes};
     QTimer retryTimer_{this}; ///< while entries wait for room
+    QTimer commitTimer_{this}; ///< while the state has a tail
+    bool isShortOfSpace_ = false;
     Instant reclaimsAt_{};    ///< reclaim() is not retried before this
 };
 

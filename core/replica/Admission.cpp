@@ -5,7 +5,7 @@ namespace dsmsg::replica {
 
 Result<std::vector<Foreseen>> Admission::admit(const std::vector<messaging::IdHash>& ids)
 {
-    const auto known = store_.findIds(ids);
+    const auto known = machine_.findIds(ids);
     if (!known)
         return known.error();
     std::vector<Foreseen> all;
@@ -29,7 +29,7 @@ Result<Foreseen> Admission::admitOne(const messaging::IdHash& id, std::optional<
             return first.error();
         return Foreseen{*known, true, std::move(*first)};
     }
-    const Seq last = order_.empty() ? store_.applied().lastSeq : order_.back().first;
+    const Seq last = order_.empty() ? machine_.applied().lastSeq : order_.back().first;
     const Seq seq = last.next();
     pending_.emplace(id, seq);
     order_.emplace_back(seq, id);
@@ -38,7 +38,7 @@ Result<Foreseen> Admission::admitOne(const messaging::IdHash& id, std::optional<
 
 void Admission::caughtUp()
 {
-    const Seq applied = store_.applied().lastSeq;
+    const Seq applied = machine_.applied().lastSeq;
     while (!order_.empty() && order_.front().first <= applied) {
         pending_.erase(order_.front().second);
         order_.pop_front();

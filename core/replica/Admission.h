@@ -19,8 +19,8 @@ namespace dsmsg::replica {
 class Admission
 {
 public:
-    explicit Admission(messaging::Store& store, messaging::MessageReader& reader)
-        : store_(store)
+    explicit Admission(const messaging::StateMachine& machine, messaging::MessageReader& reader)
+        : machine_(machine)
         , reader_(reader)
     {
     }
@@ -36,7 +36,7 @@ public:
 private:
     Result<Foreseen> admitOne(const messaging::IdHash& id, std::optional<Seq> known);
 
-    messaging::Store& store_;
+    const messaging::StateMachine& machine_;
     messaging::MessageReader& reader_;
     std::unordered_map<messaging::IdHash, Seq, messaging::HashOfId> pending_;
     std::deque<std::pair<Seq, messaging::IdHash>> order_;

@@ -6,11 +6,11 @@
 namespace dsmsg::replica {
 
 State::State(messaging::Store& store, messaging::MessageReader& reader, const messaging::QueueLimits& limits,
-             std::shared_ptr<AnswerBudget> budget)
+             std::shared_ptr<AnswerBudget> budget, messaging::SharedTail* tail)
     : store_(store)
     , reader_(reader)
-    , machine_(store, limits)
-    , admission_(store, reader)
+    , machine_(store, limits, tail)
+    , admission_(machine_, reader)
     , scan_(store, reader, machine_.queues(), machine_.bridges())
     , done_(reader, machine_.queues(), machine_.bridges())
     , aged_(reader, machine_.queues(), machine_.bridges())
@@ -23,6 +23,12 @@ State::State(messaging::Store& store, messaging::MessageReader& reader, const me
 Result<void> State::load()
 {
     return machine_.load();
+}
+
+Result<void> State::tryToCommit()
+{
+    const auto committed = commit();
+    return committed || committed.error().kind == Error::Kind::DiskFull ? Result<void>() : committed;
 }
 
 Result<bool> State::upkeep(std::size_t budget)
@@ -102,6 +108,8 @@ Result<messaging::RetentionScan::Found> State::findRemovals(UnixTime now, Durati
 
 Result<State::Removals> State::removals(UnixTime now, Duration mqttKeep, UnixTime stamp)
 {
+    if (auto committed = tryToCommit(); !committed)
+        return committed.error();
     auto found = findRemovals(now, mqttKeep, stamp);
     if (!found)
         return found.error();
@@ -142,6 +150,8 @@ std::optional<UnixTime> State::watermarkLeaving(std::size_t count) const
 
 Result<raft::SnapshotRead> State::piece(const PieceRequest& request, std::size_t bytes)
 {
+    if (auto committed = tryToCommit(); !committed)
+        return committed.error();
     std::uint64_t position = request.position;
     const messaging::SnapshotReader reader{request.forPeer.value, request.forEarlierVersion, true};
     auto chunk = snapshots_.read(position, bytes, reader);

@@ -50,10 +50,11 @@ struct PieceRequest : raft::SnapshotReadRequest
 class State
 {
 public:
-    /// Both outlive it.
+    /// The arguments outlive it. `tail`: see messaging::StateMachine; `reader` must show it.
     State(messaging::Store& store, messaging::MessageReader& reader,
           const messaging::QueueLimits& limits = {},
-          std::shared_ptr<AnswerBudget> budget = std::make_shared<AnswerBudget>());
+          std::shared_ptr<AnswerBudget> budget = std::make_shared<AnswerBudget>(),
+          messaging::SharedTail* tail = nullptr);
 
     /// Must be called first.
     Result<void> load();
@@ -61,6 +62,8 @@ public:
     Result<StateReport> apply(std::span<const raft::EntryPtr> entries,
                               const messaging::StateMachine::MayRemove& mayRemove = {});
     StateReport report() const;
+    /// As messaging::StateMachine::commit().
+    Result<void> commit() { return machine_.commit(); }
     /// A step of the work on the index of queues, for idle times. True: more is left.
     Result<bool> upkeep() { return upkeep(machine_.queues().limits().slice); }
 
@@ -94,7 +97,8 @@ public:
     Result<messaging::StateChunk> chunk(std::uint64_t position, std::size_t bytes,
                                         const messaging::SnapshotReader& reader)
     {
-        return snapshots_.read(position, bytes, reader);
+        const auto committed = commit();
+        return committed ? snapshots_.read(position, bytes, reader) : committed.error();
     }
     Result<const messaging::UnstoredTopics*> unstoredTopics() { return machine_.unstoredTopics(); }
     QueueDispatcher& dispatcher() { return dispatcher_; }
@@ -102,6 +106,8 @@ public:
     const messaging::StateMachine& machine() const { return machine_; }
 
 private:
+    /// For work that reads only the store, and can do with an earlier state while the disk is full.
+    Result<void> tryToCommit();
     Result<bool> upkeep(std::size_t budget);
     Result<messaging::RetentionScan::Found> findRemovals(UnixTime now, Duration mqttKeep, UnixTime stamp);
 

@@ -45,7 +45,7 @@ struct Place
         const raft::EntryPtr entry = std::make_shared<const raft::Entry>(
             raft::Entry{Term(1), store.applied().index.next(), raft::EntryKind::Command,
                         messaging::encodeBatch(messages)});
-        const auto outcome = messaging::StateMachine(store).apply(std::span(&entry, 1));
+        const auto outcome = machine.apply(std::span(&entry, 1));
         std::string text;
         for (const messaging::AppliedMessage& one : outcome->front().messages)
             text += (text.empty() ? "" : " ") + std::to_string(one.seq.value) + (one.duplicate ? "d" : "");
@@ -55,7 +55,8 @@ struct Place
 
     dsmsg::testing::MemoryStore store;
     dsmsg::testing::MemoryReader reader{store};
-    Admission admission{store, reader};
+    messaging::StateMachine machine{store};
+    Admission admission{machine, reader};
     std::vector<Foreseen> last;
 };
 

@@ -70,7 +70,8 @@ void SimProcess::fromState(Work work)
 bool SimProcess::openState()
 {
     state_ = std::make_unique<replica::State>(machine_.state->store(), machine_.state->reader(),
-                                              machine_.queueLimits);
+                                              machine_.queueLimits, std::make_shared<AnswerBudget>(),
+                                              &machine_.state->tail());
     if (const auto loaded = state_->load(); !loaded) {
         lab_.judge.condemn({"State", "it cannot be loaded: " + loaded.error().text});
         return false;
@@ -147,6 +148,14 @@ void SimProcess::applyPending()
             lab_.coverage.seen(Kind::WatermarkAlone);
     }
     report(std::move(*applied));
+    if (state_->machine().tail().isLong() || random_.chance(1, 20))
+        commitState();
+}
+
+void SimProcess::commitState()
+{
+    if (const auto committed = state_->commit(); !committed)
+        lab_.judge.condemn({"State", committed.error().text});
 }
 
 void SimProcess::readPiece(const replica::PieceRequest& request)
@@ -254,6 +263,7 @@ void SimProcess::sync(std::function<void(const Result<LogIndex>&)> done)
 {
     inState(
         [this, done = std::move(done)] {
+            commitState();
             machine_.state->checkpoint();
             fromState([done, durable = machine_.view.state.durable] { done(durable); });
         },

@@ -251,6 +251,7 @@ private:
     /// Passes `work` from the state thread back to the replica, also in order.
     void fromState(Work work);
     void applyPending();
+    void commitState();
     void watchSpace();
     std::uint64_t freeBytes() const;
     void refusedPiece(const Error& why);

@@ -7,7 +7,8 @@ namespace dsmsg::sim {
 
 void SimState::changed()
 {
-    view_.applied = store_.applied();
+    const auto tail = tail_.view().newest;
+    view_.applied = tail ? tail->state : store_.applied();
     view_.cursors = store_.cursors();
     if (real_ == nullptr || !real_->runs() || isAhead())
         return;
@@ -43,6 +44,13 @@ void SimState::checkpoint()
     }
     store_.checkpoint();
     view_.durable = store_.durable().index;
+}
+
+void SimState::endProcess()
+{
+    builder_.reset();
+    tail_.show({});
+    view_.applied = store_.applied();
 }
 
 void SimState::cutPower()
@@ -116,6 +124,7 @@ bool SimState::install(LogIndex index)
     if (real_ != nullptr)
         expect("be installed", real_->install(index));
     builder_.reset();
+    tail_.show({});
     store_.become(*staged_);
     staged_.reset();
     view_.staged = {};

@@ -16,6 +16,7 @@
 #include "app/sim/world/TwinStore.h"
 #include "app/sim/world/View.h"
 #include "core/messaging/Snapshot.h"
+#include "core/storage/reading/TailReader.h"
 
 namespace dsmsg::sim {
 
@@ -37,17 +38,18 @@ public:
         , real_(real)
         , complain_(complain)
         , store_(real, std::move(complain))
-        , reader_(real, store_)
+        , reader_(storage::withTail(std::make_unique<TwinReader>(real, store_), tail_))
     {
     }
 
     testing::MemoryStore& store() { return store_; }
-    messaging::MessageReader& reader() { return reader_; }
+    messaging::MessageReader& reader() { return *reader_; }
+    messaging::SharedTail& tail() { return tail_; }
     /// To be called after the store was written to.
     void changed();
     void checkpoint();
-    /// A staged snapshot stays, but not its bookmark.
-    void endProcess() { builder_.reset(); }
+    /// A staged snapshot stays, but not its bookmark. The tail is lost.
+    void endProcess();
     void cutPower();
     /// Checks the contents of the product's store after a start.
     void compare() const;
@@ -77,7 +79,8 @@ private:
     testing::NodeStorage* const real_;
     const StorageComplaint complain_;
     TwinStore store_;
-    TwinReader reader_;
+    messaging::SharedTail tail_;
+    std::unique_ptr<messaging::MessageReader> reader_;
     std::unique_ptr<testing::MemoryStore> staged_;
     std::optional<messaging::SnapshotBuilder> builder_; ///< of `staged_`
 };

@@ -78,6 +78,10 @@ public:
     std::string takeExpiry() { return ledger_.takeExpiry(); }
     Result<void> write();
     void committed();
+    /// Whether the unwritten changes are many.
+    bool isOverdue() const { return shared_.isOverdue() || local_.isOverdue(); }
+    /// While the store lacks entries that are applied here, only the transaction that adds them may write.
+    void holdWrites(bool holds) { holdsWrites_ = holds; }
 
     // --- between transactions (QueueUpkeep.cpp) ---
     /// Null: the limit of tracked recipients without a queue, which equals that of queues, is reached.
@@ -126,6 +130,7 @@ private:
     std::vector<Seq> voided_;
     CommandRules rules_{false, false, false, false, false, false}; ///< of the command that is being applied
     UnixTime stamp_{};                                             ///< same
+    bool holdsWrites_ = false;
     bool hasLaterMark_ = false;                                    ///< the store has the laterFieldsMark
 };
 

@@ -144,7 +144,7 @@ Result<bool> QueueState::upkeep(MessageReader& reader, UnixTime now, std::size_t
 
 Result<void> QueueState::writeIfOverdue()
 {
-    if (!health() || (!shared_.isOverdue() && !local_.isOverdue()))
+    if (!health() || holdsWrites_ || !isOverdue())
         return health();
     Result<void> done = store_.begin();
     if (done)

@@ -38,7 +38,7 @@ Result<std::optional<messaging::StoredMessage>> QueueInspector::find(const ShowJ
 {
     for (const auto& [space, id] : request.job.seq ? messaging::Headers(1) : readingsOf(request)) {
         const auto seq = request.job.seq ? Result<std::optional<Seq>>(request.job.seq)
-                                         : store_.findId(messaging::hashMessageId(id, space));
+                                         : machine_.findId(messaging::hashMessageId(id, space));
         if (!seq)
             return seq.error();
         const Seq wanted = seq->value_or(Seq());

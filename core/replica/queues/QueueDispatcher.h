@@ -69,9 +69,9 @@ public:
                     std::shared_ptr<AnswerBudget> budget = std::make_shared<AnswerBudget>())
         : machine_(machine)
         , queues_(machine.queues())
-        , store_(store)
         , reader_(reader)
         , budget_(std::move(budget))
+        , inspector_(machine, queues_, store, reader, leases_, attendance_)
     {
     }
 
@@ -277,12 +277,11 @@ private:
 
     const messaging::StateMachine& machine_;
     messaging::QueueState& queues_;
-    messaging::Store& store_;
     messaging::MessageReader& reader_;
     const std::shared_ptr<AnswerBudget> budget_;
     RunningLeases leases_;
     Attendance attendance_;
-    QueueInspector inspector_{machine_, queues_, store_, reader_, leases_, attendance_};
+    QueueInspector inspector_;
     RemovalGuard guard_;
     bool open_ = false;
     QueueTime time_{};

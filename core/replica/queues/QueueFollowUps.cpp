@@ -28,7 +28,7 @@ Result<std::optional<Error>> QueueDispatcher::idConflict(const SettleJobs& reque
     std::map<messaging::IdHash, std::string> sentTo;
     for (const Draft& draft : request.send) {
         const messaging::IdHash id = messaging::hashMessageId(draft.msgId, draft.idSpace);
-        const auto known = store_.findId(id);
+        const auto known = machine_.findId(id);
         if (!known)
             return known.error();
         const auto first = *known ? reader_.bySeq(**known) : std::optional<messaging::StoredMessage>();
@@ -65,7 +65,7 @@ Result<std::optional<Error>> QueueDispatcher::staleOutput(const SettleJobs& requ
         const Draft& draft = request.send[i];
         if (!isOutputId(draft.msgId))
             continue;
-        const auto known = store_.findId(messaging::hashMessageId(draft.msgId, draft.idSpace));
+        const auto known = machine_.findId(messaging::hashMessageId(draft.msgId, draft.idSpace));
         if (!known)
             return known.error();
         if (*known && rerun != request.results.end()) {
@@ -102,7 +102,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::refuseOrRepeat(const SettleJobs&
     });
     SettledJobs settled;
     for (const Draft& draft : request.send) {
-        const auto known = store_.findId(messaging::hashMessageId(draft.msgId, draft.idSpace));
+        const auto known = machine_.findId(messaging::hashMessageId(draft.msgId, draft.idSpace));
         if (!known)
             return known.error();
         if (const std::optional<Seq> seq = *known)

@@ -184,13 +184,13 @@ Result<QueueInspector::Shown<ShowQueues>> QueueInspector::answer(const ShowQueue
         if (!one)
             return one.error();
         return Shown<ShowQueues>{
-            QueueReport{{*one}, 1, one->dead, false, time_.stamp, store_.applied().index}, one->counted};
+            QueueReport{{*one}, 1, one->dead, false, time_.stamp, machine_.applied().index}, one->counted};
     });
 }
 
 QueueReport QueueInspector::sumOfEndpoints()
 {
-    QueueReport report{{}, 0, 0, false, time_.stamp, store_.applied().index};
+    QueueReport report{{}, 0, 0, false, time_.stamp, machine_.applied().index};
     for (const auto& [name, head] : queues_.ledger().all()) {
         if (head.rule.isEndpoint() && !head.rule.paused)
             addTo(report, queues_.track(name), &head);
@@ -244,7 +244,7 @@ Result<std::vector<const std::string*>> QueueInspector::listed(const ShowQueues&
 
 Result<QueueInspector::Shown<ShowQueues>> QueueInspector::list(const ShowQueues& request)
 {
-    QueueReport report{{}, 0, 0, false, time_.stamp, store_.applied().index};
+    QueueReport report{{}, 0, 0, false, time_.stamp, machine_.applied().index};
     report.ownOnly = request.holder && !request.holder->mayList({});
     bool exact = true;
     std::vector<const TrackedQueue*> found;

@@ -8,6 +8,7 @@
 
 #include <sys/statvfs.h>
 
+#include "core/messaging/Tail.h"
 #include "core/storage/directory/DirectoryIdentity.h"
 #include "core/storage/faults/FaultVfs.h"
 #include "core/storage/files/EntryCatalog.h"
@@ -56,6 +57,7 @@ void closeToOthers(const QString& directory)
 
 DataDirectory::DataDirectory()
     : entryCatalog_(std::make_unique<EntryCatalog>())
+    , tail_(std::make_unique<messaging::SharedTail>())
 {
 }
 

@@ -21,6 +21,10 @@
 #include "core/base/Result.h"
 #include "core/storage/directory/SystemFiles.h"
 
+namespace dsmsg::messaging {
+class SharedTail;
+}
+
 namespace dsmsg::storage {
 
 class EntryCatalog;
@@ -82,6 +86,8 @@ public:
 
     /// Shared by the log and the state in use. Any thread.
     EntryCatalog& entryCatalog() const { return *entryCatalog_; }
+    /// Shared by the writer and the readers of the state in use. Any thread.
+    messaging::SharedTail& tail() const { return *tail_; }
 
     /// Bytes an unprivileged process may still write on this file system. Any thread.
     std::uint64_t freeBytes() const;
@@ -105,6 +111,7 @@ private:
     mutable std::atomic<std::uint64_t> stateIndex_ = 0;
     Descriptor lock_;
     std::unique_ptr<EntryCatalog> entryCatalog_;
+    std::unique_ptr<messaging::SharedTail> tail_;
 };
 
 } // namespace dsmsg::storage

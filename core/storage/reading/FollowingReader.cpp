@@ -3,6 +3,7 @@
 // A reader that follows the state in use: an installed snapshot is another file, which each reader opens at
 // its next call, in its own thread. An answer from the file before is as good as any that is a moment old;
 // only when the file went away during the call is the call made again.
+#include "core/storage/reading/TailReader.h"
 #include "core/storage/state/StateStore.h"
 
 namespace dsmsg::storage {
@@ -104,7 +105,7 @@ Result<std::unique_ptr<messaging::MessageReader>> openMessageReader(const DataDi
     auto reader = std::make_unique<FollowingReader>(directory);
     if (auto opened = reader->follow(); !opened)
         return opened.error();
-    return std::unique_ptr<messaging::MessageReader>(std::move(reader));
+    return withTail(std::move(reader), directory.tail());
 }
 
 } // namespace dsmsg::storage

@@ -69,6 +69,7 @@ public:
     Result<void> markRemnants() override;
     Result<void> indexTopics() override;
     bool indexesTopics() const override { return indexesTopics_; }
+    bool lacksTopicIndex() const override { return !indexesTopics_; }
     void stampRemnants(UnixTime removedAt) override { removedAt_ = removedAt; }
     Result<std::vector<messaging::SeqRange>> forget(std::span<const messaging::SeqRange> ranges) override;
     Result<void> addGap(messaging::SeqRange seqs) override;

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Reads the applied state whole: what the store has, and the tail after it (messaging/Tail.h).
+#pragma once
+
+#include "core/messaging/Tail.h"
+
+namespace dsmsg::storage {
+
+/// `stored` reads the store. `tail` outlives the result.
+std::unique_ptr<messaging::MessageReader> withTail(std::unique_ptr<messaging::MessageReader> stored,
+                                                   const messaging::SharedTail& tail);
+
+} // namespace dsmsg::storage
