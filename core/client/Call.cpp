@@ -125,7 +125,7 @@ void Call::retry(HttpReply reply)
     passedOn_ = 0;
     endpoints_.failed(asked_);
     // Without the longer timeout, a cluster that is merely slow would never get to answer.
-    if (reply.status == 0)
+    if (reply.status == 0 && aliveWithin_ < limits_.attempt)
         aliveWithin_ *= 2;
     // Without the time to hear its answer, one more attempt would only turn a certain rejection into an
     // unknown.
