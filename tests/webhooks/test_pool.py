@@ -57,6 +57,16 @@ class Handing(PoolTest):
             self.answer(self.take())
             self.assertGreater(time.monotonic() - began, seconds)
 
+    def test_a_person_need_not_await_a_long_pause(self):
+        self.create()
+        self.send("x")
+        for request in (("POST", "/replay", {"failed": True}), ("PUT", "", {"paused": False}),
+                        ("POST", "/test", {"payload": "test"})):
+            self.assertEqual(self.answer(self.take(), 429, pause=3600, retry_after=3600), ["x"])
+            self.assert_nothing_is_due()
+            self.ask(*request)
+        self.assertEqual(self.deliver(1), ["test"])
+
     def test_a_dead_deliverer_costs_no_attempt(self):
         self.create(attempts=1)
         self.send("x")

@@ -94,6 +94,7 @@ QString endpointInWords(const QJsonObject& endpoint)
         {"state", "state"},
         {"disabled", "disabled"},
         {"failing since", "failing_since", timeCell},
+        {"waits until", "throttled_until", timeCell},
         {"last attempt", "last_attempt", timeCell},
         {"last status", "last_status"},
         {"last success", "last_success", timeCell},

@@ -267,6 +267,7 @@ void JobLedger::setRule(QueueHead& queue, const QueueRule& rule)
 {
     ++headChanges_;
     queue.keepChanges += queue.rule.keepDone != rule.keepDone ? 1U : 0U;
+    queue.health.throttledUntil = {};
     if (rule.startsAfresh(queue.rule))
         queue.health.clearFailures();
     unlistFilters(queue);
@@ -367,6 +368,9 @@ std::vector<Seq> JobLedger::changeRows(QueueHead& queue, const JobChange& change
         }
         if (const auto record = job(queue, next.seq); isOpen(queue, next.seq, record, before)) {
             countTransition(queue.totals, record, next);
+            if (next.attempts == 0 && record &&
+                record->state != JobState::Leased) // a replay is to go at once
+                queue.health.throttledUntil = {};
             put(queue, next);
             if (next.state == JobState::Cancelled)
                 noteDone(next.seq);

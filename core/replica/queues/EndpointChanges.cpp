@@ -159,7 +159,8 @@ Result<QueueDispatcher::Reply> QueueDispatcher::changeEndpoint(Decision& decisio
     if (refilters || (decision.head == nullptr && !request.fromFirst))
         decision.change.through = machine_.applied().lastSeq;
     setRule(decision, *rule);
-    if (decision.head == nullptr || !rule->startsAfresh(decision.rule()))
+    const bool resumes = request.rule.gives(request.rule.values.paused) && !rule->paused;
+    if (decision.head == nullptr || !(resumes || rule->startsAfresh(decision.rule())))
         return Reply{When::Applied, *rule};
     return Reply{When::Applied, {}, ChangeQueue{.queue = request.queue, .holder = holder_, .applied = true}};
 }

@@ -84,7 +84,10 @@ Result<UnixTime> QueueDispatcher::takeFromEndpoint(const messaging::QueueHead& h
         known_.disabling.insert(head.name);
         return time_.stamp + std::chrono::seconds(1); // its token may get its rights back before that
     }
-    if (head.health.throttledUntil > time_.stamp && !isFromWrongClock(head.health.lastAttempt, time_.stamp))
+    const bool isThrottled =
+        head.health.throttledUntil > time_.stamp && !isFromWrongClock(head.health.lastAttempt, time_.stamp);
+    const messaging::JobIndex::Lane tests{{}, messaging::priorityMax, std::string(messaging::testGroup)};
+    if (isThrottled && !queues_.index().next(queue, tests, Seq()))
         return head.health.throttledUntil;
     Decision& decision = this->decision(head.name);
     if (decision.sweeps || decision.fails || (decision.before != nullptr && decision.before->fails))
@@ -95,7 +98,8 @@ Result<UnixTime> QueueDispatcher::takeFromEndpoint(const messaging::QueueHead& h
     if (!*prepared)
         return time_.stamp;
     UnixTime wake = queue.nextDue.value_or(UnixTime::max());
-    const std::size_t allowed = std::min(request.max - taken.messages.size(), allowance(decision, wake));
+    const std::size_t allowed =
+        std::min(isThrottled ? 1 : request.max - taken.messages.size(), allowance(decision, wake));
     for (LeasedMessage& leased : handOut(decision, request, allowed).messages) {
         leased.lease.endpoint = messaging::endpointNameOf(head.name);
         leased.endpoint = head.rule.endpoint;
