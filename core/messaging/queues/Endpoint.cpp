@@ -124,6 +124,8 @@ std::string flawOf(const Endpoint& endpoint, const QueueRule& rule)
     for (const std::string& text : rule.filters) {
         if (const auto filter = TopicFilter::parse(text); !filter)
             return "the filter \"" + text + "\" is wrong: " + filter.error().text;
+        if (text.find('*') != std::string::npos)
+            return "* is no wildcard in a filter; separate the levels of topics by /, and write + for one level or # for the rest";
     }
     if (rule.concurrency == 0 || rule.concurrency > endpointConcurrencyMax)
         return "the concurrency of an endpoint must be from 1 to " + std::to_string(endpointConcurrencyMax);
