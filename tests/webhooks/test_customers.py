@@ -57,9 +57,10 @@ class Customers(PoolTest):
         self.assertEqual(self.create(), self.create())
         self.assert_status(self.root.ask("POST", "/endpoints", self.settings(rate=1)), 409)
 
-    def test_both_secrets_sign_during_the_overlap(self):
-        old, new = self.create()["secret"], self.ask("POST", "/rotate", {})["secret"]
-        for word, secrets in (("during", [new, old]), ("after", [new])):
+    def test_all_secrets_sign_during_the_overlap(self):
+        old = self.create()["secret"]
+        second, new = (self.ask("POST", "/rotate", {})["secret"] for _ in range(2))
+        for word, secrets in (("during", [new, second, old]), ("after", [new])):
             self.send(word)
             (job,) = self.take()
             self.assertEqual(job["endpoint"]["secrets"], secrets)

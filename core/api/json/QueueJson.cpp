@@ -76,8 +76,8 @@ void writeDestination(JsonWriter& json, const replica::LeasedMessage& leased, Un
         .field("url", endpoint.url)
         .field("sign", endpoint.sign);
     json.key("secrets").beginArray().value(endpoint.secret);
-    if (endpoint.previousEnds > now)
-        json.value(endpoint.previous);
+    for (std::size_t i = 0; i < endpoint.previous.size() && endpoint.previousEnds > now; ++i)
+        json.value(endpoint.previous[i]);
     json.endArray().key("headers").beginObject();
     for (std::size_t i = 0; i + 1 < endpoint.headers.size(); i += 2)
         json.field(endpoint.headers[i], endpoint.headers[i + 1]);

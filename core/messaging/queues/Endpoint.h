@@ -36,7 +36,7 @@ struct Endpoint
     std::vector<std::string> passHeaders{};
     std::string sign = "standard";
     std::string secret{};
-    std::string previous{}; ///< the secret that a rotation has replaced; empty: none
+    std::vector<std::string> previous{}; ///< the secrets that rotations have replaced, the newest first
     UnixTime previousEnds{};
     Duration disableAfter = std::chrono::days(3);
     std::string owner{}; ///< the token by whose rights it reads; empty: an administrator

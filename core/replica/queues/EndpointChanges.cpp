@@ -12,12 +12,15 @@ using When = QueueDispatcher::Reply::When;
 namespace {
 
 constexpr std::chrono::hours usualEndpointOverlap{24};
+constexpr std::size_t previousSecretsMax = 3;
 
 /// Keeps the secret of `before` for the overlap, if `after` has another one.
 void rotateSecret(const Endpoint& before, Endpoint& after, std::optional<Duration> overlap, UnixTime now)
 {
     if (after.secret != before.secret) {
-        after.previous = before.secret;
+        after.previous.resize(
+            after.previousEnds > now ? std::min(after.previous.size(), previousSecretsMax - 1) : 0);
+        after.previous.insert(after.previous.begin(), before.secret);
         after.previousEnds = now + overlap.value_or(usualEndpointOverlap);
     } else if (overlap && after.previousEnds > now) {
         after.previousEnds = now + *overlap;
