@@ -105,6 +105,9 @@ class Handing(PoolTest):
         self.ask("PUT", "", {"filters": [b], "drop_unmatched": True, "paused": False})
         self.assertEqual(self.deliver(1), ["subscribed"])
         self.assertEqual(self.ask("GET")["totals"]["dropped"], 9000)
+        self.assertEqual(self.ask("POST", "/replay", {"since": 0})["replayed"], 1)
+        self.ask("PUT", "", {"filters": [a], "drop_unmatched": True})
+        self.assertEqual([one["topic"] for one in self.ask("GET", "/attempts")["attempts"]], [b])
 
     def test_a_removed_endpoint_spoils_no_other_result(self):
         self.create()

@@ -137,7 +137,7 @@ QueueDispatcher::pinJobs(Decision& decision, const QueueRule& rule, ChangeQueue 
                 When::Now,
                 Error{
                     Error::Kind::Refused,
-                    "the endpoint has undelivered events that the new filters do not match; wait for them, or give them up with drop_unmatched"}});
+                    "the endpoint has waiting or dead events that the new filters do not match; have them delivered first, or give them up with drop_unmatched (--drop-unmatched)"}});
         }
     }
     return std::optional(

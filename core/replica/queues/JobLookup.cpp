@@ -74,10 +74,12 @@ Result<JobPage> QueueInspector::attemptPage(const messaging::TrackedQueue& queue
             page.next = messaging::JobIndex::placeOf(Seq(number));
             break;
         }
-        auto found = find({queue.name, {listed->first}});
+        auto found = reader_.bySeq(listed->first);
         if (!found)
             return found.error();
-        if (std::optional<messaging::StoredMessage>& stored = *found) {
+        if (std::optional<messaging::StoredMessage>& stored = *found;
+            stored && (!request.holder || stored->message.recipient == queue.name ||
+                       request.holder->mayRead(stored->message.recipient))) {
             bytes += std::exchange(stored->message.payload, "null").size();
             stored->message.headers.clear();
             job.message = std::make_shared<const messaging::StoredMessage>(std::move(*stored));
