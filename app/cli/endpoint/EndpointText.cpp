@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/endpoint/EndpointText.h"
 
+#include <QUrl>
+
 #include "app/cli/JsonTable.h"
 #include "app/cli/Members.h"
 #include "app/cli/Texts.h"
@@ -29,6 +31,11 @@ QString rateCell(const QJsonObject& entry, const char* key)
 {
     return numberAt(entry, key) > 0 ? filled("%1/%2", field(entry, key), durationCell(entry, "rate_period"))
                                     : QString();
+}
+
+QString urlCell(const QJsonObject& entry, const char* key)
+{
+    return QUrl(textAt(entry, key)).toDisplayString(QUrl::FullyEncoded); // without its password
 }
 
 QString totalCell(const QJsonObject& entry, const char* key)
@@ -89,7 +96,7 @@ QString endpointInWords(const QJsonObject& endpoint)
     static constexpr ListColumn rows[] = {
         {"endpoint", "name"},
         {"description", "description"},
-        {"url", "url"},
+        {"url", "url", urlCell},
         {"filters", "filters"},
         {"state", "state"},
         {"disabled", "disabled"},
@@ -126,9 +133,9 @@ QString endpointInWords(const QJsonObject& endpoint)
 QString endpointTable(const QJsonArray& endpoints)
 {
     static constexpr ListColumn columns[] = {
-        {"endpoint", "name"}, {"state", "state"},          {"waiting", "", waitingCell},
-        {"dead", "dead"},     {"done", "done", totalCell}, {"last status", "last_status"},
-        {"url", "url"},
+        {"endpoint", "name"},    {"state", "state"},          {"waiting", "", waitingCell},
+        {"dead", "dead"},        {"done", "done", totalCell}, {"last status", "last_status"},
+        {"url", "url", urlCell},
     };
     return jsonTable(endpoints, columns);
 }
