@@ -60,6 +60,9 @@ std::map<QByteArray, QByteArray> headersFor(const client::Message& message, cons
         headers["authorization"] = "Basic " + (url.userName() + u':' + url.password()).toUtf8().toBase64();
     const QStringList patterns = patternsOf(receiver);
     for (const auto& [name, text] : message.headers) {
+        if (!receiver.isStandard() &&
+            name.toLower() == u"user-agent") // handlers recognise their source by it
+            headers["user-agent"] = text.toUtf8();
         if (!isPassedOn(name.toLower(), patterns))
             continue;
         QByteArray& texts = headers[name.toLower().toLatin1()];
