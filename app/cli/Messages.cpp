@@ -6,12 +6,14 @@
 
 #include <QCoreApplication>
 #include <QElapsedTimer>
+#include <QJsonDocument>
 
 #include "app/cli/CommandLine.h"
 #include "app/cli/Commands.h"
 #include "app/cli/Confirm.h"
 #include "app/cli/Console.h"
 #include "app/cli/GapReport.h"
+#include "app/cli/Members.h"
 #include "app/cli/MessageRemoval.h"
 #include "app/cli/MessageText.h"
 #include "app/cli/ReaderWatch.h"
@@ -111,10 +113,38 @@ private:
             shown_ = true;
         }
         const bool isLast = left_ == 0 || !query_.msgId.isEmpty(); // an id names one message
+        if (!shown_ && !query_.msgId.isEmpty() && !query_.idSpace)
+            return findOtherSpaces();
+        if (!shown_ && !otherIds_.isEmpty())
+            return readOtherId();
         if (!isLast && (moveOn(page) || mayStillWait()))
             read();
         else
             QCoreApplication::exit(shown_ || wait_.count() == 0 ? ExitCode::Ok : ExitCode::Unreachable);
+    }
+
+    /// A source shows an id without the space of its hook, and a receiver of webhooks sees "@SPACE/ID".
+    void findOtherSpaces()
+    {
+        if (const QString id = QUrl::fromPercentEncoding(query_.msgId.toUtf8());
+            id.startsWith(u'@') && !id.section(u'/', 1).isEmpty())
+            otherIds_.append(id.mid(1));
+        client::Call::Request hooks;
+        hooks.path = u"/cluster/hooks"_s;
+        client_.request(hooks, client::Client::To::AnyNode, [this](const Result<QByteArray>& answer) {
+            for (const auto& hook :
+                 arrayAt(QJsonDocument::fromJson(answer ? *answer : QByteArray()).object(), "hooks"))
+                otherIds_.append(textAt(hook.toObject(), "id_space") + u'/' + query_.msgId);
+            otherIds_.isEmpty() ? QCoreApplication::exit(ExitCode::Ok) : readOtherId();
+        });
+    }
+
+    void readOtherId()
+    {
+        const QString id = otherIds_.takeFirst();
+        query_.idSpace = QUrl::fromPercentEncoding(id.section(u'/', 0, 0).toUtf8());
+        query_.msgId = id.section(u'/', 1);
+        read();
     }
 
     bool mayStillWait() const { return !shown_ && !query_.before && Milliseconds(waited_.elapsed()) < wait_; }
@@ -150,6 +180,7 @@ private:
     const bool goesOn_;
     GapReport gaps_;
     bool shown_ = false;
+    QStringList otherIds_; ///< "SPACE/ID": what else an id may mean
 };
 
 int run(const CommandLine& line)

@@ -28,6 +28,13 @@ class LastingTest(unittest.TestCase):
     def ids(self):
         return [one["msg_id"] for one in self.root.messages(recipient="shop")]
 
+    def test_an_event_is_seen_before_any_worker(self):
+        (queue,) = self.root.ok("GET", "/queues")["queues"]
+        self.assertEqual((queue["queue"], queue["ready"]), ("shop", 1))
+        for name in ("first", "@hook:shop/first"):
+            for words in (("job", "shop", name), ("messages", "--id", name)):
+                self.assertIn('"msg_id":"first"', run_dsmsg(self.root, *words, "--json").stdout)
+
     def test_a_hook_outlasts_a_restart_an_emptied_node_and_the_closing(self):
         self.assertTrue(self.root.ok("GET", "/whoami")["open"])
         self.cluster.restart_all()
