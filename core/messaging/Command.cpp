@@ -138,6 +138,12 @@ CommandRules rulesOf(std::string_view command)
     return rulesOfVersion(readHead(reader).value_or(Head()).version);
 }
 
+bool allowsDowngrade(std::string_view command)
+{
+    CborReader reader(command);
+    return readHead(reader).value_or(Head()).version <= formatsOf(Release::V1_0).command;
+}
+
 bool beginsWithRemoval(std::string_view command)
 {
     CborReader reader(command);

@@ -6,6 +6,7 @@
 
 #include "core/messaging/Command.h"
 #include "core/messaging/compat/CommandVersions.h"
+#include "core/storage/files/Seals.h"
 #include "core/storage/repair/Verify.h"
 #include "core/storage/sqlite/Database.h"
 #include "core/storage/state/StateStore.h"
@@ -272,6 +273,41 @@ private Q_SLOTS:
         reading->rollback();
         stores.settle();
         QCOMPARE(stores.files().size(), 1);
+    }
+
+    void sealsBringBackWhatAPowerCutTookFromTheLog()
+    {
+        Stores stores;
+        stores.form();
+        const auto entry = [](std::uint64_t index) { // that of release 1.0 gets no seal
+            return makeEntry(
+                index, 1,
+                messaging::encodeBatch(std::array{largeMessage(index)}, {}, {},
+                                       formatsOf(index < 5 ? Release::V1_1 : Release::V1_0).command));
+        };
+        for (std::uint64_t index = 2; index <= 5; ++index) {
+            raft::Write write;
+            write.entries = {entry(index)};
+            QVERIFY(stores.log->write({&write, 1}).ok());
+        }
+        stores.close();
+        stores.harm("raft.db", QStringLiteral("DELETE FROM entry WHERE log_index > 2"));
+        QCOMPARE(stores.firstProblem(), std::string());
+        stores.open();
+        QVERIFY(*stores.log->read(LogIndex(4), LogIndex(4), 0).value().front() == *entry(4));
+        QCOMPARE(stores.log->takeRestored().lastIndex, LogIndex(4));
+
+        const raft::Write truncation = makeWrite(2, {}, 4);
+        QVERIFY(stores.log->write({&truncation, 1}).ok());
+        stores.close();
+        stores.open();
+        QCOMPARE(stores.log->takeRestored().lastIndex, LogIndex(3));
+    }
+
+    void aSealKeepsItsForm()
+    {
+        const std::string seal = sealOf(*makeEntry(5, 2, std::string(4079, 'x')), Term(3));
+        QCOMPARE(QByteArray::fromStdString(seal).toHex(), "000500000000000000ef0f00009fda3074");
     }
 
     void aTruncatedEntryIsNotTakenForItsSuccessor()

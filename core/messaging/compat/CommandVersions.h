@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string_view>
 
 namespace dsmsg::messaging {
 
@@ -19,5 +20,8 @@ inline constexpr std::uint64_t jobsVersion = 12;
 inline constexpr std::uint64_t stampedVersion = 14;
 /// The state indexes topics, and the queue of a shared subscription ends with its last member.
 inline constexpr std::uint64_t topicsVersion = 17;
+
+/// False once a cluster is upgraded, so that none of its nodes can go back to release 1.0.
+bool allowsDowngrade(std::string_view command);
 
 } // namespace dsmsg::messaging

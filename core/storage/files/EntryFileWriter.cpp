@@ -6,6 +6,7 @@
 
 #include <fcntl.h>
 
+#include "core/messaging/compat/CommandVersions.h"
 #include "core/storage/directory/DirectoryWatch.h"
 #include "core/storage/faults/FaultVfs.h"
 #include "core/storage/files/Seals.h"
@@ -84,7 +85,9 @@ Result<std::optional<FileExtent>> EntryFileWriter::append(const raft::Entry& ent
 
 bool EntryFileWriter::canSeal(const raft::Entry& entry) const
 {
-    return lastFiled_ && committed_.offset < settings_.fileBytes && takes(entry) && isSealable(entry);
+    // Release 1.0 does not look for seals after a power cut.
+    return lastFiled_ && committed_.offset < settings_.fileBytes && takes(entry) && isSealable(entry) &&
+           !messaging::allowsDowngrade(entry.data);
 }
 
 bool EntryFileWriter::seal(const raft::Entry& entry, Term nodeTerm)
