@@ -57,19 +57,23 @@ ApplyWorker::ApplyWorker(const storage::DataDirectory& directory, Settings setti
 
 ApplyWorker::~ApplyWorker() = default;
 
-Result<ApplyReport> ApplyWorker::open()
+Result<ApplyReport> ApplyWorker::open(const LostTail& lostTail)
 {
-    auto report = openState();
+    auto report = openState(lostTail);
     if (report)
         scrubTimer_.start(settings_.scrubInterval);
     return report;
 }
 
-Result<ApplyReport> ApplyWorker::openState()
+Result<ApplyReport> ApplyWorker::openState(const LostTail& lostTail)
 {
     auto opened = storage::StateStore::open(directory_);
     if (!opened)
         return opened.error();
+    if (lostTail) {
+        if (auto replayed = storage::replayTail(lostTail((*opened)->applied().index), **opened); !replayed)
+            return replayed.error();
+    }
     auto reader = storage::openMessageReader(directory_);
     if (!reader)
         return reader.error();
@@ -137,6 +141,9 @@ void ApplyWorker::applyPending()
         return waitForSpace();
     if (!applied)
         return fail(applied.error());
+    const messaging::Tail& tail = state_->machine().tail();
+    if (tail.newest())
+        tailNote_.write(*tail.newest()->entry);
     pending_.erase(pending_.begin(), pending_.begin() + std::ssize(applied->entries));
     if (!pending_.empty() && !retryTimer_.isActive())
         retryTimer_.start(fullDiskRetry);
@@ -149,7 +156,6 @@ void ApplyWorker::applyPending()
     report.durable = store_->durableIndex();
     callbacks_.applied(std::move(report));
     tellProgress();
-    const messaging::Tail& tail = state_->machine().tail();
     if (!tail.newest() || tail.isLong() || isShortOfSpace_)
         commit();
     else if (!hadTail || !commitTimer_.isActive())

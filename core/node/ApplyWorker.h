@@ -23,6 +23,7 @@
 #include "core/replica/Ports.h"
 #include "core/storage/snapshots/SnapshotStaging.h"
 #include "core/storage/state/StateStore.h"
+#include "core/storage/state/TailNote.h"
 
 namespace dsmsg::node {
 
@@ -61,8 +62,10 @@ public:
     ApplyWorker(const storage::DataDirectory& directory, Settings settings, Callbacks callbacks);
     ~ApplyWorker() override;
 
+    /// The entries that the previous process had applied after this one.
+    using LostTail = std::function<std::vector<raft::EntryPtr>(LogIndex stored)>;
     /// In the apply thread, before anything else.
-    Result<ApplyReport> open();
+    Result<ApplyReport> open(const LostTail& lostTail);
 
     // In the apply thread, by queued call.
     void apply(std::vector<raft::EntryPtr> entries);
@@ -109,7 +112,7 @@ private:
     void scrub();
     Result<std::vector<RecentDelivery>> readRecent();
     void tellRecent();
-    Result<ApplyReport> openState();
+    Result<ApplyReport> openState(const LostTail& lostTail = {});
     void fail(const Error& error);
 
     const storage::DataDirectory& directory_;
@@ -137,6 +140,7 @@ private:
     RemovalBrake brake_{settings_.reserveBytes};
     QTimer retryTimer_{this}; ///< while entries wait for room
     QTimer commitTimer_{this}; ///< while the state has a tail
+    storage::TailNote tailNote_{directory_};
     bool isShortOfSpace_ = false;
     Instant reclaimsAt_{};    ///< reclaim() is not retried before this
 };

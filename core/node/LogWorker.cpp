@@ -7,6 +7,7 @@
 #include "core/node/DiskWork.h"
 
 Q_LOGGING_CATEGORY(lcLog, "dsmsg.log")
+#include "core/storage/state/TailNote.h"
 
 namespace dsmsg::node {
 
@@ -58,6 +59,11 @@ Result<raft::Restored> LogWorker::open()
         return opened.error();
     store_ = std::move(*opened);
     return store_->takeRestored();
+}
+
+std::vector<raft::EntryPtr> LogWorker::appliedAfter(LogIndex stored)
+{
+    return storage::TailNote(directory_).entriesAfter(stored, *store_);
 }
 
 void LogWorker::write(std::vector<raft::Write> writes)

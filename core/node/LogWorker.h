@@ -44,6 +44,8 @@ public:
 
     /// In the log thread, before anything else.
     Result<raft::Restored> open();
+    /// See storage::TailNote.
+    std::vector<raft::EntryPtr> appliedAfter(LogIndex stored);
 
     // In the log thread, by queued call.
     void write(std::vector<raft::Write> writes);

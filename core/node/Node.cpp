@@ -155,7 +155,10 @@ Result<void> Node::startUp()
     const std::uint64_t logBytes = directory_->usage().log;
     if (auto completed = storage::completeInstall(*directory_, restored->base); !completed)
         return completed.error();
-    auto applied = runIn(apply_.get(), [this] { return apply_->open(); });
+    const auto lostTail = [this](LogIndex stored) {
+        return runIn(log_.get(), [&] { return log_->appliedAfter(stored); });
+    };
+    auto applied = runIn(apply_.get(), [&] { return apply_->open(lostTail); });
     if (!applied)
         return applied.error();
     if (auto belongs = checkBelongs(*restored, applied->state.index); !belongs)

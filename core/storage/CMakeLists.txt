@@ -36,6 +36,7 @@ dsmsg_layer(storage WITHOUT_MOC
        repair/VerifyState.cpp
        snapshots/Backup.cpp snapshots/Backup.h
        sqlite/Migrations.cpp sqlite/Migrations.h
+       state/TailNote.cpp state/TailNote.h
        tables/RetentionTable.cpp tables/RetentionTable.h tables/TokenTable.cpp tables/TokenTable.h
   DEPENDS dsmsg_base dsmsg_raft dsmsg_messaging Qt6::Core Qt6::Sql)
 # Fault injection: a VFS of our own in the library that Qt's driver loads too.

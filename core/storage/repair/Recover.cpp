@@ -13,6 +13,7 @@
 #include "core/storage/repair/SoleMember.h"
 #include "core/storage/snapshots/SnapshotInstall.h"
 #include "core/storage/state/StateStore.h"
+#include "core/storage/state/TailNote.h"
 
 namespace dsmsg::storage {
 
@@ -121,7 +122,8 @@ struct AppliedSoFar
     messaging::Access access;
 };
 
-Result<AppliedSoFar> appliedState(const DataDirectory& directory, const raft::Restored& log)
+Result<AppliedSoFar> appliedState(const DataDirectory& directory, LogStore& logStore,
+                                  const raft::Restored& log)
 {
     if (auto completed = completeInstall(directory, log.base); !completed)
         return completed.error();
@@ -132,6 +134,9 @@ Result<AppliedSoFar> appliedState(const DataDirectory& directory, const raft::Re
         return Error{Error::Kind::Corrupt,
                      "The state has applied entry " + std::to_string((*store)->applied().index.value) +
                          ", but the log ends at entry " + std::to_string(log.lastIndex.value)};
+    const auto tail = TailNote(directory).entriesAfter((*store)->applied().index, logStore);
+    if (auto replayed = replayTail(tail, **store); !replayed)
+        return replayed.error();
     const auto tokens = (*store)->tokens();
     if (!tokens)
         return tokens.error();
@@ -225,7 +230,7 @@ Result<RecoveredNode> recoverAsSoleMember(const QString& dataDirectory, const st
         (former->voterSlots() > 1 || former->joint() || !former->isVoter((*directory)->server())))
         return Error{Error::Kind::Invalid,
                      "acknowledged messages may be lost; add --i-accept-loss to accept that"};
-    auto applied = appliedState(**directory, restored);
+    auto applied = appliedState(**directory, **log, restored);
     if (!applied)
         return applied.error();
     const auto found = tokensAtEnd(**log, restored.lastIndex, *applied);
