@@ -157,6 +157,23 @@ class EntryFilesTest : public QObject
 {
     Q_OBJECT
 
+    /// Writes entries 2 to 4, and leaves a row only for the first. Returns the last.
+    static raft::EntryPtr loseTheRowsOfLoneEntries(Stores& stores, Release release)
+    {
+        stores.form();
+        raft::Write write;
+        for (std::uint64_t index = 2; index <= 4; ++index) {
+            write.entries = {makeEntry(
+                index, 1,
+                messaging::encodeBatch(std::array{largeMessage(index)}, {}, {}, formatsOf(release).command))};
+            const bool written = stores.log->write({&write, 1}).ok();
+            DSMSG_ASSERT(written, "the log takes the entry");
+        }
+        stores.close();
+        stores.harm("raft.db", QStringLiteral("DELETE FROM entry WHERE log_index > 2"));
+        return write.entries.front();
+    }
+
 private Q_SLOTS:
     void aLargeEntryIsInNeitherDatabase()
     {
@@ -275,26 +292,20 @@ private Q_SLOTS:
         QCOMPARE(stores.files().size(), 1);
     }
 
+    void anEntryThatTheReleaseBeforeMayOpenGetsNoSeal()
+    {
+        Stores stores;
+        loseTheRowsOfLoneEntries(stores, Release::V1_0);
+        QVERIFY(!stores.firstProblem().empty());
+    }
+
     void sealsBringBackWhatAPowerCutTookFromTheLog()
     {
         Stores stores;
-        stores.form();
-        const auto entry = [](std::uint64_t index) { // that of release 1.0 gets no seal
-            return makeEntry(
-                index, 1,
-                messaging::encodeBatch(std::array{largeMessage(index)}, {}, {},
-                                       formatsOf(index < 5 ? Release::V1_1 : Release::V1_0).command));
-        };
-        for (std::uint64_t index = 2; index <= 5; ++index) {
-            raft::Write write;
-            write.entries = {entry(index)};
-            QVERIFY(stores.log->write({&write, 1}).ok());
-        }
-        stores.close();
-        stores.harm("raft.db", QStringLiteral("DELETE FROM entry WHERE log_index > 2"));
+        const raft::EntryPtr last = loseTheRowsOfLoneEntries(stores, Release::V1_1);
         QCOMPARE(stores.firstProblem(), std::string());
         stores.open();
-        QVERIFY(*stores.log->read(LogIndex(4), LogIndex(4), 0).value().front() == *entry(4));
+        QVERIFY(*stores.log->read(LogIndex(4), LogIndex(4), 0).value().front() == *last);
         QCOMPARE(stores.log->takeRestored().lastIndex, LogIndex(4));
 
         const raft::Write truncation = makeWrite(2, {}, 4);

@@ -53,6 +53,17 @@ class TestJobSamples : public QObject
         QCOMPARE(toText(machine.access()->named("root")->grants.back()), "deliver");
     }
 
+    /// Job 2 is leased by its own entry. Message 5 is in a batch of MQTT that follows another.
+    static void verifyRounds(StateFixture& fixture)
+    {
+        fixture.reopen();
+        StateMachine machine(fixture.store());
+        QVERIFY(machine.load().ok());
+        const JobLedger& ledger = machine.queues().ledger();
+        QVERIFY(ledger.job(*ledger.find("q"), Seq(2)).value().state == JobState::Leased);
+        QCOMPARE(machine.applied().lastSeq, Seq(5));
+    }
+
     static void applyCommands(const char* file, void (*verify)(StateFixture&))
     {
         StateFixture fixture;
@@ -79,6 +90,7 @@ private Q_SLOTS:
     {
         applyCommands("jobs-commands.hex", verifySample);
         applyCommands("endpoints-commands.hex", verifyEndpoint);
+        applyCommands("rounds-commands.hex", verifyRounds);
     }
 
     void aStoredSnapshotIsInstalled()

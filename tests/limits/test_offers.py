@@ -1,0 +1,50 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A job for a waiting worker is stored and leased by one entry, and is a job like any other."""
+
+from bounded import LimitTest
+
+
+class Offers(LimitTest):
+    def setUp(self):
+        self.start("--ordering-window", "600000")  # so that no entry is one of a delivery
+        self.send("old")  # the first job of a queue gets no offer
+        self.settle("q", self.take("q", wait=5))
+
+    def waiting_worker(self, name, node=None, **more):
+        line = self.held(node=node)
+        line.write(("POST", "/queue/q/take", {"wait": 20, "lease": 600, "worker": name, **more}))
+        self.ok("POST", "/queue/q/take", {"wait": 0.1}, node=node)  # waits behind that one
+        return line
+
+    def send(self, name):
+        return self.ok("POST", "/send", {"recipient": "q", "msg_id": name, "payload": name})
+
+    def entries(self):
+        return self.ok("GET", "/status")["commit_index"]
+
+    def test_one_entry_holds_a_lease_that_outlives_all_nodes(self):
+        jobs = []
+        for name, node in (("near", self.leader), ("far", self.followers[0])):
+            worker = self.waiting_worker(name, node)
+            before = self.entries()
+            seq = self.send(name)["seq"]
+            jobs += worker.read().body["messages"]
+            self.assertEqual((jobs[-1]["seq"], jobs[-1]["payload"]), (seq, name))
+            self.assertEqual(self.entries(), before + 1)
+        self.restart_all()
+        self.assertEqual(self.take("q"), [])
+        self.assertEqual(self.ok("GET", "/queue/q")["leased"], 2)
+        self.settle("q", jobs)
+        self.assertEqual(self.ok("GET", "/queue/q")["leased"], 0)
+
+    def test_a_duplicate_or_a_pause_gives_no_job_and_a_lease_ends(self):
+        worker = self.waiting_worker("slow", lease=1)
+        self.send("old")
+        self.send("new")
+        self.assertEqual([job["msg_id"] for job in worker.read().body["messages"]], ["new"])
+        self.assertEqual([job["attempt"] for job in self.take("q", wait=20)], [2])
+
+        self.waiting_worker("idle")
+        self.ok("PUT", "/queue/q", {"paused": True})
+        self.send("held")
+        self.assertEqual(self.ok("GET", "/queue/q")["ready"], 1)
