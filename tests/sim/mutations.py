@@ -29,7 +29,7 @@ SCENARIOS = [("suites_sim", "Scenarios" + subject) for subject in (
         "replica", "forwarding", "request_forwarding", "queue_dispatcher", "queue_limits", "queue_numbers", "queue_policies",
         "queue_turns", "refused_turn", "dropping")] + [
     ("suites_storage", "entry_files"), ("suites_storage", "faulty_disk"),
-    ("suites_storage", "forgetting")]
+    ("suites_storage", "forgetting"), ("suites_storage", "tail")]
 
 
 def prepare(source: pathlib.Path, build: pathlib.Path) -> pathlib.Path:
