@@ -12,7 +12,7 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 TARGETS = {"first_message": ["dsmsg-node", "dsmsg"], "everything": ["all"]}
-sys.path.append(str(HERE.parent / "support/python"))
+sys.path += [str(HERE.parent / folder) for folder in ("support/python", "teams")]
 
 
 def counts_of(guard: str, build: Path) -> dict[str, float]:
@@ -20,6 +20,9 @@ def counts_of(guard: str, build: Path) -> dict[str, float]:
     if guard == "instructions":
         from instructions import instructions
         return instructions(build / "bin")
+    if guard == "bytes_written":
+        from writes import writes
+        return writes(build)
     from compile_cost import compile_cost
     return compile_cost(build, TARGETS[guard])
 
