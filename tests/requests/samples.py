@@ -162,7 +162,8 @@ class Samples:
             "PUT /queue/{name}/schedules": lambda: {"body": self._schedule(rich)},
             "DELETE /queue/{name}/schedules": lambda: {"query": self._scheduled(name)},
             "POST /endpoints": lambda: {"body": endpoint},
-            **{"GET /endpoints/{name}" + end: of_endpoint() for end in ("", "/secret", "/attempts")},
+            **{"GET /endpoints/{name}" + end: of_endpoint()
+               for end in ("", "/secret", "/attempts")},
             "PUT /endpoints/{name}": of_endpoint(body={"paused": False}),
             "DELETE /endpoints/{name}": of_endpoint(),
             "POST /endpoints/{name}/rotate": of_endpoint(body={}),

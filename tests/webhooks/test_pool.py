@@ -156,7 +156,8 @@ class Replaying(PoolTest):
         self.assertEqual([(one["state"], one["answer"]) for one in failed], [
             ("delayed", {"status": 500, "duration": 0.25, "body": "C"}),
             ("dead", {"status": 500, "duration": 0.25, "body": "B"})])
-        for asked, words in (({"failed": True}, "bc"), ({"id": f"@shop%252F1/{self.name}%2Ea"}, "a"),
+        for asked, words in (({"failed": True}, "bc"),
+                             ({"id": f"@shop%252F1/{self.name}%2Ea"}, "a"),
                              ({"since": 0}, "abcd"), ({"since": failed[1]["ended"]}, "cd"),
                              ({"since": 0, "until": failed[1]["ended"]}, "ab")):
             self.assertEqual(self.ask("POST", "/replay", asked)["replayed"], len(words), asked)
