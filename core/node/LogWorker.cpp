@@ -5,9 +5,9 @@
 
 #include "core/node/Damage.h"
 #include "core/node/DiskWork.h"
+#include "core/storage/state/TailNote.h"
 
 Q_LOGGING_CATEGORY(lcLog, "dsmsg.log")
-#include "core/storage/state/TailNote.h"
 
 namespace dsmsg::node {
 

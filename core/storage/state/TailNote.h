@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The file `tail` names the last entry that was applied in memory (messaging/Tail.h). So a node that was
 // killed has all that it has shown, also if no leader tells it what is committed. The note is not synced, and
