@@ -2,6 +2,7 @@
 """A job for a waiting worker is stored and leased by one entry, and is a job like any other."""
 
 from bounded import LimitTest
+from mqtt_session import open_session
 
 
 class Offers(LimitTest):
@@ -48,3 +49,14 @@ class Offers(LimitTest):
         self.ok("PUT", "/queue/q", {"paused": True})
         self.send("held")
         self.assertEqual(self.ok("GET", "/queue/q")["ready"], 1)
+
+    def test_it_does_not_overtake_a_job_from_mqtt(self):
+        device = self.enterContext(open_session(self.cluster.nodes[self.leader].port, "device", ""))
+        sender = self.held()
+        for _ in range(10):
+            worker = self.waiting_worker("only")
+            device.sendall(b"\x30\4\0\1qx")  # PUBLISH to q
+            sender.ask("POST", "/send", {"recipient": "q", "payload": "by HTTP"})
+            first, second = worker.read().body["messages"] + self.take("q", wait=20)
+            self.assertLess(first["seq"], second["seq"])
+            self.settle("q", [first, second])

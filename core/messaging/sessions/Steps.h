@@ -144,6 +144,12 @@ struct Step
                  steps::Progress, steps::Disconnect, steps::Stop>
         what;
 
+    /// It changes no session's connection or subscriptions.
+    bool isPlain() const
+    {
+        return std::holds_alternative<steps::Publish>(what) || std::holds_alternative<steps::Release>(what) ||
+               std::holds_alternative<steps::Progress>(what);
+    }
     bool operator==(const Step&) const = default;
 };
 

@@ -14,6 +14,10 @@ public:
     virtual std::vector<messaging::Order> offer(std::span<const messaging::Message> messages) = 0;
     /// Follows each offer() at once. Null: the log has refused the entry.
     virtual void proposed(const raft::Proposed* at) = 0;
+    /// The entry `at` stores these messages without an offer. No later offer overtakes them.
+    virtual void bypass(std::span<const messaging::Message> messages, LogIndex at) = 0;
+    /// The same for an entry whose recipients are known only when it is applied.
+    virtual void bypassAll(LogIndex at) = 0;
 
 protected:
     ~Offering() = default;

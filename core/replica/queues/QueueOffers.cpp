@@ -129,6 +129,12 @@ void Queues::proposed(const raft::Proposed* at)
     passing_.clear();
 }
 
+void Queues::bypass(std::span<const messaging::Message> messages, LogIndex at)
+{
+    for (const messaging::Message& message : messages)
+        outdatedBefore(message.recipient) = at;
+}
+
 void Queues::answerOffers(const messaging::AppliedEntry& entry)
 {
     if (entry.index > lastOffer_)

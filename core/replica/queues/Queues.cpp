@@ -335,8 +335,7 @@ void Queues::propose(const std::shared_ptr<Round>& round)
         settled(round, refused);
         return;
     }
-    for (const messaging::Message& message : messages)
-        outdatedBefore(message.recipient) = at->index;
+    bypass(messages, at->index);
     for (const QueueRequest& request : round->requests) {
         if (!std::holds_alternative<TakeJobs>(request) && !std::holds_alternative<SettleJobs>(request))
             outdatedBefore(queueOf(request)) = at->index;

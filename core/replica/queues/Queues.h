@@ -73,6 +73,8 @@ public:
 
     std::vector<messaging::Order> offer(std::span<const messaging::Message> messages) override;
     void proposed(const raft::Proposed* at) override;
+    void bypass(std::span<const messaging::Message> messages, LogIndex at) override;
+    void bypassAll(LogIndex at) override { outdated_.fill(at); }
 
     void leadershipLost() override;
     void leadershipChanged() override { tend_ = leadership_.leads(); }

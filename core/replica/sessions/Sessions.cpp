@@ -130,6 +130,7 @@ void Sessions::propose(std::uint64_t id, UnixTime at)
         markAsOfMqtt(draft);
         messages.push_back(messageOf(std::move(draft), at, correction));
     }
+    const bool mayPublishWills = !std::ranges::all_of(batch.steps, &messaging::Step::isPlain);
     // With a full disk clients still connect and read.
     std::vector<messaging::Order> orders;
     orders.emplace_back(std::exchange(batch, {batch.run}));
@@ -141,6 +142,8 @@ void Sessions::propose(std::uint64_t id, UnixTime at)
     }
     if (const auto* why = std::get_if<Unavailable>(&proposed))
         return answer(id, Error{Error::Kind::Busy, why->reason});
+    const LogIndex index = std::get<raft::Proposed>(proposed).index;
+    mayPublishWills ? offering_.bypassAll(index) : offering_.bypass(messages, index);
     await(std::get<raft::Proposed>(proposed),
           [this, id](const Result<const messaging::AppliedEntry*>& entry) {
               entry ? report(id) : answer(id, entry.error());
@@ -248,6 +251,7 @@ void Sessions::proposeUpkeep(UnixTime at)
     const auto proposed = leadership_.propose({order});
     upkeepInLog_ = proposed.has_value();
     if (proposed) {
+        offering_.bypassAll(proposed->index); // it may publish wills
         await(*proposed,
               [this, steps, retimes = order.retimes](const Result<const messaging::AppliedEntry*>& entry) {
                   upkeepInLog_ = false;

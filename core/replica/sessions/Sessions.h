@@ -15,12 +15,13 @@ namespace dsmsg::replica {
 class Sessions final : public Part
 {
 public:
-    Sessions(Engine& engine, Leadership& leadership, Orders& orders, Writes& writes, Timekeeper& time,
-             const Settings& settings)
+    Sessions(Engine& engine, Leadership& leadership, Orders& orders, Writes& writes, Offering& offering,
+             Timekeeper& time, const Settings& settings)
         : engine_(engine)
         , leadership_(leadership)
         , orders_(orders)
         , writes_(writes)
+        , offering_(offering)
         , time_(time)
         , settings_(settings)
     {
@@ -61,6 +62,7 @@ private:
     Leadership& leadership_;
     Orders& orders_;
     Writes& writes_;
+    Offering& offering_;
     Timekeeper& time_;
     const Settings& settings_;
     messaging::SessionOutlook outlook_;

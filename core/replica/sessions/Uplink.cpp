@@ -33,13 +33,6 @@ bool isWritten(const messaging::SessionSteps& batch)
     return batch.number == 0 || !batch.steps.empty();
 }
 
-bool isPlainStep(const messaging::Step& step)
-{
-    return std::holds_alternative<messaging::steps::Publish>(step.what) ||
-           std::holds_alternative<messaging::steps::Release>(step.what) ||
-           std::holds_alternative<messaging::steps::Progress>(step.what);
-}
-
 } // namespace
 
 std::size_t Uplink::add(messaging::Step step, std::optional<Draft> message, std::uint64_t party)
@@ -105,7 +98,7 @@ const ExchangeSessions* Uplink::next(Instant now)
         due = &flights_.emplace_back(Flight{gather()});
         const messaging::SessionSteps& batch = due->request.batch;
         due->isPlain = !batch.steps.empty() && due->request.unstored.messages.empty() &&
-                       std::ranges::all_of(batch.steps, isPlainStep);
+                       std::ranges::all_of(batch.steps, &messaging::Step::isPlain);
         nextNumber_ += isWritten(batch) ? 1U : 0U;
     }
     if (due == nullptr)
