@@ -74,16 +74,18 @@ void parts(auto& io, A<Redirected> auto& redirected) { items(io, redirected.lead
 void parts(auto& io, A<Error> auto& v) { record(io, v.kind, v.text, v.code); }
 void parts(auto& io, A<messaging::StoredMessage> auto& v) { record(io, v.message, v.seq, v.term, v.index, v.delivery, v.late); }
 
-inline void parts(Out& out, const std::shared_ptr<const messaging::StoredMessage>& stored)
+template <class T>
+void parts(Out& out, const std::shared_ptr<const T>& shared)
 {
-    out.item(*stored);
+    out.item(*shared);
 }
 
-inline void parts(In& in, std::shared_ptr<const messaging::StoredMessage>& stored)
+template <class T>
+void parts(In& in, std::shared_ptr<const T>& shared)
 {
-    const auto read = std::make_shared<messaging::StoredMessage>();
+    const auto read = std::make_shared<T>();
     in.item(*read);
-    stored = read;
+    shared = read;
 }
 
 void parts(auto& io, A<LeasedMessage> auto& v) { record(io, v.message, v.lease.seq, v.lease.number, v.attempt, v.until, v.expires, v.allowed, v.lease.endpoint, v.endpoint); }

@@ -26,7 +26,8 @@ struct ExchangeSessions
 {
     using Answer = FromLeader<ExchangedSessions>;
     messaging::SessionSteps batch;
-    std::vector<Draft> messages{};       ///< one for each step that publishes
+    /// One for each step that publishes. Shared, because each layer keeps the request for a retry.
+    std::shared_ptr<const std::vector<Draft>> messages = std::make_shared<const std::vector<Draft>>();
     std::vector<std::uint64_t> wanted{}; ///< connections whose sessions the report is to have
     messaging::UnstoredBatch unstored{};
     std::uint64_t unstoredKnown = 0; ///< the fingerprint of the topics that the node has

@@ -125,8 +125,8 @@ void Sessions::propose(std::uint64_t id, UnixTime at)
         }
     }
     std::vector<messaging::Message> messages;
-    messages.reserve(open->second.request.messages.size());
-    for (Draft& draft : std::exchange(open->second.request.messages, {})) {
+    messages.reserve(open->second.request.messages->size());
+    for (Draft draft : *open->second.request.messages) {
         markAsOfMqtt(draft);
         messages.push_back(messageOf(std::move(draft), at, correction));
     }

@@ -49,7 +49,9 @@ ExchangeSessions Uplink::gather()
     ExchangeSessions request{{run_, nextNumber_}};
     std::vector<std::uint64_t> publishers;
     request.batch.steps.reserve(std::min(waitingBytes_, uplinkBytesMax) / usualStepBytes);
-    request.messages.reserve(request.batch.steps.capacity());
+    const auto messages = std::make_shared<std::vector<Draft>>();
+    messages->reserve(request.batch.steps.capacity());
+    request.messages = messages;
     std::size_t bytes = 0;
     for (; nextNumber_ != 0 && !waiting_.empty(); waiting_.pop()) {
         Waiting& next = waiting_.front();
@@ -65,7 +67,7 @@ ExchangeSessions Uplink::gather()
             wanted_.erase(connection);
         if (next.message) {
             publishers.push_back(connection);
-            request.messages.push_back(std::move(*next.message));
+            messages->push_back(std::move(*next.message));
         }
         request.batch.steps.push_back(std::move(next.step));
     }
