@@ -24,6 +24,12 @@ std::optional<Seq> Tail::find(const IdHash& id) const
     return found != ids_.end() ? std::optional(found->second) : std::nullopt;
 }
 
+bool Tail::hasExpiries() const
+{
+    return std::ranges::any_of(entriesUpTo(newest_.get()),
+                               [](const TailEntry* entry) { return !entry->batch.expiries.empty(); });
+}
+
 std::size_t Tail::weightOf(const TailEntry& entry)
 {
     constexpr std::size_t ofEntry = 4096;

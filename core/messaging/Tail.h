@@ -65,6 +65,8 @@ public:
     std::optional<Seq> find(const IdHash& id) const;
     /// Further entries would save little by sharing its commit.
     bool isLong() const { return weight_ >= longWeight; }
+    /// Whether one of its messages has a ttl.
+    bool hasExpiries() const;
     bool hasRoomFor(const TailEntry& entry) const { return weight_ + weightOf(entry) <= 2 * longWeight; }
 
     void add(std::shared_ptr<TailEntry> entry);

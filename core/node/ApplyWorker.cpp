@@ -18,7 +18,7 @@ namespace {
 
 constexpr std::size_t recentMax = 5;
 constexpr std::chrono::milliseconds recentPause{100};
-constexpr std::chrono::milliseconds commitPause{1000};
+constexpr std::chrono::milliseconds commitPause{5000};
 constexpr std::chrono::milliseconds spaceLook{1000};
 
 Instant bootTime()

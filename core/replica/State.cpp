@@ -108,7 +108,12 @@ Result<messaging::RetentionScan::Found> State::findRemovals(UnixTime now, Durati
 
 Result<State::Removals> State::removals(UnixTime now, Duration mqttKeep, UnixTime stamp)
 {
-    if (auto committed = tryToCommit(); !committed)
+    const auto rules = store_.rules();
+    if (!rules)
+        return rules.error();
+    // Rules and ttl go by what the store has.
+    if (auto committed = !rules->empty() || machine_.tail().hasExpiries() ? tryToCommit() : Result<void>();
+        !committed)
         return committed.error();
     auto found = findRemovals(now, mqttKeep, stamp);
     if (!found)

@@ -111,7 +111,7 @@ private:
     Result<bool> upkeep(std::size_t budget);
     Result<messaging::RetentionScan::Found> findRemovals(UnixTime now, Duration mqttKeep, UnixTime stamp);
 
-    const messaging::Store& store_;
+    messaging::Store& store_;
     messaging::MessageReader& reader_;
     messaging::StateMachine machine_;
     Admission admission_;
