@@ -70,10 +70,6 @@ Result<ApplyReport> ApplyWorker::openState(const LostTail& lostTail)
     auto opened = storage::StateStore::open(directory_);
     if (!opened)
         return opened.error();
-    if (lostTail) {
-        if (auto replayed = storage::replayTail(lostTail((*opened)->applied().index), **opened); !replayed)
-            return replayed.error();
-    }
     auto reader = storage::openMessageReader(directory_);
     if (!reader)
         return reader.error();
@@ -84,6 +80,13 @@ Result<ApplyReport> ApplyWorker::openState(const LostTail& lostTail)
         settings_.answerBudget, &directory_.tail());
     if (auto loaded = state_->load(); !loaded)
         return loaded.error();
+    if (lostTail) {
+        // Into memory, so that a full disk hides none of it.
+        const auto replayed = state_->apply(lostTail(store_->applied().index), [] { return false; });
+        if (!replayed && replayed.error().kind != Error::Kind::DiskFull)
+            return replayed.error();
+        commitTimer_.start(0);
+    }
     auto recent = readRecent();
     if (!recent)
         return recent.error();
@@ -343,9 +346,15 @@ void ApplyWorker::readPiece(const replica::PieceRequest& request)
     callbacks_.pieceRead(std::move(*piece));
 }
 
-Result<std::string> ApplyWorker::readForBackup(std::uint64_t position, std::uint64_t reading)
+Result<std::string> ApplyWorker::readForBackup(const ReadState& piece)
 {
-    return backups_.read(position, reading);
+    if (piece.isFresh)
+        commit();
+    if (piece.isFresh && state_ && state_->machine().tail().newest())
+        return Error{Error::Kind::DiskFull,
+                     "the disk of this node is full, so its backup would lack the newest messages. Free some "
+                     "space, name another node, or take the rest with dsmsg backup --local"};
+    return backups_.read(piece.after.value, piece.reading);
 }
 
 void ApplyWorker::setProgressSink(std::function<void(const Progress&)> sink)

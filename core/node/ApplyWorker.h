@@ -76,7 +76,7 @@ public:
     void storePiece(const raft::SnapshotChunk& piece);
     void dropStaged(const std::function<void()>& done);
     void install(LogIndex index);
-    Result<std::string> readForBackup(std::uint64_t position, std::uint64_t reading);
+    Result<std::string> readForBackup(const ReadState& piece);
     /// Hears of every change of the state from now on, and at once how it stands.
     void setProgressSink(std::function<void(const Progress&)> sink);
     void noteTime(const timesync::ProvenTime::Note& note);

@@ -103,9 +103,7 @@ void RaftDriver::handle(const ReadState& piece, const replica::AnswerTo<ReadStat
 {
     if (replica_.stopped())
         return answer(Error{Error::Kind::Refused, replica_.whyStopped()});
-    inApply([piece, answer](ApplyWorker& apply) {
-        answer(apply.readForBackup(piece.after.value, piece.reading));
-    });
+    inApply([piece, answer](ApplyWorker& apply) { answer(apply.readForBackup(piece)); });
 }
 
 void RaftDriver::handle(const FindId& id, const replica::AnswerTo<FindId>& answer)

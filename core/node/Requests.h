@@ -87,6 +87,7 @@ struct ReadState
     Seq after;
     std::uint64_t reading =
         0; ///< the same for all pieces of a backup; 0: the client is of an earlier version
+    bool isFresh = false; ///< fail rather than leave out what a full disk has no room for
 };
 
 /// The seq that this msg_id was given here, however long ago; none when it is not applied here.

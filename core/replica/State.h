@@ -93,11 +93,11 @@ public:
     /// A piece of the state for a follower, of about `bytes` bytes.
     Result<raft::SnapshotRead> piece(const PieceRequest& request, std::size_t bytes);
 
-    /// The same for a backup, which cannot begin again.
+    /// The same for a backup, which cannot begin again. While the disk is full, it lacks the tail.
     Result<messaging::StateChunk> chunk(std::uint64_t position, std::size_t bytes,
                                         const messaging::SnapshotReader& reader)
     {
-        const auto committed = commit();
+        const auto committed = tryToCommit();
         return committed ? snapshots_.read(position, bytes, reader) : committed.error();
     }
     Result<const messaging::UnstoredTopics*> unstoredTopics() { return machine_.unstoredTopics(); }

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Nodes at the limits of their disk and their memory, and a bridge at that of the cluster."""
 
+import os
 import shutil
 import subprocess
 import tempfile
@@ -10,7 +11,7 @@ from pathlib import Path
 
 from cluster import PROGRAMS, Cluster, Node, await_that, environment_in
 from dsmsg import Client
-from operating import send, status
+from operating import dsmsg, send, status
 
 MB = 1 << 20
 RESERVE = "--disk-reserve-bytes", str(16 * MB), "--ordering-window", "200"
@@ -38,6 +39,31 @@ class Limits(unittest.TestCase):
         await_that(lambda: status(node)["kept"]["messages"] == kept * 3 // 4 + 1, seconds=60)
         await_that(lambda: status(node)["disk"]["sufficient"], lambda: status(node)["disk"])
         self.assertNotIn("wait to be applied", node.logged())
+
+    def test_a_node_that_was_killed_shows_all_on_a_full_disk(self):
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        node = Node(folder, "a", *RESERVE)
+        self.give_disk(node, 40)
+        self.enterContext(node).start()
+        node.await_ready()
+        for _ in range(21):
+            send(node, 1, "x" * 15_000)
+        node.kill()
+        with open(node.data / "other", "wb") as other:
+            os.posix_fallocate(other.fileno(), 0, shutil.disk_usage(node.data).free)
+        node.start()
+        node.await_ready("/status")
+        self.assertEqual(len(Client(node.url).request("GET", "/messages")["messages"]), 21)
+
+        def backup(*options):
+            return dsmsg(folder, "backup", "saved", "--node", node.url, "--timeout", "2", *options)
+
+        self.assertIn("--local", backup().stderr)
+        self.assertEqual(backup("--local").returncode, 0)
+        (folder / "saved").unlink()
+        (node.data / "other").unlink()
+        node.await_ready()
+        self.assertIn("21 messages", backup().stdout)
 
     def test_a_snapshot_that_does_not_fit_is_explained_and_tried_again(self):
         cluster = self.enterContext(Cluster(*RESERVE, "--on-follower", "forward"))

@@ -106,7 +106,8 @@ void readState(const Request& request, const Caller& caller)
     const auto reading = decodeCounter(query->find("reading").value_or("0"));
     if (!reading)
         return caller.refuse({400, "reading must be a whole number"});
-    caller.ask(node::ReadState{Seq(*after), *reading}, [](const Result<std::string>& chunk) {
+    const node::ReadState piece{Seq(*after), *reading, request.prefersFresh()};
+    caller.ask(piece, [](const Result<std::string>& chunk) {
         if (!chunk)
             return errorResponse(chunk.error());
         Response response;
