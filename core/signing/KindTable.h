@@ -65,9 +65,10 @@ inline constexpr std::array rows{
     Kind{.name = "gitlab", .proof = Proof::Plain,
          .signature = "header:x-gitlab-token", .digits = Digits::Text, .signs = "",
          .id = "header:idempotency-key"},
+    // The second id is that of Bitbucket Data Center.
     Kind{.name = "bitbucket",
          .signature = "header:x-hub-signature", .mark = "sha256=",
-         .id = "header:x-request-uuid", .keeps = "x-event-key"},
+         .id = "header:x-request-uuid|header:x-request-id", .keeps = "x-event-key"},
     Kind{.name = "telegram", .proof = Proof::Plain,
          .signature = "header:x-telegram-bot-api-secret-token", .digits = Digits::Text, .signs = "",
          .id = "json:update_id"},

@@ -117,6 +117,12 @@ class SendersTest(HookTest):
                 for header in set(self.headers(kind, b"")) - set(PLAIN.values()):
                     self.assertIn(header.lower(), stored[0]["headers"])
 
+    def test_bitbucket_data_center_has_another_header_for_the_id(self) -> None:
+        self.create("bitbucket.own")
+        for _ in range(2):
+            self.assert_status(self.post("bitbucket.own", {}, {"X-Request-Id": "r1"}), 200)
+        self.assertEqual(self.ids("bitbucket.own"), ["r1"])
+
     def test_equal_requests_of_a_hubspot_workflow_are_different_events(self) -> None:
         self.create("hubspot.flow")
         for _ in range(2):
