@@ -38,6 +38,9 @@ inline constexpr std::array woocommerce{
 /// For sources that do not promise a new time in a retry. Their ids are signed, so a replay is a duplicate.
 inline constexpr std::chrono::hours allRetries{48};
 
+inline constexpr std::string_view standardKeyAdvice =
+    "a secret of Standard Webhooks is whsec_ and base64. Copy it whole; if the source signs with the text of its secret, give that text in base64";
+
 inline constexpr std::array rows{
     Kind{.name = "github", .since = Release::V1_0,
          .signature = "header:x-hub-signature-256", .mark = "sha256=",
@@ -55,12 +58,16 @@ inline constexpr std::array rows{
     Kind{.name = "twilio", .since = Release::V1_0, .hash = "sha1", .hashSettings = "x-twilio-webhooks-signature-settings",
          .signature = "header:x-twilio-signature", .digits = Digits::Base64, .signs = "{url}{form}", .bodyHash = "bodySHA256",
          .id = "header:i-twilio-idempotency-token", .replies = twilio},
-    Kind{.name = "standard", .since = Release::V1_0, .keyDigits = Digits::Base64, .keyMark = "whsec_",
-         .keyAdvice = "a secret of Standard Webhooks is whsec_ and base64. Copy it whole; if the source signs with the text of its secret, give that text in base64",
+    Kind{.name = "standard", .since = Release::V1_0, .keyDigits = Digits::Base64, .keyMark = "whsec_", .keyAdvice = standardKeyAdvice,
          .signature = "header:webhook-signature", .separators = " ", .mark = "v1,", .digits = Digits::Base64,
          .signs = "{header:webhook-id}.{time}.{body}", .time = "header:webhook-timestamp",
          .id = "header:webhook-id"},
     Kind{.name = "hmac", .since = Release::V1_0, .separators = ", ", .digits = Digits::Any},
+    // The same as standard, but many handlers know only these names of the headers.
+    Kind{.name = "svix", .keyDigits = Digits::Base64, .keyMark = "whsec_", .keyAdvice = standardKeyAdvice,
+         .signature = "header:svix-signature", .separators = " ", .mark = "v1,", .digits = Digits::Base64,
+         .signs = "{header:svix-id}.{time}.{body}", .time = "header:svix-timestamp",
+         .id = "header:svix-id"},
     // X-Gitlab-Event-UUID is no id: events that cause each other share it.
     Kind{.name = "gitlab", .proof = Proof::Plain,
          .signature = "header:x-gitlab-token", .digits = Digits::Text, .signs = "",

@@ -34,12 +34,15 @@ void put(Outgoing& request, std::string_view places, const std::string& text)
     }
 }
 
-/// The source's own id stays, unless it is signed: then the receiver relies on it, and it must be ours.
+/// The source's own id stays, because handlers find repeats by it. A signed id is the same under its alias.
 void putId(const Kind& kind, Outgoing& request)
 {
-    if (!headerOf(kind.id).empty() &&
-        (kind.signs.find(kind.id) != std::string_view::npos || partsOf(request).firstAt(kind.id).empty()))
+    if (headerOf(kind.id).empty())
+        return;
+    if (const std::string own = partsOf(request).firstAt(kind.id); own.empty())
         put(request, kind.id, request.id);
+    else if (kind.signs.find(kind.id) != std::string_view::npos)
+        put(request, kind.id, own);
 }
 
 /// Completes the query of the request's url, and returns {url}.
@@ -100,9 +103,10 @@ Result<void> sign(std::string_view kind, std::span<const std::string> secrets, U
     if (!row.hasPublicKey())
         putSignatures(row, secrets, now, request);
     if (partsOf(request).firstAt(row.signature).empty())
-        return Error{Error::Kind::Invalid,
-                     "only an event that came with a signature of " + std::string(kind) +
-                         " can go out in that form; pass its headers on, or sign as standard"};
+        return Error{
+            Error::Kind::Invalid,
+            "only an event that came with a signature of " + std::string(kind) +
+                " can go out in that form, and no test event; pass its headers on, or sign as standard"};
     return {};
 }
 

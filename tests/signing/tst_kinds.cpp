@@ -61,6 +61,18 @@ private Q_SLOTS:
                 "sha256=a4771c39fbe90f317c7824e83ddef3caae9cb3d976c214ace1f2937e133263c9");
     }
 
+    void aHandlerOfSvixGetsItsHeadersAndTheIdOfItsSource()
+    {
+        Outgoing request = sample("{}");
+        request.headers = {{"webhook-id", "e1"}, {"svix-id", "msg_1"}, {"svix-signature", "v1,old"}};
+        Outgoing standard = request;
+        QVERIFY(signs("svix", {"whsec_bmV3"}, request) && verifies("svix", "whsec_bmV3", request));
+        QVERIFY(view(request).header("svix-id") == "msg_1");
+        QVERIFY(signs("standard", {"whsec_bmV3"}, standard));
+        QVERIFY(view(standard).header("svix-id") == "e1");
+        QVERIFY(view(standard).header("svix-signature") == view(standard).header("webhook-signature"));
+    }
+
     void aKeptQueryStaysAQuery()
     {
         Outgoing request = sample("{}");

@@ -33,7 +33,7 @@ bool mayBeFixed(const QString& lowerName)
 bool isPassedOn(const QString& lowerName, const QStringList& patterns)
 {
     static const QRegularExpression free(QStringLiteral(
-        R"(\A(?!content-|x-forwarded-|webhook-|svix-|accept|(forwarded|authorization|cookie|user-agent)\z)[a-z0-9_.-]+\z)"));
+        R"(\A(?!content-|x-forwarded-|webhook-|accept|(forwarded|authorization|cookie|user-agent)\z)[a-z0-9_.-]+\z)"));
     const auto covers = [&](const QString& pattern) {
         return pattern.endsWith(u'*') ? lowerName.startsWith(pattern.chopped(1).toLower())
                                       : lowerName == pattern.toLower();
