@@ -67,6 +67,10 @@ class Customers(PoolTest):
             self.answer([job])
             self.ask("PUT", "", {"overlap": 0})
 
+    def test_a_kind_with_one_signature_promises_no_overlap(self):
+        self.create(sign="github")
+        self.assertIsNone(self.ask("POST", "/rotate", {})["overlap_ends"])
+
     def test_the_audit_has_no_secret(self):
         self.create(url="https://a:HIDDEN@audited.example/HIDDEN?HIDDEN", headers={"a": "HIDDEN"},
                     secret="whsec_" + "HIDDEN" * 8)

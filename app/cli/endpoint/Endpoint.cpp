@@ -120,7 +120,7 @@ public:
         if (!await())
             return exitCode_;
         const QString end = timeCell(answer_, "overlap_ends");
-        return tellSecret(filled(end.isEmpty() ? "%1 has a new secret"
+        return tellSecret(filled(end.isEmpty() ? "%1 has a new secret; the previous one signs no more"
                                                : "%1 has a new secret; the previous one signs too until %2",
                                  name_, end));
     }

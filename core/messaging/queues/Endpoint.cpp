@@ -5,6 +5,7 @@
 
 #include "core/base/HeaderText.h"
 #include "core/messaging/queues/Jobs.h"
+#include "core/signing/Kind.h"
 #include "core/signing/Signer.h"
 
 namespace dsmsg::messaging {
@@ -46,6 +47,12 @@ const char* flawOfFixedHeader(std::string name, std::string_view value)
 std::string queueOfEndpoint(std::string_view name)
 {
     return std::string(endpointPrefix).append(name);
+}
+
+bool Endpoint::signsWithSeveral() const
+{
+    const signing::Kind* kind = signing::kindNamed(sign);
+    return kind != nullptr && !kind->separators.empty();
 }
 
 std::string Endpoint::encoded() const

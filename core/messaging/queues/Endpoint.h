@@ -42,6 +42,8 @@ struct Endpoint
     std::string owner{}; ///< the token by whose rights it reads; empty: an administrator
     UnixTime created{};
 
+    /// Whether a request of its kind has room for the signatures of previous secrets.
+    bool signsWithSeveral() const;
     /// As QueueRule::endpoint has it.
     std::string encoded() const;
     static Endpoint decoded(std::string_view bytes);

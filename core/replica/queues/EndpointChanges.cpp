@@ -25,7 +25,7 @@ void rotateSecret(const Endpoint& before, Endpoint& after, std::optional<Duratio
     } else if (overlap && after.previousEnds > now) {
         after.previousEnds = now + *overlap;
     }
-    if (after.previousEnds <= now || after.sign != before.sign) {
+    if (after.previousEnds <= now || after.sign != before.sign || !after.signsWithSeveral()) {
         after.previous.clear();
         after.previousEnds = {};
     }
