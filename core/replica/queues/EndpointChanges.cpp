@@ -94,6 +94,9 @@ Result<QueueRule> QueueDispatcher::ruleOfEndpoint(const Decision& decision, cons
     const bool isLimited = holder_ && !holder_->administers();
     if (std::string why = isLimited ? whyNotReadJobs(*holder_, rule) : ""; !why.empty())
         return Error{Error::Kind::Forbidden, std::move(why)};
+    if (isLimited && rule.backoff != known.backoff &&
+        std::ranges::any_of(rule.backoff, [](Duration pause) { return pause < std::chrono::seconds(1); }))
+        return Error{Error::Kind::Forbidden, "a backoff below a second needs the right administer"};
     if (!rule.paused)
         rule.disabled.clear();
     if (!creates)
