@@ -125,7 +125,7 @@ QueueRule usualEndpointRule(const std::string& queue)
 std::string flawOf(const Endpoint& endpoint, const QueueRule& rule)
 {
     if (!isWebAddress(endpoint.url))
-        return "url must be an address such as https://example.com/events, with blanks as %20";
+        return "url must be an address such as https://example.com/events, with a blank as %20 and | as %7C";
     if (rule.filters.empty() || !rule.filter)
         return R"(filters must name the topics that the endpoint gets, such as ["orders/+/paid"]; "#" stands for all)";
     for (const std::string& text : rule.filters) {
