@@ -72,7 +72,8 @@ void Report::finish()
         Q_EMIT finished();
         return;
     }
-    trouble_ = QStringLiteral("dsmsg-bridge was stopped");
+    trouble_ = settings_.isShared ? QString() : QStringLiteral("dsmsg-bridge was stopped");
+    told_.clear();
     tell();
 }
 

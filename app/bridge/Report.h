@@ -36,7 +36,7 @@ public:
     void works();
     /// Stops reporting while this process is fenced; the other process reports instead.
     void rest();
-    /// The last report: the bridge was stopped.
+    /// The last report: the bridge was stopped, unless other processes may go on with it.
     void finish();
 
 Q_SIGNALS:

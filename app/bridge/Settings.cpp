@@ -183,6 +183,7 @@ private:
         bridge.outgoing = !incoming;
         bridge.engine = QLatin1String(engine->name);
         bridge.worksOnQueue = engine->worker != nullptr;
+        bridge.isShared = bridge.engine == u"endpoints";
         if (!incoming && !bridge.worksOnQueue)
             fields.insert({{"recipient", &bridge.recipient},
                            {"filter", &filter},

@@ -39,6 +39,7 @@ struct BridgeSettings
     QString engine; ///< see Engines.h
     bool outgoing = true;
     bool worksOnQueue = false;         ///< it has no position in the log
+    bool isShared = false;             ///< several processes usually run it together
     bool needed = false;               ///< retention waits for it
     bool onlyReadable = false;         ///< skips the messages that the token may not read
     QString recipient;                 ///< selects the outgoing messages; empty: any

@@ -128,6 +128,15 @@ class DelivererTest(TeamsTest):
         self.assertEqual((report["works"], report["seq"], bridge.log.read_text()), (True, None, ""))
         self.assertCountEqual(receiver.ids, answers)
 
+    def test_the_bridge_works_on_when_one_of_two_processes_stops(self) -> None:
+        self.deliverer().start()
+        first = await_that(self.report)["reported"]
+        stopping = self.deliverer().start()
+        await_that(lambda: self.report()["reported"] > first)
+        stopping.process.terminate()
+        self.assertEqual(stopping.process.wait(PATIENCE_SECONDS), 0)
+        self.assertTrue(self.report()["works"])
+
     def test_slow_names_take_no_threads_and_hold_up_no_other_endpoint(self) -> None:
         receiver = Receiver(self)
         for number in range(50):
