@@ -187,8 +187,9 @@ std::optional<Error> QueueDispatcher::noMoreQueues(const std::string& queue) con
     const messaging::JobLedger& ledger = queues_.ledger();
     if (ledger.find(queue) != nullptr)
         return std::nullopt;
+    const bool isEndpoint = concernsEndpoints(queue);
     messaging::NamedThings queues{
-        "queues",
+        isEndpoint ? "endpoints" : "queues",
         {ledger.all().size() + decided_.size() + decisions_.size(), messaging::queuesMax},
         messaging::countingIn(ledger.all())};
     if (!queues.stock.isScarce() && (!holder_ || holder_->limits.queues == 0))
@@ -209,8 +210,9 @@ std::optional<Error> QueueDispatcher::noMoreQueues(const std::string& queue) con
                                     : holder_->may(messaging::Act::Endpoint, endpoint);
         };
         queues.pending = static_cast<std::size_t>(std::ranges::count_if(arriving, isOwn));
+        // Clients repeat a request after OverLimit, as a worker should. But a person awaits this answer.
         if (auto why = messaging::beyondAllowance(*holder_, queues))
-            return why;
+            return isEndpoint ? Error{Error::Kind::Forbidden, why->text} : why;
     }
     if (queues.stock.free() > 0)
         return std::nullopt;
