@@ -59,8 +59,12 @@ std::optional<Failure> Client::admit(const Wording& wording, const Operation& op
         if (!failure)
             failure = front_.accounts_.chargeRequest(*account_);
     }
+    // The right to an endpoint covers its queue. toLeader() checks whether the name stands for a queue.
+    const std::string_view endpoint = messaging::endpointNameOf(name);
     if (!failure)
-        failure = refusal(operation, name);
+        failure = !endpoint.empty() && operation.looksAfterName()
+                      ? refusal(operation.with(Right::Endpoint), endpoint)
+                      : refusal(operation, name);
     if (!failure && operation.readsMessages)
         front_.gateway_.stateRead();
     return noted(std::move(failure));

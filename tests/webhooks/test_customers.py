@@ -23,13 +23,36 @@ class Customers(PoolTest):
                         ("POST", f"/queue/{POOL}/take", {})):
             self.assert_status(customer.ask(*request), 403)
         second = self.settings(name=self.name + "2")
-        self.assert_status(customer.ask("POST", "/endpoints", second), 429)
+        refusal = customer.ask("POST", "/endpoints", second)
+        self.assert_status(refusal, 403)
+        self.assertIn("remove endpoints", refusal.reason)
+
+    def test_a_customer_lists_its_stuck_events_and_gives_them_up(self):
+        customer, queue = self.customer(), f"/queue/$endpoint%2F{self.name}"
+        self.create(name="other")
+        for word, attempts in (("dead", 1), ("retrying", 2)):
+            self.send(word, job={"attempts": attempts})
+            self.answer(self.take(), 400)
+        (dead,) = customer.ok("GET", queue + "/dead")["messages"]
+        (retrying,) = customer.ok("GET", queue + "/jobs?state=delayed")["jobs"]
+        self.assertEqual((dead["payload"], retrying["payload"]), ("dead", "retrying"))
+        customer.ok("POST", queue + "/job", {"seq": retrying["seq"], "do": "cancel"})
+        self.assertEqual(customer.ok("DELETE", queue + "?only=dead")["settled"], 1)
+        self.assertEqual([self.ask("GET")[state] for state in ("dead", "delayed")], [0, 0])
+        for request in (("GET", "/queue/$endpoint%2Fother/dead"), ("POST", queue + "/take", {}),
+                        ("DELETE", queue.replace("queue", "inbox", 1)),
+                        ("DELETE", queue.replace("queue", "bridges", 1)),
+                        ("PUT", queue, {"keep_done": 0}), ("PUT", queue, {"backoff": [0.5]})):
+            self.assert_status(customer.ask(*request), 403)
 
     def test_a_wider_endpoint_cannot_be_redirected(self):
         customer, own = self.customer(), "/endpoints/" + self.name
         self.assertIsNone(self.ask("PUT", "", {"filters": ["#"]})["owner"])
         self.assert_status(customer.ask("PUT", own, {"url": "https://example.com"}), 403)
-        self.assert_status(customer.ask("GET", own + "/attempts"), 403)
+        queue = f"/queue/$endpoint%2F{self.name}"
+        seq = self.root.send("elsewhere", "elsewhere")["seq"]
+        for path in (own + "/attempts", queue + "/jobs?state=ready", f"{queue}/job?seq={seq}"):
+            self.assert_status(customer.ask("GET", path), 403)
 
     def test_earlier_rights_do_not_cover_endpoints(self):
         self.create()

@@ -172,6 +172,10 @@ public:
             return exitCode_;
         const QJsonArray page = arrayAt(answer_, "attempts");
         tellEach(page, page.isEmpty() ? u"no attempts"_s : attemptTable(page));
+        if (page.isEmpty() && line_.isSet("failed"))
+            complain(filled("only the last 1000 attempts are searched. All dead events: "
+                            "dsmsg queue '$endpoint/%1' --dead",
+                            name_));
         if (hasMore())
             complain(filled("there are more: --after %1 goes on", printable(textAt(answer_, "next"))));
         return ExitCode::Ok;

@@ -50,6 +50,17 @@ struct Operation
     {
         return right == Right::Nothing || right == Right::Secret || right == Right::Signature;
     }
+    /// The leader shows or changes a queue, an inbox or a bridge, and hands out nothing.
+    constexpr bool looksAfterName() const
+    {
+        return byLeader && effect != Effect::Flows && (right == Right::Consume || right == Right::Follow);
+    }
+    constexpr Operation with(Right other) const
+    {
+        Operation changed = *this;
+        changed.right = other;
+        return changed;
+    }
 };
 
 // clang-format off
