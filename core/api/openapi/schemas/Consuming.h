@@ -27,7 +27,8 @@ Take = exactly{max?: int "number of jobs, up to 1000; default: 1", lease?: num "
     ahead?: int "how many of max are taken in advance: these are never on their last attempt, and lose none if the worker dies before it extends them",
     wait?: num "seconds to wait for the first job, up to 60; a settle does not wait"}
 Expiry = {expires: num "when the lease ends", expires_in: num}
-Job = {...Content, ...Envelope~, lease: text "names the job in a settle", attempt: int, ...Expiry,
+Job = {...Content, recipient?: text "absent only after Prefer: return=minimal, unless it has an endpoint",
+    ...Envelope~, lease: text "names the job in a settle", attempt: int, ...Expiry,
     time_left?: num "seconds until its max_time is over", endpoint?: Destination "from the queue $endpoints"}
 Release = {release?: text "with jobs: the oldest release among the nodes, from 1.1 on"}
 Jobs = {...Ok, queue: text, ...Release, messages: Job[]}

@@ -51,12 +51,12 @@ FailedBatch = {status: 'error'|'bad_request', code reason: text, leader_url?: te
     results: (NotAccepted|NotUnderstood)[]}
 
 Content = {seq: int, msg_id sender: text, payload: any, ...ShownProperties}
-Envelope = {recipient: text, ts corrected_ts: num "when it was sent, in cluster time",
+Envelope = {ts corrected_ts: num "when it was sent, in cluster time",
     original_ts: num "as the sender gave it", receive_ts: num "when the leader got it", correction_metadata: Correction,
     delivery_seq: int|null "its place in the order of time; null until it is delivered",
     late: bool "it came after its time had been delivered",
     clamped: bool "its time was over 5 s in the future, and counts as 5 s", term index: int}
-Message = {...Content, ...Envelope}
+Message = {...Content, recipient: text, ...Envelope}
 
 Filter = {sender? recipient?: text, filter?: text "of recipients: + stands for one level, # for the rest",
     order?: 'seq'|'delivery' "which numbers the positions are",
