@@ -82,14 +82,16 @@ private Q_SLOTS:
         const std::map<std::string, std::string> tokens = {
             {"observe", give("o", R"(["observe"])")}, {"read", give("r", R"(["read"])")},
             {"consume", give("c", R"(["consume"])")}, {"send", give("s", R"(["send"])")},
-            {"as", give("a", R"(["as"])")},           {"administer", root_}};
+            {"as", give("a", R"(["as"])")},           {"endpoint", give("e", R"(["endpoint"])")},
+            {"administer", root_}};
         const std::map<Right, std::set<std::string>> enough = {
-            {Right::Token, {"observe", "read", "consume", "send", "as"}},
+            {Right::Token, {"observe", "read", "consume", "send", "as", "endpoint"}},
             {Right::Observe, {"observe"}},
             {Right::Read, {"read", "consume"}},
-            {Right::List, {"observe", "consume"}},
+            {Right::List, {"observe", "consume", "endpoint"}},
             {Right::Consume, {"consume"}},
             {Right::Follow, {"consume"}},
+            {Right::Endpoint, {"endpoint"}},
             {Right::Send, {"send"}},
             {Right::Join, {}},
             {Right::Administer, {}}};

@@ -59,7 +59,7 @@ class AuditTest(Audited):
             return Call("DELETE", "/cluster/members?id=spare", None)
         if route == "POST /tokens/{name}/rotate":
             self.cluster.token(target.name, "observe")
-        if route == "POST /endpoints/{name}/rotate":
+        if route.startswith("POST /endpoints/{name}/"):
             self.root.ok(*next(calls("POST /endpoints", target)))
         if route == "DELETE /mqtt/sessions":
             self.held(open_session(self.cluster.nodes[0].port, target.name, self.root.secret))
