@@ -40,8 +40,18 @@ private Q_SLOTS:
         QCOMPARE(pacer.due(), std::optional(start + 5s));
         pacer.proposed(start + 1ms); // an entry that delivers it is on its way
         QVERIFY(!pacer.due());
-        pacer.applied(start + 1ms, start + 3ms);
-        QCOMPARE(pacer.due(), std::optional(start + 3ms + 5s));
+        pacer.applied(start + 1ms, start + 300ms);
+        QCOMPARE(pacer.due(), std::optional(start + 300ms + 5s));
+    }
+
+    void theWatermarkWaitsAWhileForTheNextMessage()
+    {
+        for (const auto& [window, wait] : {std::pair(1s, 50ms), {5s, 250ms}, {60s, 250ms}}) {
+            DeliveryPacer pacer(window);
+            pacer.proposed(start);
+            pacer.applied(start, start + 3ms);
+            QCOMPARE(pacer.due(), std::optional(start + wait + window));
+        }
     }
 
     /// What was proposed before may never have been committed.
