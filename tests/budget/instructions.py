@@ -37,6 +37,7 @@ class Loads:
     def __init__(self, port: int) -> None:
         self._http = http.client.HTTPConnection("127.0.0.1", port, timeout=60)
         self._mqtt = mqtt.Client("budget")
+        self._commits = 0
 
     def close(self) -> None:
         self._mqtt.disconnect()
@@ -50,6 +51,11 @@ class Loads:
         if answer.status != 200:
             raise RuntimeError(f"POST {path} got {answer.status}: {text[:300]!r}")
         return json.loads(text)
+
+    def commit(self) -> None:
+        """An inbox's cursor cannot wait in memory, so the nodes commit all that has waited."""
+        self._commits += 1
+        self._post("/inbox/bob/ack", {"seq": self._commits})
 
     def lone_message(self) -> int:
         self._post("/send", {"recipient": "bob", "payload": PAYLOAD})
@@ -114,8 +120,10 @@ def count(cluster: Cluster, folder: Path) -> dict[str, float]:
         for load in (loads.lone_message, loads.job, loads.message_in_a_batch, loads.mqtt_publish):
             for _ in range(5):  # the first ones prepare statements and fill caches
                 load()
+            loads.commit()  # each load pays for its own commits, whenever the timer would fire
             dumped()
             messages = sum(load() for _ in range(ROUNDS))
+            loads.commit()
             counts[load.__name__] = dumped() / messages
     finally:
         loads.close()
