@@ -87,8 +87,10 @@ bool Uplink::wantsBatch(Instant now) const
     if (flights_.empty())
         return nextNumber_ == 0 || !waiting_.empty() || hasMore ||
                now - sent_ >= std::min<Duration>(heartbeatInterval, timeout_ / 4);
-    return isUpgraded_ && flights_.size() < batchesInFlightMax && flights_.back().isPlain &&
-           flights_.back().isSent && !waiting_.empty() && !hasMore;
+    // Each batch costs every node a sync. If a smaller one could follow, the batches would get ever smaller.
+    const Flight& last = flights_.back();
+    return isUpgraded_ && flights_.size() < batchesInFlightMax && last.isPlain && last.isSent &&
+           waiting_.size() >= last.request.batch.steps.size() && !hasMore;
 }
 
 const ExchangeSessions* Uplink::next(Instant now)
