@@ -11,7 +11,7 @@ usage() {
     cat <<END
 usage: tests/bench/figures.sh --nats-server FILE [--rabbitmq-server FILE]
 
-Runs the measurements of this folder one after the other, in half an hour on two cores. Keep the machine idle meanwhile.
+Runs the measurements of this folder one after the other, in 40 minutes on two cores. Keep the machine idle meanwhile.
 
   --nats-server FILE      NATS 2.15 or later
   --rabbitmq-server FILE  measure this instead of Debian's
@@ -56,8 +56,8 @@ measure "Sending" "$bench/compare.sh" "${nats[@]}" --size 128,4096,65536,1048576
 measure "Threads of the leader, without socket threads" thread_times 0
 measure "Threads of the leader, with two socket threads" thread_times 2
 measure "TLS" "$bench/tls.sh" --rounds 3 --seconds 3 --programs "$programs"
-measure "Queues" "$bench/queues.sh" "${nats[@]}" --rounds 1 "${rabbitmq[@]}"
-measure "A user's day" "$bench/table.sh" --rows day,day-100,day-1000 "${nats[@]}" "${rabbitmq[@]}"
+measure "Beside NATS and RabbitMQ" "$bench/table.sh" "${nats[@]}" "${rabbitmq[@]}"
+measure "Endpoints" "$bench/endpoints.py" "$programs" --rate 50
 measure "MQTT" "$bench/mqtt.sh" --rounds 1 "${rabbitmq[@]}"
 measure "Clients" "$bench/clients.py" "$programs" --rounds 1
 measure "Bridges" "$bench/bridges.py" "$programs" "${nats[@]}"
