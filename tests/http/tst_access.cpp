@@ -79,11 +79,13 @@ private Q_SLOTS:
 
     void everyRouteAsksForItsRight()
     {
-        const std::map<std::string, std::string> tokens = {
-            {"observe", give("o", R"(["observe"])")}, {"read", give("r", R"(["read"])")},
-            {"consume", give("c", R"(["consume"])")}, {"send", give("s", R"(["send"])")},
-            {"as", give("a", R"(["as"])")},           {"endpoint", give("e", R"(["endpoint"])")},
-            {"administer", root_}};
+        const std::map<std::string, std::string> tokens = {{"observe", give("o", R"(["observe"])")},
+                                                           {"read", give("r", R"(["read"])")},
+                                                           {"consume", give("c", R"(["consume"])")},
+                                                           {"send", give("s", R"(["send"])")},
+                                                           {"as", give("a", R"(["as"])")},
+                                                           {"endpoint", give("e", R"(["endpoint"])")},
+                                                           {"administer", root_}};
         const std::map<Right, std::set<std::string>> enough = {
             {Right::Token, {"observe", "read", "consume", "send", "as", "endpoint"}},
             {Right::Observe, {"observe"}},
