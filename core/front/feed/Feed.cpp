@@ -291,7 +291,9 @@ void Feed::stopIdleRings()
     for (const FeedOrder order : {FeedOrder::Seq, FeedOrder::Delivery}) {
         FeedRing& ring = line(order).ring;
         const auto reads = [&](const auto& entry) {
-            return entry.second->wish.order == order && ring.covers(entry.second->position);
+            const Subscriber& subscriber = *entry.second;
+            return subscriber.wish.order == order && ring.covers(subscriber.position) &&
+                   !subscriber.sink->isIdle();
         };
         if (ring.running() && std::ranges::none_of(subscribers_, reads))
             ring.stop();
@@ -327,6 +329,10 @@ bool Feed::extend(FeedOrder order)
 void Feed::step(const SubscriberPtr& subscriber)
 {
     Line& line = this->line(subscriber->wish.order);
+    if (subscriber->sink->isIdle()) {
+        subscriber->position = std::max(subscriber->position, line.end);
+        return subscriber->sink->flush();
+    }
     // Who has seen everything needs nothing older.
     if (!line.ring.running() && subscriber->position >= line.end)
         line.ring.start(line.end);

@@ -53,6 +53,8 @@ public:
     virtual ~FeedSink() = default;
     /// Whether it takes one more message now. Who answered false is not asked again before Feed::resume().
     virtual bool ready() const = 0;
+    /// It would discard every message for now. So none is read for it, and its position follows the end.
+    virtual bool isIdle() const { return false; }
     /// The next message that matches. `item` is valid during the call.
     virtual void deliver(const FeedItem& item) = 0;
     /// Messages between the last one and the next were removed. As deliver(), only when ready.

@@ -61,6 +61,7 @@ private:
     void settle(const std::string& queue, replica::JobResult result);
 
     bool ready() const override { return pacer_.isReady(); }
+    bool isIdle() const override { return filters_.empty(); }
     void deliver(const FeedItem& item) override;
     void flush() override;
     /// Offers the unstored messages that follow `tail` or an earlier message.
