@@ -10,6 +10,9 @@ namespace dsmsg::replica {
 namespace {
 
 constexpr Milliseconds sessionCheckInterval{200};
+/// While this many entries are not applied, further batches wait. They are then proposed together, and share
+/// one sync on each node.
+constexpr std::size_t sessionEntriesInFlightMax = 2;
 
 void markAsOfMqtt(messaging::Properties& message)
 {
@@ -91,7 +94,8 @@ void Sessions::handle(const FindSessions& request, AnswerTo<FindSessions> answer
 /// An asynchronous leader foresees the seqs of its writes, so these entries take turns with them.
 void Sessions::endTurn()
 {
-    if ((unproposed_.empty() && !upkeepDue_) || (settings_.mode == ReplicationMode::Async && inLog_ > 0))
+    const std::size_t inLogMax = settings_.mode == ReplicationMode::Async ? 1 : sessionEntriesInFlightMax;
+    if ((unproposed_.empty() && !upkeepDue_) || inLog_ >= inLogMax)
         return;
     if (!writes_.hold(Writes::Holder::Sessions))
         return; // the end of the writes in flight wakes the engine
