@@ -62,10 +62,12 @@ struct BareProtocol final : front::Transport, front::OutcomeReceiver, front::Fee
     void disconnect(front::ConnectionId connection) override { closed.push_back(connection); }
     void settled(const front::Settled&) override {}
     bool ready() const override { return false; }
+    bool isIdle() const override { return idles; }
     void deliver(const front::FeedItem&) override {}
     void flush() override {}
     void broken(const Error&) override {}
 
+    bool idles = false;
     FakeGateway gateway;
     std::vector<messaging::StoredMessage> messages;
     SystemClock clock;
@@ -105,6 +107,23 @@ private Q_SLOTS:
         const std::optional<Code> no = Code::Forbidden;
         QVERIFY(protocol_->tryAll(protocol_->connect("worker")) ==
                 (Codes{no, {}, {}, {}, {}, {}, no, no, no}));
+    }
+
+    void nothingIsReadForAnIdleSubscriber()
+    {
+        protocol_->idles = true;
+        const auto subscription = std::get<0>(protocol_->connect("root").subscribe({}, *protocol_));
+        const auto store = [this](std::uint64_t seq) {
+            protocol_->messages.emplace_back().seq = Seq(seq);
+            protocol_->gateway.progressReceiver({.applied = Seq(seq), .delivered = {}});
+        };
+        store(1);
+        store(2);
+        QTRY_COMPARE(subscription->position(), 2U);
+        QCOMPARE(protocol_->front.feed().heldMessages(), 0U);
+        protocol_->idles = false;
+        store(3);
+        QCOMPARE(subscription->position(), 2U); // it is not ready, so the message waits for it
     }
 
     void aChangeThatIsNotAuditedIsNotMade()
