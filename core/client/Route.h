@@ -74,6 +74,7 @@ private:
         Row{"listSchedules", Get, "/queue/%1/schedules"},
         Row{"setSchedule", Put, "/queue/%1/schedules"},
         Row{"removeSchedule", Delete, "/queue/%1/schedules"},
+        Row{"listConcerns", Get, "/concerns"},
         Row{"listQueues", Get, "/queues"},
         Row{"listBridges", Get, "/bridges"},
         Row{"streamEvents", Get, "/events"},

@@ -10,5 +10,6 @@ dsmsg_layer(front HEADERS dsmsg_precompiled_gateway
           shares/Accounts.cpp shares/Accounts.h shares/CursorAllowance.cpp shares/CursorAllowance.h shares/FairAdmission.cpp shares/FairAdmission.h
           shares/FairWindow.h shares/WindowEstimate.h
           sessions/BriefSession.cpp sessions/Relay.cpp sessions/Relay.h sessions/Session.cpp sessions/Session.h sessions/Sessions.cpp sessions/Sessions.h
+  COLD work/QueueTrends.cpp work/QueueTrends.h work/WorkSurvey.cpp work/WorkSurvey.h
   DEPENDS dsmsg_base dsmsg_messaging dsmsg_node Qt6::Core)
 target_link_libraries(dsmsg_front PRIVATE OpenSSL::Crypto)

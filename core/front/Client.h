@@ -15,6 +15,7 @@
 #include "core/front/access/Principal.h"
 #include "core/front/feed/LongPolls.h"
 #include "core/front/shares/Accounts.h"
+#include "core/front/work/WorkSurvey.h"
 
 namespace dsmsg::front {
 
@@ -211,6 +212,14 @@ public:
     void checkReady(Readiness wanted, Then<Done> then) const;
     /// The queues with the oldest jobs. Fails unless this node leads.
     void countQueues(std::size_t limit, Then<replica::QueueReport> then) const;
+    /// Valid during the call.
+    struct Work
+    {
+        WorkSurvey* survey;
+        const QueueSurvey* queues;
+        replica::GetBridges::Answer bridges;
+    };
+    void surveyWork(Then<Work> then) const;
     Outcome<std::vector<messaging::TokenPtr>> tokens() const;
     Outcome<messaging::Users> users() const;
 

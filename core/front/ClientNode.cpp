@@ -58,6 +58,23 @@ void Client::checkReady(Readiness wanted, Then<Done> then) const
     });
 }
 
+void Client::surveyWork(Then<Work> then) const
+{
+    if (auto failure = check(operations::observeCluster, {}))
+        return then(std::move(*failure));
+    if (!hold(Resource::Queries, then))
+        return;
+    WorkSurvey* survey = &front_.survey_;
+    requests().ask(replica::GetBridges{}, [survey, then = std::move(then)](
+                                              Outcome<replica::GetBridges::Answer> outcome) {
+        if (auto* failure = std::get_if<Failure>(&outcome))
+            return then(std::move(*failure));
+        survey->queues([survey, then, bridges = std::get<0>(outcome)](const QueueSurvey& queues) {
+            then(Work{survey, &queues, bridges});
+        });
+    });
+}
+
 Outcome<std::vector<messaging::TokenPtr>> Client::tokens() const
 {
     if (auto failure = check(operations::listTokens, {}))

@@ -64,6 +64,7 @@ public:
     bool offers(const Operation& operation) const { return !operation.needsFaults || gateway_.takesFaults(); }
     FairAdmission& admission() { return admission_; }
     Sessions& sessions() { return sessions_; }
+    void startSurveys() { survey_.start(); }
     const Limits& limits() const { return limits_; }
     const Clock& clock() const { return clock_; }
     /// For irreversible actions: never later than the real time, even if clocks are wrong.
@@ -103,6 +104,7 @@ private:
     Passwords passwords_{clock_};
     Audit audit_{submissions_, clock_, nodeId_};
     InboxLags lags_{*reader_};
+    WorkSurvey survey_{requests_, *reader_, lags_, clock_};
     Feed feed_{*reader_, gateway_, limits_};
     LongPolls polls_{feed_, limits_};
     Cancellations cancellations_;

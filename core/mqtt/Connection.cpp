@@ -49,13 +49,14 @@ std::string Connection::name() const
            (address_.empty() ? "" : " at " + address_);
 }
 
-void Connection::note(std::string_view kind, const std::string& reason)
+void Connection::note(std::string_view kind, const std::string& reason, bool isFault)
 {
     constexpr std::size_t reasonBytesMax = 1024;
     // Some programs give their token as the user name.
     broker_.incidents_.add({hasAssignedId_ ? "" : clientId_, kind,
                             user_.starts_with("dsmsg_") ? "dsmsg_..." : user_, address_,
-                            std::string(utf8Prefix(reason, reasonBytesMax)), broker_.front_.clock().wall()});
+                            std::string(utf8Prefix(reason, reasonBytesMax)), broker_.front_.clock().wall(),
+                            broker_.front_.clock().now(), isFault ? 1U : 0U});
 }
 
 void Connection::report(std::string_view what, const Refusal& refusal)
@@ -144,7 +145,8 @@ void Connection::readPackets()
     }
     if (needsMore && inputEnded_ && state_ == State::Connected)
         session_->client().isStillValid()
-            ? note("left", "its connection has ended without a DISCONNECT")
+            ? note("left", "its connection has ended without a DISCONNECT",
+                   !hasAssignedId_) // clients without an id cannot be told apart
             : note("closed", "its password, rights or token have changed or ended");
     if (needsMore && inputEnded_)
         leave({});

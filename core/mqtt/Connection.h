@@ -125,7 +125,7 @@ private:
     /// asked.
     std::string reasonProperties(const std::string& why, bool always) const;
     std::string name() const;
-    void note(std::string_view kind, const std::string& reason);
+    void note(std::string_view kind, const std::string& reason, bool isFault = true);
     /// Tells the operator that a message, a will or a subscription of this client is refused.
     void report(std::string_view what, const Refusal& refusal);
     static Refusal refusalOf(const front::Failure& failure);

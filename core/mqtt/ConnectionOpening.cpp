@@ -153,6 +153,7 @@ void Connection::opened(const messaging::FoundSession& session, Duration keep)
     if (state_ != State::Joining)
         return;
     state_ = State::Connected;
+    broker_.incidents_.admitted(hasAssignedId_ ? "" : clientId_);
     heard_ = broker_.front_.clock().now();
     appendConnAck(out_, version_, Reason::Success, session.resumed, terms(keep));
     inflow_.begin(clientId_, connectedAt_,

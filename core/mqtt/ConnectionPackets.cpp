@@ -239,7 +239,7 @@ void Connection::handle(const Disconnect& packet)
     if (packet.sessionExpiry > 0U && expiry_ == Duration::zero())
         return close(Reason::ProtocolError,
                      "a session that ends with its connection cannot get an expiry at its end");
-    note("left", "it has sent a DISCONNECT");
+    note("left", "it has sent a DISCONNECT", false);
     leave({packet.withWill, packet.sessionExpiry
                                 ? std::optional<Duration>(std::chrono::seconds(*packet.sessionExpiry))
                                 : std::nullopt});

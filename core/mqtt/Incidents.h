@@ -4,6 +4,7 @@
 // keeps the last incident of each kind for each client id, in memory.
 #pragma once
 
+#include <algorithm>
 #include <list>
 #include <map>
 #include <string>
@@ -20,7 +21,21 @@ struct Incident
     std::string address;
     std::string reason;
     UnixTime at;
+    Instant when;
+    /// Incidents of its kind that have followed each other closely. 0: it is no fault, or the client has got
+    /// in since.
+    std::uint64_t streak = 1;
     std::uint64_t count = 1; ///< in a row with this reason
+    Duration pause{};        ///< since the one before
+
+    /// Client libraries wait up to two minutes before they try again.
+    static constexpr std::chrono::seconds pauseMax{150};
+    static constexpr auto streakLastsMax = 4 * pauseMax;
+    /// Whether, at the client's pace, the next one is still to be expected.
+    bool goesOn(Instant now) const
+    {
+        return now - when <= std::max<Duration>(4 * pause, std::chrono::seconds(15));
+    }
 };
 
 class Incidents
@@ -31,7 +46,11 @@ public:
         constexpr std::size_t incidentsMax = 20'000;
         const auto [place, isNew] = places_.try_emplace({incident.client, incident.kind});
         if (!isNew) {
-            incident.count += place->second->reason == incident.reason ? place->second->count : 0;
+            const Incident& before = *place->second;
+            incident.pause = incident.when - before.when;
+            incident.count += before.reason == incident.reason ? before.count : 0;
+            incident.streak +=
+                incident.streak > 0 && incident.pause <= Incident::pauseMax ? before.streak : 0;
             all_.erase(place->second);
         }
         place->second = all_.insert(all_.begin(), std::move(incident));
@@ -39,6 +58,11 @@ public:
             return;
         places_.erase({all_.back().client, all_.back().kind});
         all_.pop_back();
+    }
+    void admitted(const std::string& client)
+    {
+        if (const auto place = places_.find({client, "refused"}); place != places_.end())
+            place->second->streak = 0;
     }
     /// The newest first.
     const std::list<Incident>& all() const { return all_; }

@@ -136,6 +136,7 @@ Result<void> NodeServer::openFront()
                 options_.proxies,
                 options_.socketThreads.value_or(net::usefulSocketThreads(QThread::idealThreadCount()))},
             options_.mqtt);
+        front_->startSurveys();
         api_->setTls(options_.node.tls);
         hookCountsFile_ = std::make_unique<HookCountsFile>(node_->directory().path(), api_->hookCounts());
         watchExpiries();

@@ -236,7 +236,7 @@ void TestProtocol::unknownMethodIs405()
 void TestProtocol::unknownPathIs404()
 {
     const TestServer server;
-    for (const char* target : {"/", "/nothing", "/send/", "/SEND", "/send/../livez", "/%00", "/%ff%fe"}) {
+    for (const char* target : {"/nothing", "/send/", "/SEND", "/send/../livez", "/%00", "/%ff%fe"}) {
         const Answer answer = ask(server, request("GET", target));
         QCOMPARE(answer.status, 404);
         QVERIFY(answer.body.find("\"reason\":\"") != std::string::npos);

@@ -64,7 +64,8 @@ NARROW_RIGHTS = [
 ]
 
 # The token of MQTT is in its first packet.
-HEALTH = ("GET /livez", "GET /readyz", "GET /readyz/leader", "GET /openapi.json", "GET /mqtt")
+HEALTH = (
+    "GET /", "GET /livez", "GET /readyz", "GET /readyz/leader", "GET /openapi.json", "GET /mqtt")
 # Anybody gets an answer, and without the cluster's secret it is a refusal.
 RAFT = {"POST /request_vote": "vote_granted", "POST /append_entries": "success"}
 # Anybody gets an answer, and without a signature it is a refusal.
@@ -74,7 +75,8 @@ _ANY_TOKEN = (
     "frame credit", "frame unsub", "frame sub",
 )
 _OBSERVING = (
-    "GET /status", "GET /metrics", "GET /observe", "GET /observe/history", "GET /trace",
+    "GET /status", "GET /concerns", "GET /metrics", "GET /observe", "GET /observe/history",
+    "GET /trace",
     "GET /clock", "GET /time/stats", "POST /time/sync", "POST /time/correct", "GET /bridges",
     "GET /ordering/status", "GET /cluster/retention", "GET /cluster/retention/preview",
     "POST /cluster/retention/preview", "GET /cluster/hooks",

@@ -13,7 +13,8 @@ from tour import Call, Target, calls, own_target, perform, routes
 # The other team's names begin with the first word, and all its content with the second.
 MARKED = re.compile(r"(?:zebra|hush)[\w.-]*")
 QUEUE, INBOX, BRIDGE, LOG = "zebra.jobs", "zebra.inbox", "zebra.bridge", "zebra.log"
-NAMED_FOR_OBSERVERS = ("GET /metrics", "GET /bridges", "GET /status", "GET /cluster/retention",
+NAMED_FOR_OBSERVERS = ("GET /concerns",
+                       "GET /metrics", "GET /bridges", "GET /status", "GET /cluster/retention",
                        "GET /cluster/retention/preview", "POST /cluster/retention/preview",
                        "GET /queues", "GET /inboxes")
 MOVES_BY_ITSELF = ("oldest_age", "lag", "works", "expires", "expires_in", "delivery_seq", "late",

@@ -21,6 +21,15 @@ struct HookCount
         std::string reason;
     };
 
+    /// The refusals since the last request that was taken. It is not stored.
+    struct Streak
+    {
+        std::uint64_t refusals = 0;
+        messaging::TokenPtr by{}; ///< the hook as it was at all of them
+        Instant last{};
+        Seq lastSeq{}; ///< of this node, at the last one
+    };
+
     std::uint64_t stored = 0;
     std::uint64_t repeated = 0;
     std::uint64_t refused = 0;
@@ -28,6 +37,7 @@ struct HookCount
     std::uint64_t withoutKey = 0;
     std::optional<UnixTime> lastStored;
     std::optional<Refused> lastRefusal;
+    Streak streak;
 };
 
 class HookCounts

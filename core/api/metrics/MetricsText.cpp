@@ -264,6 +264,18 @@ void writeMqtt(PrometheusText& text, const StateFigures& state)
                  "Lasting sessions whose clients did not come back in time.", state.sessions.expired);
 }
 
+void writeConcerns(PrometheusText& text, const Concerns& concerns)
+{
+    text.family(Type::Gauge, "dsmsg_concern",
+                "What is wrong with the work, as GET /concerns lists it. The value is its count.");
+    concerns.forEachNamed([&](const Concern& one, std::size_t) {
+        const Concern::Words& words = one.words();
+        // A client id would start a new alert whenever another device is the worst.
+        const std::string_view name = words.subject == "device" ? std::string_view() : one.name;
+        text.sample(one.count, {{"kind", words.name}, {"severity", words.severity}, {"name", name}});
+    });
+}
+
 /// The limits that answer somebody with a refusal, or hold something up.
 void writeBounds(PrometheusText& text, const node::Metrics& node, const FrontFigures& front)
 {
@@ -409,6 +421,7 @@ void writeMetrics(std::string& out, const node::Metrics& node, const FrontFigure
     writeBridges(text, node);
     writeHooks(text, state);
     writeMqtt(text, state);
+    writeConcerns(text, state.concerns);
     writeBounds(text, node, front);
     writeTime(text, node);
     writeDisk(text, node.sample);

@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 
+#include "core/api/concerns/Concern.h"
 #include "core/api/hooks/HookCounts.h"
 #include "core/api/metrics/FrontFigures.h"
 #include "core/api/metrics/ProcessFigures.h"
@@ -25,6 +26,7 @@ struct StateFigures
     std::vector<std::pair<std::string, HookCount>> hooks{}; ///< by name
     mqtt::BrokerCounts broker{};
     messaging::SessionCounts sessions{};
+    Concerns concerns{};
 };
 
 /// Appends the body of GET /metrics.

@@ -93,7 +93,11 @@ void streamEvents(const Request& request, const Caller& caller);
 void openWebSocket(const Request& request, const Caller& caller);
 void observe(const Request& request, const Caller& caller);
 
+// Concerns.cpp
+void listConcerns(const Request& request, const Caller& caller);
+
 // Health.cpp, State.cpp, History.cpp, Trace.cpp
+void introduce(const Request& request, const Caller& caller);
 void sayAlive(const Request& request, const Caller& caller);
 void sayReady(const Request& request, const Caller& caller);
 void sayLeading(const Request& request, const Caller& caller);

@@ -30,6 +30,12 @@ struct HookCall
     void refuse(const Refusal& refusal) const
     {
         noteRefusal(refusal.reason);
+        // The cluster's own troubles have their own alerts.
+        if (HookCount::Streak& streak = caller.services.countOf(*token).streak; refusal.status < 500) {
+            const bool goesOn = streak.by && streak.by->hook == token->hook;
+            streak = {goesOn ? streak.refusals + 1 : 1, token, caller.services.clock.now(),
+                      caller.client.lastSeq()};
+        }
         caller.refuse(refusal);
     }
 
@@ -50,6 +56,7 @@ struct HookCall
             return caller.answer(SingleWrites::answerTo(result, {}));
         }
         HookCount& count = caller.services.countOf(*token);
+        count.streak = {};
         if (taken != nullptr && !taken->duplicate) {
             ++count.stored;
             count.lastStored = caller.services.clock.wall();

@@ -2,6 +2,7 @@
 //
 // A node's status: in short, in full, and for Prometheus.
 #include "core/api/Expiries.h"
+#include "core/api/concerns/Judgement.h"
 #include "core/api/json/StatusJson.h"
 #include "core/api/metrics/MetricsText.h"
 #include "core/api/metrics/PrometheusText.h"
@@ -27,7 +28,41 @@ std::vector<net::Expiry> expiriesFor(const Caller& caller)
                       mayList ? TokenName::Shown : TokenName::Hidden);
 }
 
+StateFigures stateFigures(const Caller& caller)
+{
+    StateFigures figures;
+    if (const auto state = caller.reader().applied())
+        figures.state = *state;
+    if (const auto inboxes = caller.client.lags().summary(inboxesNamed))
+        figures.inboxes = *inboxes;
+    figures.expiries = expiriesFor(caller);
+    for (const auto& [name, hook] : caller.services.front.authenticator().access().hooks())
+        figures.hooks.emplace_back(hook->hookName(), caller.services.countOf(*hook));
+    figures.broker = caller.services.broker.counts();
+    return figures;
+}
+
 } // namespace
+
+/// It needs no token, so it tells nothing about this node or its cluster.
+void introduce(const Request&, const Caller& caller)
+{
+    caller.answer(Response{.body = R"({
+  "status": "ok",
+  "name": "dsmsg",
+  "about": "A node of a cluster for work queues, webhooks and MQTT. MQTT clients connect to this port, too.",
+  "see": {
+    "GET /openapi.json": "all routes",
+    "GET /status": "this node and its cluster",
+    "GET /concerns": "what is wrong with the work",
+    "POST /send": "send a message",
+    "GET /messages": "read messages",
+    "dsmsg --help": "the command line",
+    "dsmsg-monitor --connect URL": "the desktop application"
+  }
+}
+)"});
+}
 
 void describe(const Request&, const Caller& caller)
 {
@@ -58,30 +93,26 @@ void showStatus(const Request&, const Caller& caller)
     });
 }
 
+/// A part that cannot be had is left out: metrics are needed most when something fails.
 void showMetrics(const Request&, const Caller& caller)
 {
     caller.client.ask(node::GetMetrics{}, caller.then([caller](const node::Metrics& metrics) {
-        const auto show = [caller, metrics](const front::Outcome<replica::QueueReport>& queues) {
-            const auto state = caller.reader().applied();
-            const auto inboxes = caller.client.lags().summary(inboxesNamed);
-            StateFigures figures;
-            figures.expiries = expiriesFor(caller);
-            for (const auto& [name, hook] : caller.services.front.authenticator().access().hooks())
-                figures.hooks.emplace_back(hook->hookName(), caller.services.countOf(*hook));
-            figures.broker = caller.services.broker.counts();
-            figures.sessions = metrics.sessions;
-            if (state)
-                figures.state = *state;
-            if (inboxes)
-                figures.inboxes = *inboxes;
-            if (const auto* report = std::get_if<replica::QueueReport>(&queues))
-                figures.queues = *report;
-            Response response;
-            response.contentType = PrometheusText::contentType;
-            writeMetrics(response.body, metrics, caller.services.figures(), readProcessFigures(), figures);
-            caller.answer(std::move(response));
-        };
-        caller.client.countQueues(queuesCounted, show);
+        caller.client.countQueues(
+            queuesCounted, [caller, metrics](front::Outcome<replica::QueueReport> queues) {
+                const auto figures = std::make_shared<StateFigures>(stateFigures(caller));
+                figures->sessions = metrics.sessions;
+                if (auto* report = std::get_if<replica::QueueReport>(&queues))
+                    figures->queues = std::move(*report);
+                judgeWork(caller, [caller, metrics, figures](front::Outcome<Concerns> concerns) {
+                    if (auto* judged = std::get_if<Concerns>(&concerns))
+                        figures->concerns = std::move(*judged);
+                    Response response;
+                    response.contentType = PrometheusText::contentType;
+                    writeMetrics(response.body, metrics, caller.services.figures(), readProcessFigures(),
+                                 *figures);
+                    caller.answer(std::move(response));
+                });
+            });
     }));
 }
 

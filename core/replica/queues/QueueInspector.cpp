@@ -38,6 +38,14 @@ messaging::StoredMessage withOnly(Seq seq)
     return bare;
 }
 
+bool isBusy(const TrackedQueue& queue, const messaging::QueueHead* head)
+{
+    const auto has = [&](JobStatus status) { return queue.count(status) > 0; };
+    return has(JobStatus::Ready) || has(JobStatus::Leased) || has(JobStatus::Delayed) ||
+           has(JobStatus::Dead) || has(JobStatus::Blocked) ||
+           (head != nullptr && !head->rule.disabled.empty());
+}
+
 void addTo(QueueReport& report, const TrackedQueue& queue, const messaging::QueueHead* head)
 {
     ++report.matching;
@@ -169,6 +177,20 @@ Result<QueueSummary> QueueInspector::summary(const TrackedQueue& queue, std::siz
     return summary;
 }
 
+std::uint64_t QueueInspector::failedAttempts(const TrackedQueue& queue) const
+{
+    constexpr int jobsMax = 5;
+    std::uint64_t attempts = 0;
+    messaging::JobIndex::Place place;
+    for (int left = jobsMax; left > 0; --left) {
+        const auto seq = queues_.index().next(queue, JobStatus::Delayed, place);
+        if (!seq)
+            break;
+        attempts += report(queue, *seq).job.attempts;
+    }
+    return attempts;
+}
+
 Result<QueueInspector::Shown<ShowQueues>> QueueInspector::answer(const ShowQueues& request)
 {
     if (!request.queue)
@@ -256,9 +278,11 @@ Result<QueueInspector::Shown<ShowQueues>> QueueInspector::list(const ShowQueues&
         if (auto advanced = queues_.advance(queue, reader_, time_.stamp, budget_); !advanced)
             return advanced.error();
         exact = exact && queue.isExact();
-        if (request.idle && !lacksWorkers(queue, *request.idle))
+        const messaging::QueueHead* head = queues_.ledger().find(*name);
+        if ((request.idle && !lacksWorkers(queue, *request.idle)) ||
+            (request.onlyBusy && !isBusy(queue, head)))
             continue;
-        addTo(report, queue, queues_.ledger().find(*name));
+        addTo(report, queue, head);
         if (request.after.empty() || *name > request.after)
             found.push_back(&queue);
     }
@@ -269,6 +293,8 @@ Result<QueueInspector::Shown<ShowQueues>> QueueInspector::list(const ShowQueues&
         auto one = summary(*found[next], request.detail);
         if (!one)
             return one.error();
+        if (request.onlyBusy && !one->rule.isEndpoint())
+            one->failedAttempts = failedAttempts(*found[next]);
         report.queues.push_back(std::move(*one));
     }
     report.more = next < found.size();

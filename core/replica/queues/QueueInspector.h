@@ -59,6 +59,7 @@ private:
     Result<Shown<ShowQueues>> list(const ShowQueues& request);
     /// The names that a list may show, in their order.
     Result<std::vector<const std::string*>> listed(const ShowQueues& request);
+    std::uint64_t failedAttempts(const messaging::TrackedQueue& queue) const;
     QueueReport sumOfEndpoints();
     Duration idle(const messaging::TrackedQueue& queue) const;
     bool lacksWorkers(const messaging::TrackedQueue& queue, Duration least) const;

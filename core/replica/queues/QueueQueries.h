@@ -50,6 +50,7 @@ struct QueueSummary
     bool exists = true;            ///< false: the recipient has had no take and no settings
     Duration idle{};               ///< see Attendance; 0 while a job is leased
     messaging::EndpointHealth health{};
+    std::uint64_t failedAttempts = 0; ///< of its next few delayed jobs; only with ShowQueues::onlyBusy
 
     /// Each job that was sent is open, done or dropped.
     std::uint64_t sent() const
@@ -98,6 +99,8 @@ struct ShowQueues
     std::optional<Duration> idle{};
     Holder holder{};
     bool onlyEndpoints = false; ///< those that the client may change, and whose queues begin with `search`
+    /// Only queues with open or dead jobs, and disabled endpoints. It does not travel between nodes.
+    bool onlyBusy = false;
 
     Need need() const { return onlyEndpoints ? needOfEndpoints : Need(); }
 };

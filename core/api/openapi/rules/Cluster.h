@@ -31,6 +31,28 @@ inline constexpr std::string_view observe = R"rules(
   is.
 )rules";
 
+inline constexpr std::string_view concerns = R"rules(
+Each kind lists its worst 20. The leader judges these:
+
+- `dead_jobs`, `failed_events`: a queue or an endpoint has dead ones.
+- `failing_jobs`: 3 attempts more have failed than succeeded. It ends when jobs succeed for 2 s, or none is left.
+- `no_worker`, `no_deliverer`: jobs or events are ready, and nobody has asked for 60 s.
+- `growing_backlog`: it rose by 10 or more in each half of the last minute.
+- `old_jobs`: a job has been due for 15 minutes. `paused`, a note: jobs wait in a paused queue.
+- `failing_endpoint`: its last 2 attempts have failed. `disabled_endpoint`: the cluster has paused it.
+- `inbox_behind`: 1000 messages are unread, the first for 60 s.
+- `stuck_bridge`: it reports a trouble, or nothing for 90 s. `set_aside`: it has set messages aside.
+
+Each node judges these of its own clients. Only administrators get the id of a device, and the reason.
+
+- `refusing_hook`: 3 refusals in a row. It ends with an event on any node, with new settings, or after an hour.
+- `refused_devices`: a client is refused 3 times in a row, or 10 clients within a minute.
+- `denied_devices`: 3 of its messages or subscriptions are refused.
+- `reconnecting_devices`: its connection has broken or was closed 5 times, at most 150 s apart.
+
+The trouble of a device ends after four times its last pause, and not within 15 s.
+)rules";
+
 inline constexpr std::string_view history = R"rules(
 One row a second for the last 15 minutes, and one each 10 s for the last day, from memory. At most 2000 rows;
 continue with `next_from`. A row that joins several seconds has the mean of rates, the maximum of latencies

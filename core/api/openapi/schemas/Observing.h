@@ -35,6 +35,12 @@ Status = {node_id host version incarnation state_hash: text, port: int, state: R
     explain: text "why there is no leader, or why a write waits; empty when all is well",
     access: {open exposed: bool, tokens: int}}
 
+Concern = {kind: text "such as dead_jobs; later versions may add kinds", severity: 'critical'|'warning'|'note',
+    subject: 'queue'|'inbox'|'hook'|'endpoint'|'bridge'|'device', name reason: text|null, count: int, seconds: num|null,
+    text advice: text, omitted: int "further ones of this kind that are not listed"}
+Concerns = {...Ok, node_id: text, leads: bool "only the leader judges queues, endpoints, inboxes and bridges",
+    problem: text|null "why a part could not be judged", concerns: Concern[]}
+
 ObserveQuery = {every_ms?: int "milliseconds between two samples, 100 to 2000",
     after?: int "the id of an event; 0: all that are kept"}
 Origin = {node_id incarnation run: text, mono_ns: int}

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/api/concerns/Concern.h"
+
+#include <algorithm>
+#include <array>
+
+namespace dsmsg::api {
+
+namespace {
+
+// clang-format off
+constexpr auto concernWords = std::to_array<Concern::Words>({
+    {"stuck_bridge", "critical", "bridge", "the bridge {name} is stuck",
+     "dsmsg bridges says why; one that is gone for good: dsmsg bridges --forget NAME"},
+    {"refusing_hook", "warning", "hook", "the hook {name} has refused {request|requests} in a row",
+     "compare its secret with that of the source; dsmsg hook rotate NAME sets it"},
+    {"no_deliverer", "warning", "endpoint", "no deliverer has asked for {time}, and {event waits|events wait}",
+     "start a dsmsg-bridge with the engine endpoints"},
+    {"disabled_endpoint", "warning", "endpoint", "the endpoint {name} is disabled, and {event waits|events wait}",
+     "mend its receiver, then: dsmsg endpoint resume NAME"},
+    {"failing_endpoint", "warning", "endpoint", "the endpoint {name} has failed {time|times} in a row",
+     "dsmsg endpoint attempts NAME shows the answers of its receiver"},
+    {"failed_events", "warning", "endpoint", "the endpoint {name} has given up {event|events}",
+     "dsmsg endpoint replay NAME --failed sends them again"},
+    {"dead_jobs", "warning", "queue", "the queue {name} has {dead job|dead jobs}",
+     "dsmsg queue NAME --dead says why; revive or purge them"},
+    {"failing_jobs", "warning", "queue", "jobs of the queue {name} fail, {attempt|attempts} more than succeed",
+     "dsmsg job NAME --state delayed shows the reasons"},
+    {"no_worker", "warning", "queue", "no worker has asked the queue {name} for {time}, and {job waits|jobs wait}",
+     "start a worker, or pause the queue"},
+    {"growing_backlog", "warning", "queue", "the backlog of {name} grows by {job|jobs} a minute",
+     "start more workers"},
+    {"old_jobs", "warning", "queue", "the oldest job of {name} has been due for {time}, and {job waits|jobs wait}",
+     "dsmsg queue NAME shows its workers, and the keys that block"},
+    {"refused_devices", "warning", "device", "{MQTT client is|MQTT clients are} refused again and again",
+     "dsmsg mqtt why says which, and why"},
+    {"denied_devices", "warning", "device", "the messages or subscriptions of {MQTT client|MQTT clients} are refused",
+     "dsmsg mqtt why says which, and why"},
+    {"reconnecting_devices", "warning", "device", "{MQTT client keeps|MQTT clients keep} reconnecting",
+     "dsmsg mqtt why says why; often two devices have the same client id"},
+    {"inbox_behind", "warning", "inbox", "the inbox {name} has {unread message|unread messages}, the first for {time}",
+     "start its consumer; an inbox that nobody reads: dsmsg inbox NAME --delete"},
+    {"set_aside", "warning", "bridge", "the bridge {name} has set {message|messages} aside",
+     "dsmsg-bridge --set-aside FILE lists them"},
+    {"paused", "note", "queue", "{name} is paused, and {job waits|jobs wait}",
+     "resume it when its work may go on"},
+});
+// clang-format on
+static_assert(concernWords.size() == static_cast<std::size_t>(Concern::Kind::Paused) + 1);
+
+std::string roughly(Duration time)
+{
+    using namespace std::chrono;
+    if (time < minutes(2))
+        return std::to_string(time / seconds(1)) + " s";
+    return time < hours(2) ? std::to_string(time / minutes(1)) + " minutes"
+                           : std::to_string(time / hours(1)) + " hours";
+}
+
+} // namespace
+
+const Concern::Words& Concern::words() const
+{
+    return concernWords.at(static_cast<std::size_t>(kind));
+}
+
+std::string Concern::text() const
+{
+    std::string text;
+    std::string_view rest = words().text;
+    for (std::size_t open = rest.find('{'); open != std::string_view::npos; open = rest.find('{')) {
+        const std::size_t close = rest.find('}');
+        const std::string_view field = rest.substr(open + 1, close - open - 1);
+        text += rest.substr(0, open);
+        if (const std::size_t bar = field.find('|'); bar != std::string_view::npos)
+            text.append(std::to_string(count) + ' ')
+                .append(count == 1 ? field.substr(0, bar) : field.substr(bar + 1));
+        else
+            text += field == "name" ? '"' + name + '"' : roughly(time.value_or(Duration::zero()));
+        rest.remove_prefix(close + 1);
+    }
+    return text.append(rest);
+}
+
+void Concerns::forEachNamed(const std::function<void(const Concern&, std::size_t)>& visit) const
+{
+    for (std::size_t first = 0; first < all.size();) {
+        const auto ofKind =
+            static_cast<std::size_t>(std::ranges::count(all, all[first].kind, &Concern::kind));
+        const std::size_t named = std::min(ofKind, namedMax);
+        for (std::size_t i = 0; i < named; ++i)
+            visit(all[first + i], i + 1 == named ? ofKind - named : 0);
+        first += ofKind;
+    }
+}
+
+} // namespace dsmsg::api

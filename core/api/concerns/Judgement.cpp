@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/api/concerns/Judgement.h"
+
+#include "core/mqtt/Broker.h"
+
+namespace dsmsg::api {
+
+namespace {
+
+using Trouble = Concern::Kind;
+
+constexpr std::uint64_t failedAttemptsMin = 3;
+constexpr std::uint64_t endpointFailuresMin = 2;
+constexpr std::chrono::minutes oldJobAge{15};
+constexpr std::uint64_t unreadMin = 1000;
+constexpr std::chrono::seconds unreadAgeMin{60};
+constexpr std::uint64_t hookRefusalsMin = 3;
+constexpr std::chrono::hours hookRefusalLasts{1};
+
+std::uint64_t waitingIn(const replica::QueueSummary& queue)
+{
+    return queue.ready + queue.blocked;
+}
+
+/// True: that explains its backlog.
+bool judgeEndpoint(const replica::QueueSummary& queue, std::vector<Concern>& all)
+{
+    const std::string name(messaging::endpointNameOf(queue.queue));
+    const std::uint64_t open = waitingIn(queue) + queue.delayed + queue.leased;
+    const messaging::EndpointHealth& health = queue.health;
+    if (queue.dead > 0)
+        all.push_back({Trouble::FailedEvents, name, queue.dead});
+    if (!queue.rule.disabled.empty())
+        all.push_back({Trouble::DisabledEndpoint, name, open, {}, queue.rule.disabled});
+    else if (!queue.rule.paused && open > 0 && health.failures >= endpointFailuresMin)
+        all.push_back({Trouble::FailingEndpoint,
+                       name,
+                       health.failures,
+                       {},
+                       health.lastStatus != 0 ? "it has answered with " + std::to_string(health.lastStatus)
+                                              : "it has not answered"});
+    return !queue.rule.disabled.empty() || (health.failures > 0 && !queue.rule.paused);
+}
+
+void judgeBacklog(const replica::QueueSummary& queue, std::uint64_t growth, std::vector<Concern>& all)
+{
+    if (waitingIn(queue) == 0)
+        return;
+    if (queue.rule.paused)
+        all.push_back({Trouble::Paused, queue.queue, waitingIn(queue)});
+    else if (growth > 0)
+        all.push_back({Trouble::GrowingBacklog, queue.queue, growth});
+    else if (queue.oldestAge >= oldJobAge)
+        all.push_back({Trouble::OldJobs, queue.queue, waitingIn(queue), queue.oldestAge});
+}
+
+void judgeQueues(const front::QueueSurvey& survey, std::vector<Concern>& all)
+{
+    Concern undelivered{Trouble::NoDeliverer, {}};
+    for (std::size_t i = 0; i < survey.queues.size(); ++i) {
+        const replica::QueueSummary& queue = survey.queues[i];
+        const front::QueueTrend& trend = survey.trends[i];
+        const bool isEndpoint = queue.rule.isEndpoint();
+        const bool isExplained = isEndpoint && judgeEndpoint(queue, all);
+        if (!isEndpoint && queue.dead > 0)
+            all.push_back({Trouble::DeadJobs, queue.queue, queue.dead});
+        if (!isEndpoint && !queue.rule.paused && trend.failures >= failedAttemptsMin)
+            all.push_back({Trouble::FailingJobs, queue.queue, trend.failures});
+        if (!survey.unattended.contains(queue.queue)) {
+            if (!isExplained)
+                judgeBacklog(queue, trend.growth, all);
+        } else if (isEndpoint) {
+            undelivered.count += waitingIn(queue);
+            undelivered.time = queue.idle;
+        } else {
+            all.push_back({Trouble::NoWorker, queue.queue, waitingIn(queue), queue.idle});
+        }
+    }
+    if (undelivered.count > 0)
+        all.push_back(undelivered);
+}
+
+void judgeBridges(const messaging::BridgeRegistry::Bridges& bridges, UnixTime now, std::vector<Concern>& all)
+{
+    for (const auto& [name, bridge] : bridges) {
+        if (!bridge.works(now))
+            all.push_back({Trouble::StuckBridge,
+                           name,
+                           1,
+                           {},
+                           bridge.trouble.empty() ? "it does not report" : bridge.trouble});
+        else if (bridge.setAside > 0)
+            all.push_back({Trouble::SetAside, name, bridge.setAside});
+    }
+}
+
+void judgeInboxes(front::WorkSurvey& survey, Concerns& concerns)
+{
+    const auto inboxes = survey.inboxes(unreadMin);
+    if (!inboxes) {
+        concerns.problem = inboxes.error().text;
+        return;
+    }
+    for (const front::SurveyedInbox& inbox : *inboxes) {
+        if (inbox.oldest >= unreadAgeMin)
+            concerns.all.push_back({Trouble::InboxBehind, inbox.name, inbox.waiting, inbox.oldest});
+    }
+}
+
+/// The source may deliver to another node next time. So an event on any node ends the concern, and so do new
+/// settings.
+void judgeHooks(const Services& services, front::WorkSurvey& survey, std::vector<Concern>& all)
+{
+    for (const auto& [name, token] : services.front.authenticator().access().hooks()) {
+        HookCount& count = services.countOf(*token);
+        const HookCount::Streak& streak = count.streak;
+        if (streak.refusals < hookRefusalsMin || !count.lastRefusal)
+            continue;
+        const auto hasStored = survey.hasSent(token->name, streak.lastSeq);
+        if ((hasStored && *hasStored) || streak.by->hook != token->hook ||
+            services.clock.now() - streak.last > hookRefusalLasts)
+            count.streak = {};
+        else
+            all.push_back({Trouble::RefusingHook,
+                           std::string(token->hookName()),
+                           streak.refusals,
+                           {},
+                           count.lastRefusal->reason});
+    }
+}
+
+/// Client ids are chosen by strangers, and only administrators may see them. So there is one concern of a
+/// kind, and it names its worst client only to those.
+void judgeDevices(const Caller& caller, std::vector<Concern>& all)
+{
+    struct Rule
+    {
+        Trouble kind;
+        std::uint64_t streakMin;
+        std::vector<const mqtt::Incident*> found{};
+    };
+    constexpr std::size_t strangersMin = 10; // of a program that has a new client id each time
+    constexpr std::chrono::seconds strangersWithin{60};
+    Rule refused{Trouble::RefusedDevices, 3};
+    Rule denied{Trouble::DeniedDevices, 3};
+    Rule reconnecting{Trouble::ReconnectingDevices, 5};
+    std::vector<const mqtt::Incident*> strangers;
+    const Instant now = caller.services.clock.now();
+    for (const mqtt::Incident& one : caller.services.broker.incidents().all()) {
+        if (now - one.when > mqtt::Incident::streakLastsMax)
+            break;
+        Rule& rule = one.kind == "refused" ? refused : one.kind == "dropped" ? denied : reconnecting;
+        if (one.streak >= rule.streakMin && one.goesOn(now))
+            rule.found.push_back(&one);
+        else if (&rule == &refused && one.streak > 0 && now - one.when <= strangersWithin)
+            strangers.push_back(&one);
+    }
+    if (strangers.size() >= strangersMin)
+        refused.found.insert(refused.found.end(), strangers.begin(), strangers.end());
+    const bool mayKnow = !caller.client.principal().refusal(front::operations::listClients, {});
+    for (const Rule* rule : {&refused, &denied, &reconnecting}) {
+        if (rule->found.empty())
+            continue;
+        const mqtt::Incident& worst = *std::ranges::max(rule->found, {}, &mqtt::Incident::streak);
+        all.push_back(
+            {rule->kind, mayKnow ? worst.client : "", rule->found.size(), {}, mayKnow ? worst.reason : ""});
+    }
+}
+
+} // namespace
+
+void judgeWork(const Caller& caller, front::Then<Concerns> then)
+{
+    caller.client.surveyWork([caller, then = std::move(then)](front::Outcome<front::Client::Work> outcome) {
+        if (auto* failure = std::get_if<front::Failure>(&outcome))
+            return then(std::move(*failure));
+        const auto& [survey, queues, bridges] = std::get<front::Client::Work>(outcome);
+        Concerns concerns{queues->leads, queues->problem};
+        if (concerns.leads) {
+            judgeQueues(*queues, concerns.all);
+            judgeBridges(*bridges, caller.services.clock.wall(), concerns.all);
+            judgeInboxes(*survey, concerns);
+        }
+        judgeHooks(caller.services, *survey, concerns.all);
+        judgeDevices(caller, concerns.all);
+        std::ranges::sort(concerns.all, [](const Concern& a, const Concern& b) {
+            return std::tie(a.kind, b.count, a.name) < std::tie(b.kind, a.count, b.name);
+        });
+        then(std::move(concerns));
+    });
+}
+
+} // namespace dsmsg::api
