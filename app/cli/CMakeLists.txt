@@ -12,7 +12,7 @@ target_link_libraries(dsmsg_bench PUBLIC dsmsg_compile dsmsg_load PRIVATE OpenSS
 
 # What a command has for itself is in a namespace of its own, because several of them are compiled as one.
 add_library(dsmsg_cli STATIC
-  Backup.cpp Hook.cpp HookList.cpp HookList.h Bridges.cpp BridgeText.cpp BridgeText.h Certs.cpp certs/Authority.cpp certs/Authority.h Cluster.cpp CommandLine.cpp CommandLine.h Commands.cpp Commands.h Completion.cpp Confirm.cpp Confirm.h Console.cpp Console.h
+  Backup.cpp Hook.cpp HookList.cpp HookList.h Bridges.cpp BridgeText.cpp BridgeText.h Certs.cpp certs/Authority.cpp certs/Authority.h Cluster.cpp CommandLine.cpp CommandLine.h Commands.cpp Commands.h Completion.cpp ConcernText.cpp ConcernText.h Confirm.cpp Confirm.h Console.cpp Console.h
   Destination.cpp Destination.h EachNode.cpp EachNode.h ExitCode.cpp ExitCode.h Follow.cpp Follow.h GapReport.cpp GapReport.h Inbox.cpp inbox/CommandReader.cpp inbox/CommandReader.h inbox/Cursors.cpp inbox/Cursors.h
   inbox/InboxRun.cpp inbox/InboxRun.h inbox/PipeReader.cpp inbox/PipeReader.h inbox/Reader.h Interrupt.h Job.cpp JsonTable.cpp JsonTable.h ListOptions.cpp ListOptions.h Members.cpp Members.h MessageRemoval.cpp MessageRemoval.h Messages.cpp MessageText.cpp MessageText.h
   NodePoller.cpp NodePoller.h OneRequest.cpp OneRequest.h Ordering.cpp OutputFile.cpp OutputFile.h Profiles.cpp Profiles.h Progress.cpp Progress.h Queue.cpp

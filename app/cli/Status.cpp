@@ -16,10 +16,12 @@
 #include "app/cli/BridgeText.h"
 #include "app/cli/CommandLine.h"
 #include "app/cli/Commands.h"
+#include "app/cli/ConcernText.h"
 #include "app/cli/Console.h"
 #include "app/cli/EachNode.h"
 #include "app/cli/Members.h"
 #include "app/cli/Texts.h"
+#include "core/client/Route.h"
 
 namespace dsmsg::cli {
 
@@ -36,7 +38,9 @@ CommandLine commandLine()
         "Shows each member of the cluster: role, term, commit index, number of messages, and how many of its peers\n"
         "it hears. Members that --node does not name are asked too, at the addresses that the other members have for\n"
         "them. --json, --urls and the exit code are only about the nodes of --node. The exit code is 0 when a\n"
-        "majority of them names one leader, 1 when all refuse to answer, else 3.",
+        "majority of them names one leader, 1 when all refuse to answer, else 3.\n\n"
+        "Below the nodes it lists what is wrong with queues, webhooks, MQTT clients and bridges, and what to do.\n"
+        "That does not change the exit code.",
         "  dsmsg status\n"
         "  dsmsg status --wait 10 --quiet && echo ready\n"
         "  curl --noproxy '*' \"$(dsmsg status --role leader --urls)/metrics\""};
@@ -64,6 +68,7 @@ struct Row
     QString problem;           ///< when it did not answer
     bool refused = false;      ///< the node answered, but with a refusal
     bool unready = false;      ///< it answered that it cannot check tokens yet
+    NodeAnswer work{};         ///< to GET /concerns
 };
 
 /// Fills in the ids of nodes that did not answer, by their URL, and adds a row for each member that has none.
@@ -215,6 +220,13 @@ QString tableOf(const std::deque<Row>& rows)
         lines.append(styled(printable(split), Style::Bad));
     if (const QStringList bridges = bridgesInWords(bridgesOf(rows)); !bridges.isEmpty())
         lines << QString() << bridges;
+    QList<NodeAnswer> work;
+    for (const Row& row : rows) {
+        if (row.answered)
+            work.append(row.work);
+    }
+    if (const QStringList concerns = concernsInWords(work); !concerns.isEmpty())
+        lines << QString() << concerns;
     return lines.join(QLatin1Char('\n'));
 }
 
@@ -226,6 +238,8 @@ QByteArray jsonOf(const Row& row)
                 QByteArray(row.status.json).replace('\n', ' ').replace('\r', ' ');
     else
         line += ",\"answered\":false,\"reason\":" + client::jsonString(row.problem);
+    if (row.work.answered)
+        line += ",\"work\":" + row.work.body.trimmed();
     return line + '}';
 }
 
@@ -317,11 +331,32 @@ private:
         if (!settings_.json && !settings_.urls && !settings_.quiet)
             addMembers(rows_);
         askFrom(asked, [this, ready, refused] {
-            show();
-            QCoreApplication::exit(ready     ? ExitCode::Ok
-                                   : refused ? ExitCode::Refused
-                                             : ExitCode::Unreachable);
+            askAboutWork([this, ready, refused] {
+                show();
+                QCoreApplication::exit(ready     ? ExitCode::Ok
+                                       : refused ? ExitCode::Refused
+                                                 : ExitCode::Unreachable);
+            });
         });
+    }
+
+    void askAboutWork(const std::function<void()>& done)
+    {
+        missing_ = settings_.urls || settings_.quiet ? 0 : std::ranges::count_if(rows_, &Row::answered);
+        if (missing_ == 0)
+            return done();
+        for (Row& row : rows_) {
+            if (!row.answered)
+                continue;
+            client_.requestFrom(row.url, client::Route("listConcerns").request(),
+                                [this, &row, done](const Result<QByteArray>& answer) {
+                                    row.work = {row.url, answer.ok(), answer ? *answer : QByteArray()};
+                                    if (!answer)
+                                        row.work.problem = QString::fromStdString(answer.error().text);
+                                    if (--missing_ == 0)
+                                        done();
+                                });
+        }
     }
 
     void show()
@@ -378,7 +413,7 @@ int run(const CommandLine& line)
 
 } // namespace statusParts
 
-const Command statusCommand{"status", "show the nodes: role, term and commit index of each",
+const Command statusCommand{"status", "show the nodes, and what is wrong with the work",
                             statusParts::commandLine, statusParts::run};
 
 } // namespace dsmsg::cli
