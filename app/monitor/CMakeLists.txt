@@ -147,7 +147,7 @@ dsmsg_qml_module(dsmsg_model URI Dsmsg.Model
     # outages, and whether the work is being done
     cluster/Outages.cpp cluster/Outages.h
     work/WorkConcerns.cpp work/WorkConcerns.h
-    work/WorkGrowth.cpp work/WorkGrowth.h
+    work/WorkFindings.cpp work/WorkFindings.h
     work/WorkPoll.cpp work/WorkPoll.h
     work/WorkVerdict.cpp work/WorkVerdict.h
     work/WorkView.cpp work/WorkView.h

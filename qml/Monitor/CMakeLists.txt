@@ -202,7 +202,6 @@ dsmsg_qml_module(dsmsg_pages URI Dsmsg.Monitor
     overview/DeliveryList.qml
     overview/ExposedNote.qml
     overview/FullestQueues.qml
-    overview/HooksPanel.qml
     overview/NodeLine.qml
     overview/OverviewEvents.qml
     overview/OverviewFigure.qml

@@ -2182,29 +2182,6 @@
     </message>
 </context>
 <context>
-    <name>HooksPanel</name>
-    <message>
-        <source>Hooks</source>
-        <translation>Hooks</translation>
-    </message>
-    <message>
-        <source>%1, from %2</source>
-        <translation>%1, von %2</translation>
-    </message>
-    <message>
-        <source>%1 stored, %2 repeated, %3 refused</source>
-        <translation>%1 gespeichert, %2 wiederholt, %3 abgelehnt</translation>
-    </message>
-    <message>
-        <source>Last refusal at %1: %2</source>
-        <translation>Letzte Ablehnung am %1: %2</translation>
-    </message>
-    <message>
-        <source>dsmsg hook list shows all %1.</source>
-        <translation>dsmsg hook list zeigt alle %1.</translation>
-    </message>
-</context>
-<context>
     <name>ImportList</name>
     <message>
         <source>The first messages</source>
@@ -9206,158 +9183,6 @@
 <context>
     <name>WorkConcerns</name>
     <message>
-        <source>1 job waits</source>
-        <translation>1 Auftrag wartet</translation>
-    </message>
-    <message>
-        <source>%1 jobs wait</source>
-        <translation>%1 Aufträge warten</translation>
-    </message>
-    <message>
-        <source>1 dead job</source>
-        <translation>1 toter Auftrag</translation>
-    </message>
-    <message>
-        <source>%1 dead jobs</source>
-        <translation>%1 tote Aufträge</translation>
-    </message>
-    <message>
-        <source>%1 in %2</source>
-        <translation>%1 in %2</translation>
-    </message>
-    <message>
-        <source>They do not run again until they are revived.</source>
-        <translation>Sie laufen erst wieder, wenn sie wiederbelebt werden.</translation>
-    </message>
-    <message>
-        <source>1 other queue</source>
-        <translation>1 anderen Warteschlange</translation>
-    </message>
-    <message>
-        <source>%1 other queues</source>
-        <translation>%1 anderen Warteschlangen</translation>
-    </message>
-    <message>
-        <source>%1 has no workers</source>
-        <translation>%1 hat keine Worker</translation>
-    </message>
-    <message>
-        <source>%1. No worker has asked for %2.</source>
-        <translation>%1. Seit %2 hat kein Worker gefragt.</translation>
-    </message>
-    <message>
-        <source>1 other queue has no workers</source>
-        <translation>1 andere Warteschlange hat keine Worker</translation>
-    </message>
-    <message>
-        <source>%1 other queues have no workers</source>
-        <translation>%1 andere Warteschlangen haben keine Worker</translation>
-    </message>
-    <message>
-        <source>1 queue without workers</source>
-        <translation>1 Warteschlange ohne Worker</translation>
-    </message>
-    <message>
-        <source>%1 queues without workers</source>
-        <translation>%1 Warteschlangen ohne Worker</translation>
-    </message>
-    <message>
-        <source>The backlog of %1 grows</source>
-        <translation>Der Rückstau von %1 wächst</translation>
-    </message>
-    <message>
-        <source>%1, and %2 more each minute.</source>
-        <translation>%1, und jede Minute %2 mehr.</translation>
-    </message>
-    <message>
-        <source>More backlogs grow</source>
-        <translation>Weitere Rückstaus wachsen</translation>
-    </message>
-    <message>
-        <source>a growing backlog</source>
-        <translation>ein wachsender Rückstau</translation>
-    </message>
-    <message>
-        <source>growing backlogs</source>
-        <translation>wachsende Rückstaus</translation>
-    </message>
-    <message>
-        <source>Jobs wait long in %1</source>
-        <translation>Aufträge warten lange in %1</translation>
-    </message>
-    <message>
-        <source>%1. The oldest is %2 old.</source>
-        <translation>%1. Der älteste ist %2 alt.</translation>
-    </message>
-    <message>
-        <source>Jobs wait long in other queues, too</source>
-        <translation>Auch in anderen Warteschlangen warten Aufträge lange</translation>
-    </message>
-    <message>
-        <source>jobs that wait long</source>
-        <translation>lange wartende Aufträge</translation>
-    </message>
-    <message>
-        <source>%1 is paused</source>
-        <translation>%1 ist angehalten</translation>
-    </message>
-    <message>
-        <source>%1 messages are unread.</source>
-        <translation>%1 Nachrichten sind ungelesen.</translation>
-    </message>
-    <message>
-        <source>Up to %1 messages are unread.</source>
-        <translation>Bis zu %1 Nachrichten sind ungelesen.</translation>
-    </message>
-    <message>
-        <source>The inbox %1 is far behind</source>
-        <translation>Der Posteingang %1 liegt weit zurück</translation>
-    </message>
-    <message>
-        <source>More inboxes are far behind</source>
-        <translation>Weitere Posteingänge liegen weit zurück</translation>
-    </message>
-    <message>
-        <source>an inbox far behind</source>
-        <translation>ein Posteingang weit im Rückstand</translation>
-    </message>
-    <message>
-        <source>inboxes far behind</source>
-        <translation>Posteingänge weit im Rückstand</translation>
-    </message>
-    <message>
-        <source>The bridge %1 is stuck</source>
-        <translation>Die Brücke %1 stockt</translation>
-    </message>
-    <message>
-        <source>It does not report. Is dsmsg-bridge running?</source>
-        <translation>Sie meldet sich nicht. Läuft dsmsg-bridge?</translation>
-    </message>
-    <message>
-        <source>The bridge %1 has set messages aside</source>
-        <translation>Die Brücke %1 hat Nachrichten beiseitegelegt</translation>
-    </message>
-    <message>
-        <source>1 message was refused.</source>
-        <translation>1 Nachricht wurde abgelehnt.</translation>
-    </message>
-    <message>
-        <source>%1 messages were refused.</source>
-        <translation>%1 Nachrichten wurden abgelehnt.</translation>
-    </message>
-    <message>
-        <source>1 stuck bridge</source>
-        <translation>1 stockende Brücke</translation>
-    </message>
-    <message>
-        <source>%1 stuck bridges</source>
-        <translation>%1 stockende Brücken</translation>
-    </message>
-    <message>
-        <source>messages that a bridge has set aside</source>
-        <translation>von einer Brücke beiseitegelegte Nachrichten</translation>
-    </message>
-    <message>
         <source>A token</source>
         <translation>Ein Token</translation>
     </message>
@@ -9386,40 +9211,8 @@
         <translation>%1 ist abgelaufen</translation>
     </message>
     <message>
-        <source>The queues are hidden from this token</source>
-        <translation>Die Warteschlangen sind diesem Token verborgen</translation>
-    </message>
-    <message>
-        <source>The leader does not list its queues</source>
-        <translation>Der Leader nennt seine Warteschlangen nicht</translation>
-    </message>
-    <message>
-        <source>Only some queues can be seen</source>
-        <translation>Nur manche Warteschlangen sind zu sehen</translation>
-    </message>
-    <message>
-        <source>Nothing is known of the others.</source>
-        <translation>Von den anderen ist nichts bekannt.</translation>
-    </message>
-    <message>
         <source>The leader runs an older version</source>
         <translation>Der Leader hat eine ältere Version</translation>
-    </message>
-    <message>
-        <source>It does not say which queues lack workers, or when certificates and tokens expire.</source>
-        <translation>Er sagt nicht, welchen Warteschlangen Worker fehlen und wann Zertifikate und Tokens ablaufen.</translation>
-    </message>
-    <message>
-        <source>The inboxes are hidden from this token</source>
-        <translation>Die Posteingänge sind diesem Token verborgen</translation>
-    </message>
-    <message>
-        <source>The leader does not list its inboxes</source>
-        <translation>Der Leader nennt seine Posteingänge nicht</translation>
-    </message>
-    <message>
-        <source>Only some inboxes can be seen</source>
-        <translation>Nur manche Posteingänge sind zu sehen</translation>
     </message>
     <message>
         <source>The disk of %1 is full in %2</source>
@@ -9432,6 +9225,273 @@
     <message>
         <source>%1 disks that fill</source>
         <translation>%1 Platten, die voll laufen</translation>
+    </message>
+    <message>
+        <source>The work is hidden from this token</source>
+        <translation>Die Arbeit ist vor diesem Token verborgen</translation>
+    </message>
+    <message>
+        <source>Nodes judge the work from version 1.1 on.</source>
+        <translation>Knoten beurteilen die Arbeit ab Version 1.1.</translation>
+    </message>
+    <message>
+        <source>The leader does not judge the work</source>
+        <translation>Der Leader beurteilt die Arbeit nicht</translation>
+    </message>
+    <message>
+        <source>Only a part of the work can be seen</source>
+        <translation>Nur ein Teil der Arbeit ist zu sehen</translation>
+    </message>
+</context>
+<context>
+    <name>WorkFindings</name>
+    <message>
+        <source>The bridge %1 is stuck</source>
+        <translation>Die Brücke %1 stockt</translation>
+    </message>
+    <message>
+        <source>1 stuck bridge</source>
+        <translation>1 stockende Brücke</translation>
+    </message>
+    <message>
+        <source>%1 stuck bridges</source>
+        <translation>%1 stockende Brücken</translation>
+    </message>
+    <message>
+        <source>The hook %1 refuses its events</source>
+        <translation>Der Hook %1 weist seine Ereignisse ab</translation>
+    </message>
+    <message>
+        <source>%1 requests in a row.</source>
+        <translation>%1 Anfragen in Folge.</translation>
+    </message>
+    <message>
+        <source>1 hook that refuses</source>
+        <translation>1 abweisender Hook</translation>
+    </message>
+    <message>
+        <source>%1 hooks that refuse</source>
+        <translation>%1 abweisende Hooks</translation>
+    </message>
+    <message>
+        <source>No deliverer sends the events of endpoints</source>
+        <translation>Kein Zusteller sendet die Ereignisse der Endpunkte</translation>
+    </message>
+    <message>
+        <source>Waiting: %1. No dsmsg-bridge has asked for %2.</source>
+        <translation>Wartend: %1. Seit %2 hat keine dsmsg-bridge gefragt.</translation>
+    </message>
+    <message>
+        <source>no deliverer</source>
+        <translation>kein Zusteller</translation>
+    </message>
+    <message>
+        <source>The endpoint %1 is disabled</source>
+        <translation>Der Endpunkt %1 ist deaktiviert</translation>
+    </message>
+    <message>
+        <source>Waiting: %1.</source>
+        <translation>Wartend: %1.</translation>
+    </message>
+    <message>
+        <source>1 disabled endpoint</source>
+        <translation>1 deaktivierter Endpunkt</translation>
+    </message>
+    <message>
+        <source>%1 disabled endpoints</source>
+        <translation>%1 deaktivierte Endpunkte</translation>
+    </message>
+    <message>
+        <source>The endpoint %1 fails</source>
+        <translation>Der Endpunkt %1 schlägt fehl</translation>
+    </message>
+    <message>
+        <source>%1 attempts in a row.</source>
+        <translation>%1 Versuche in Folge.</translation>
+    </message>
+    <message>
+        <source>1 failing endpoint</source>
+        <translation>1 fehlschlagender Endpunkt</translation>
+    </message>
+    <message>
+        <source>%1 failing endpoints</source>
+        <translation>%1 fehlschlagende Endpunkte</translation>
+    </message>
+    <message>
+        <source>The endpoint %1 has given up events</source>
+        <translation>Der Endpunkt %1 hat Ereignisse aufgegeben</translation>
+    </message>
+    <message>
+        <source>Failed: %1. They are not sent again until they are replayed.</source>
+        <translation>Fehlgeschlagen: %1. Sie werden erst auf Wunsch erneut gesendet.</translation>
+    </message>
+    <message>
+        <source>1 failed event</source>
+        <translation>1 fehlgeschlagenes Ereignis</translation>
+    </message>
+    <message>
+        <source>%1 failed events</source>
+        <translation>%1 fehlgeschlagene Ereignisse</translation>
+    </message>
+    <message>
+        <source>Dead jobs in %1</source>
+        <translation>Tote Aufträge in %1</translation>
+    </message>
+    <message>
+        <source>Dead: %1. They do not run again until they are revived.</source>
+        <translation>Tot: %1. Sie laufen erst wieder, wenn sie wiederbelebt werden.</translation>
+    </message>
+    <message>
+        <source>1 dead job</source>
+        <translation>1 toter Auftrag</translation>
+    </message>
+    <message>
+        <source>%1 dead jobs</source>
+        <translation>%1 tote Aufträge</translation>
+    </message>
+    <message>
+        <source>The jobs of %1 fail</source>
+        <translation>Die Aufträge von %1 schlagen fehl</translation>
+    </message>
+    <message>
+        <source>%1 attempts more have failed than succeeded.</source>
+        <translation>Es sind %1 Versuche mehr fehlgeschlagen als gelungen.</translation>
+    </message>
+    <message>
+        <source>1 queue with failing jobs</source>
+        <translation>1 Warteschlange mit fehlschlagenden Aufträgen</translation>
+    </message>
+    <message>
+        <source>%1 queues with failing jobs</source>
+        <translation>%1 Warteschlangen mit fehlschlagenden Aufträgen</translation>
+    </message>
+    <message>
+        <source>%1 has no workers</source>
+        <translation>%1 hat keine Worker</translation>
+    </message>
+    <message>
+        <source>Waiting: %1. No worker has asked for %2.</source>
+        <translation>Wartend: %1. Seit %2 hat kein Worker gefragt.</translation>
+    </message>
+    <message>
+        <source>1 queue without workers</source>
+        <translation>1 Warteschlange ohne Worker</translation>
+    </message>
+    <message>
+        <source>%1 queues without workers</source>
+        <translation>%1 Warteschlangen ohne Worker</translation>
+    </message>
+    <message>
+        <source>The backlog of %1 grows</source>
+        <translation>Der Rückstau von %1 wächst</translation>
+    </message>
+    <message>
+        <source>%1 more jobs wait each minute.</source>
+        <translation>Jede Minute warten %1 Aufträge mehr.</translation>
+    </message>
+    <message>
+        <source>1 growing backlog</source>
+        <translation>1 wachsender Rückstau</translation>
+    </message>
+    <message>
+        <source>%1 growing backlogs</source>
+        <translation>%1 wachsende Rückstaus</translation>
+    </message>
+    <message>
+        <source>Jobs wait long in %1</source>
+        <translation>Aufträge warten lange in %1</translation>
+    </message>
+    <message>
+        <source>Waiting: %1. The oldest is %2 old.</source>
+        <translation>Wartend: %1. Der älteste ist %2 alt.</translation>
+    </message>
+    <message>
+        <source>1 queue with old jobs</source>
+        <translation>1 Warteschlange mit alten Aufträgen</translation>
+    </message>
+    <message>
+        <source>%1 queues with old jobs</source>
+        <translation>%1 Warteschlangen mit alten Aufträgen</translation>
+    </message>
+    <message>
+        <source>Devices are refused again and again</source>
+        <translation>Geräte werden immer wieder abgewiesen</translation>
+    </message>
+    <message>
+        <source>1 refused device</source>
+        <translation>1 abgewiesenes Gerät</translation>
+    </message>
+    <message>
+        <source>%1 refused devices</source>
+        <translation>%1 abgewiesene Geräte</translation>
+    </message>
+    <message>
+        <source>Messages or subscriptions of devices are refused</source>
+        <translation>Nachrichten oder Abonnements von Geräten werden abgewiesen</translation>
+    </message>
+    <message>
+        <source>1 device with refused requests</source>
+        <translation>1 Gerät mit abgewiesenen Anfragen</translation>
+    </message>
+    <message>
+        <source>%1 devices with refused requests</source>
+        <translation>%1 Geräte mit abgewiesenen Anfragen</translation>
+    </message>
+    <message>
+        <source>Devices keep reconnecting</source>
+        <translation>Geräte verbinden sich ständig neu</translation>
+    </message>
+    <message>
+        <source>1 reconnecting device</source>
+        <translation>1 Gerät, das sich ständig neu verbindet</translation>
+    </message>
+    <message>
+        <source>%1 reconnecting devices</source>
+        <translation>%1 Geräte, die sich ständig neu verbinden</translation>
+    </message>
+    <message>
+        <source>The inbox %1 is far behind</source>
+        <translation>Der Posteingang %1 liegt weit zurück</translation>
+    </message>
+    <message>
+        <source>%1 messages are unread, the first for %2.</source>
+        <translation>%1 Nachrichten sind ungelesen, die erste seit %2.</translation>
+    </message>
+    <message>
+        <source>1 inbox far behind</source>
+        <translation>1 Posteingang weit zurück</translation>
+    </message>
+    <message>
+        <source>%1 inboxes far behind</source>
+        <translation>%1 Posteingänge weit zurück</translation>
+    </message>
+    <message>
+        <source>The bridge %1 has set messages aside</source>
+        <translation>Die Brücke %1 hat Nachrichten beiseitegelegt</translation>
+    </message>
+    <message>
+        <source>Refused: %1.</source>
+        <translation>Abgewiesen: %1.</translation>
+    </message>
+    <message>
+        <source>1 message set aside</source>
+        <translation>1 beiseitegelegte Nachricht</translation>
+    </message>
+    <message>
+        <source>%1 messages set aside</source>
+        <translation>%1 beiseitegelegte Nachrichten</translation>
+    </message>
+    <message>
+        <source>%1 is paused</source>
+        <translation>%1 ist angehalten</translation>
+    </message>
+    <message>
+        <source>%1 more of this kind</source>
+        <translation>%1 weitere dieser Art</translation>
+    </message>
+    <message>
+        <source>more than %1</source>
+        <translation>mehr als %1</translation>
     </message>
 </context>
 <context>
@@ -9459,10 +9519,6 @@
     <message>
         <source>Jobs wait in a paused queue. The other work is being done.</source>
         <translation>Aufträge warten in einer angehaltenen Warteschlange. Die übrige Arbeit wird erledigt.</translation>
-    </message>
-    <message>
-        <source>The cluster has no queues yet, and no inbox is far behind.</source>
-        <translation>Der Cluster hat noch keine Warteschlangen, und kein Posteingang liegt weit zurück.</translation>
     </message>
     <message>
         <source>No job waits</source>
@@ -9493,8 +9549,8 @@
         <translation>Die Knoten sind gesund.</translation>
     </message>
     <message>
-        <source>%1, and none is dead. Watching whether the backlog grows.</source>
-        <translation>%1, und keiner ist tot. Ob der Rückstau wächst, wird noch beobachtet.</translation>
+        <source>Nothing is wrong with queues, webhooks or devices.</source>
+        <translation>Mit Warteschlangen, Webhooks und Geräten ist alles in Ordnung.</translation>
     </message>
 </context>
 <context>

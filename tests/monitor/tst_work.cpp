@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The health summary: what it says of each state of queues, inboxes, bridges and certificates, which page it
-// links to, and that nothing is called healthy that could not be seen.
+// The health summary: how it words what the nodes have found, which page it links to, and that nothing is
+// called healthy that could not be seen. tests/remedies/test_troubles.py has real troubles.
 #include <QJsonDocument>
 #include <QTest>
 
@@ -18,26 +18,26 @@ namespace dsmsg::monitor::work {
 
 namespace {
 
-/// A cluster with a leader and these queues, all of which can be seen.
-View seen(const QList<QueueLoad>& queues = {})
+/// A cluster whose leader has found this.
+View seen(const QList<Finding>& findings = {})
 {
     View view;
     view.led = true;
     view.nowTs = 1'000'000;
-    view.queues.sight = view.inboxes.sight = Sight::Seen;
-    view.queues.queues = queues;
-    view.queues.count = double(queues.size());
-    for (const QueueLoad& queue : queues) {
-        view.queues.totals.waiting += queue.waiting;
-        view.queues.totals.dead += queue.dead;
-        view.queues.totals.queuesWithDead += queue.dead > 0 ? 1 : 0;
-    }
+    view.queues.sight = view.judgement.sight = Sight::Seen;
+    view.judgement.findings = findings;
     return view;
 }
 
-QueueLoad queueWith(const char* name, double waiting, double dead = 0)
+Finding found(const char* kind, const char* subject, const char* name, double count = 1,
+              const char* severity = "warning")
 {
-    return {.name = QString::fromUtf8(name), .waiting = waiting, .dead = dead};
+    return {.kind = QLatin1String(kind),
+            .name = QString::fromUtf8(name),
+            .count = count,
+            .severity = QLatin1String(severity),
+            .subject = QLatin1String(subject),
+            .text = QStringLiteral("the node's words")};
 }
 
 /// Without isolates, and with ordinary spaces.
@@ -80,42 +80,55 @@ class TestWork : public QObject
 private Q_SLOTS:
     void workThatIsDoneIsGood()
     {
-        const Verdict verdict = judge(seen({queueWith("orders", 1200), queueWith("mail", 0)}));
+        View view = seen();
+        view.queues.count = 2;
+        view.queues.totals.waiting = 1200;
+        const Verdict verdict = judge(view);
         QCOMPARE(plain(verdict.text), "The work is being done. 1 200 jobs wait, and none is dead.");
         QCOMPARE(verdict.severity, VerdictSeverity::Good);
         QVERIFY(verdict.concerns.isEmpty());
     }
 
-    void deadJobsLeadToTheWorstQueue()
+    void aKindNamesItsWorstAndSumsUpTheRest()
     {
-        const View view = seen({queueWith("mail", 0, 58), queueWith("orders", 0, 1200)});
+        View view =
+            seen({found("dead_jobs", "queue", "mail", 57), found("dead_jobs", "queue", "orders", 1200),
+                  found("dead_jobs", "queue", "fax", 1)});
         QCOMPARE(plain(judge(view).text), "The work needs attention: 1 258 dead jobs.");
         QCOMPARE(judge(view).severity, VerdictSeverity::Warning);
-        QCOMPARE(linesOf(view), (QByteArrayList{"1 200 dead jobs in orders -> queues queue=orders,state=dead",
-                                                "58 dead jobs in 1 other queue -> queues show=dead"}));
+        view.judgement.findings.last().omitted = 40;
+        QCOMPARE(plain(judge(view).text), "The work needs attention: more than 1 258 dead jobs.");
+        QCOMPARE(linesOf(view), (QByteArrayList{"Dead jobs in orders -> queues queue=orders,state=dead",
+                                                "Dead jobs in mail -> queues queue=mail,state=dead",
+                                                "41 more of this kind -> queues show=dead"}));
     }
 
     void eachTroubleHasItsPlaceAndTheWorstComesFirst()
     {
-        View view = seen(
-            {queueWith("idle", 5), queueWith("rising", 900), queueWith("slow", 7, 1), queueWith("held", 3)});
-        view.queues.queues[0].idleS = view.queues.queues[0].oldestS = view.queues.queues[2].oldestS = 4000;
-        view.queues.queues[3].paused = true;
-        view.unattended.queues = {view.queues.queues[0]};
-        view.unattended.count = 3;
-        view.growth.insert(QStringLiteral("rising"), 600);
-        view.inboxes.inboxes = {{QStringLiteral("eve"), 5000, 300}, {QStringLiteral("busy"), 4000, 2}};
-        view.bridges = {{QStringLiteral("shop"), true, {}, 3}, {QStringLiteral("archive"), false, {}, 0}};
-        QCOMPARE(linesOf(view), (QByteArrayList{"The bridge archive is stuck -> bridge name=archive",
-                                                "1 dead job in slow -> queues queue=slow,state=dead",
-                                                "idle has no workers -> queues queue=idle",
-                                                "2 other queues have no workers -> queues show=idle",
-                                                "The backlog of rising grows -> queues queue=rising",
-                                                "Jobs wait long in slow -> queues queue=slow",
-                                                "The inbox eve is far behind -> queues inbox=eve",
-                                                "The bridge shop has set messages aside -> bridge name=shop",
-                                                "held is paused -> queues queue=held"}));
+        const View view = seen(
+            {found("paused", "queue", "held", 3, "note"), found("refusing_hook", "hook", "builds"),
+             found("stuck_bridge", "bridge", "archive", 1, "critical"), found("no_deliverer", "endpoint", ""),
+             found("old_jobs", "queue", "$endpoint/shop"), found("refused_devices", "device", "lock"),
+             found("inbox_behind", "inbox", "eve"), found("of_a_later_version", "queue", "mail")});
+        QCOMPARE(
+            linesOf(view),
+            (QByteArrayList{"The bridge archive is stuck -> bridge name=archive",
+                            "The hook builds refuses its events -> webhooks hook=builds",
+                            "No deliverer sends the events of endpoints -> webhooks",
+                            "Jobs wait long in $endpoint/shop -> webhooks endpoint=shop",
+                            "Devices are refused again and again -> topics device=lock,show=devices",
+                            "The inbox eve is far behind -> queues inbox=eve",
+                            "the node's words -> queues queue=mail", "held is paused -> queues queue=held"}));
         QCOMPARE(judge(view).severity, VerdictSeverity::Critical);
+    }
+
+    void whatSeveralNodesFindStandsOnce()
+    {
+        Judgement all = seen({found("refusing_hook", "hook", "builds", 3)}).judgement;
+        merge(all, seen({found("refusing_hook", "hook", "builds", 9), found("refusing_hook", "hook", "shop")})
+                       .judgement);
+        QCOMPARE(all.findings.size(), 2);
+        QCOMPARE(all.findings.first().count, 9);
     }
 
     void whatExpiresIsNamedOnce()
@@ -156,13 +169,12 @@ private Q_SLOTS:
 
     void whatIsNotSeenIsNotCalledWell()
     {
-        QList<View> views(6, seen({queueWith("orders", 1)}));
+        QList<View> views(5, seen());
         views[0].led = false;
-        views[1].queues = readQueuePage(replyOf(403, "{'reason':'no right'}"));
-        views[2].queues = readQueuePage(replyOf(503, ""));
-        views[3].queues = readQueuePage(replyOf(200, "{'queues':[{'queue':'a'}]}"));
-        views[4].inboxes = readInboxPage(replyOf(403, "{}"));
-        views[5].inboxes = readInboxPage(replyOf(200, "{'count':9,'inboxes':[{'recipient':'a'}]}"));
+        views[1].judgement = readJudgement(replyOf(403, "{'reason':'no right'}"));
+        views[2].judgement = readJudgement(replyOf(503, ""));
+        views[3].judgement = readJudgement(replyOf(404, "{}"));
+        views[4].judgement = readJudgement(replyOf(200, "{'leads':true,'problem':'too many','concerns':[]}"));
         for (const View& view : views)
             QCOMPARE(judge(view).severity, VerdictSeverity::Neutral);
         QCOMPARE(plain(judge(views[1]).text), "Whether the work is being done is hidden from this token.");
@@ -171,36 +183,12 @@ private Q_SLOTS:
 
     void aNameIsCutAndTakenAsItIs()
     {
-        View view = seen({queueWith("%1\n\u2069", 0, 1)});
-        view.queues.queues[0].name += QString(100'000, u'x');
+        View view = seen({found("dead_jobs", "queue", "%1\n\u2069")});
+        view.judgement.findings[0].name += QString(100'000, u'x');
         const QString text = judge(view).concerns.first().text;
         QVERIFY(text.size() < 80);
-        QVERIFY(text.startsWith(u"1 dead job in \u2068%1 xx"));
+        QVERIFY(text.startsWith(u"Dead jobs in \u2068%1 xx"));
         QCOMPARE(text.count(QChar(0x2069)), 1);
-    }
-
-    void aBacklogGrowsButABurstDoesNot()
-    {
-        Growth growth;
-        for (int second = 0; second <= 90; second += 5) {
-            QueueLoad counting = queueWith("counting", second * 100);
-            counting.counted = false;
-            growth.note({queueWith("rising", second * 10), queueWith("burst", second < 85 ? 0 : 5000),
-                         queueWith("draining", 9000 - second), counting},
-                        second);
-            QCOMPARE(growth.perMinute().size(), second < 20 ? 0 : 1);
-            QCOMPARE(growth.isEarly(), second < 20);
-        }
-        QCOMPARE(growth.perMinute().value(QStringLiteral("rising")), 600);
-    }
-
-    void aBacklogIsNotCalledWellBeforeItWasWatched()
-    {
-        View view = seen({queueWith("orders", 800)});
-        view.early = true;
-        QCOMPARE(judge(view).severity, VerdictSeverity::Neutral);
-        QCOMPARE(plain(judge(view).text),
-                 "800 jobs wait, and none is dead. Watching whether the backlog grows.");
     }
 
     void theHeadlineBeginsWithTheWorse()
@@ -214,31 +202,35 @@ private Q_SLOTS:
         QCOMPARE(plain(headline(down, dead).text), "No leader. Dead jobs.");
     }
 
-    void aClusterWithoutWaitingJobsIsAskedOnceARound()
+    void aNodeIsAskedOnceARound()
     {
         test::FakeNode node([](const test::FakeRequest&) {
-            return test::answer(200, test::json("{'queues':[],'sums':{},'inboxes':[],'matching':0}"));
+            return test::answer(200, test::json("{'queues':[],'sums':{},'concerns':[],'leads':true}"));
         });
         Requests requests;
-        int rounds = 0;
-        Poll poll(requests, [&] { ++rounds; });
-        poll.ask(node.url());
-        poll.ask(node.url());
-        QTRY_COMPARE_WITH_TIMEOUT(rounds, 2, test::patienceMs); // one of queues, one of inboxes
+        int answers = 0;
+        Poll poll(
+            requests, [&] { ++answers; }, [&] { ++answers; });
+        poll.ask(node.url(), {node.url()});
+        poll.ask(node.url(), {node.url()});
+        QTRY_COMPARE_WITH_TIMEOUT(answers, 2, test::patienceMs);
         QCOMPARE(node.requests.size(), 2);
     }
 
     void aNewLeaderIsAskedAtOnce()
     {
-        const auto empty = [](const test::FakeRequest&) { return test::answer(200, "{\"queues\":[]}"); };
+        const auto empty = [](const test::FakeRequest&) {
+            return test::answer(200, test::json("{'concerns':[],'leads':true}"));
+        };
         test::FakeNode old(empty);
         test::FakeNode next(empty);
         old.freeze();
         Requests requests;
-        Poll poll(requests, [] {});
-        poll.ask(old.url());
-        poll.ask(next.url());
-        QTRY_COMPARE_WITH_TIMEOUT(poll.view().queues.sight, Sight::Seen, test::patienceMs);
+        Poll poll(
+            requests, [] {}, [] {});
+        poll.ask(old.url(), {old.url(), next.url()});
+        poll.ask(next.url(), {old.url(), next.url()});
+        QTRY_COMPARE_WITH_TIMEOUT(poll.judgement().sight, Sight::Seen, test::patienceMs);
     }
 
     void whatIsHiddenHasItsIcon()
@@ -255,21 +247,6 @@ private Q_SLOTS:
         cluster.connectTo({node.url()});
         QTRY_VERIFY_WITH_TIMEOUT(watch.concerns()->count() > 0, test::patienceMs);
         QCOMPARE(watch.concerns()->get(0)[QStringLiteral("iconName")].toString(), QStringLiteral("eye-off"));
-    }
-
-    void anOlderNodeIsAskedForAllItsQueues()
-    {
-        test::FakeNode node([](const test::FakeRequest& request) {
-            QByteArrayList queues(20, test::json("{'queue':'a'}"));
-            if (request.target.endsWith("limit=1000"))
-                queues.append(test::json("{'queue':'z','dead':7}"));
-            return test::answer(200, "{\"queues\":[" + queues.join(',') + "]}");
-        });
-        Requests requests;
-        Poll poll(requests, [] {});
-        poll.ask(node.url());
-        QTRY_COMPARE_WITH_TIMEOUT(poll.view().queues.sight, Sight::Seen, test::patienceMs);
-        QCOMPARE(linesOf(poll.view()).first(), "7 dead jobs in z -> queues queue=z,state=dead");
     }
 };
 

@@ -33,7 +33,7 @@ private:
     WorkWatch& work_;
     Notifier& notifier_;
     bool missing_ = false; ///< something was lost, and told
-    QSet<int> toldKinds_;  ///< of concerns, since the work last had none
+    QSet<QString> toldKinds_; ///< of concerns, since the work last had none
 };
 
 } // namespace dsmsg::monitor

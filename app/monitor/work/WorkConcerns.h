@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The problems that need attention, each with a link to its cause. Each kind names its worst cases and sums
-// up the rest, so the list stays short on a cluster with thousands of queues.
+// The problems that need attention, in the person's language, each with a link to its cause. The nodes have
+// judged them; nothing here decides what is wrong.
 #pragma once
 
 #include "app/monitor/cluster/ClusterVerdict.h"
@@ -11,27 +11,12 @@ namespace dsmsg::monitor::work {
 
 struct Concern
 {
-    /// Concerns of one severity are listed in this order.
-    enum Kind
-    {
-        DiskFills,
-        StuckBridge,
-        DeadJobs,
-        NoWorkers,
-        Growing,
-        OldJobs,
-        InboxBehind,
-        SetAside,
-        Expires,
-        Paused,
-        Unseen,
-    };
-    Kind kind = Unseen;
+    QString kind; ///< as in GET /concerns; also "disk", "expiry" and "unseen"
+    QString iconName{};
     VerdictSeverity severity = VerdictSeverity::Warning;
     QString text{};
     QString detail{};
-    QString
-        place{}; ///< "queues" or "access", which are pages; "node" or "bridge", which are drawers; "" none
+    QString place{};         ///< a page, or one of the drawers "node" and "bridge"; empty: none
     QVariantMap arguments{}; ///< of the page; for a drawer {name}
     QString summary{};       ///< of its whole kind: "3 queues without workers". Only the first one has it
     bool operator==(const Concern&) const = default;

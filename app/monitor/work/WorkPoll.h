@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Asks the leader for its worst queues and inboxes. The lists are short, but each costs the leader a pass
-// over all names. So the pause after a round grows with the time that the round took.
+// Asks every node what is wrong with the work, and the leader for its fullest queues. Each answer costs the
+// leader a pass over all queues, so the pause after it grows with the time that it took.
 #pragma once
 
 #include <functional>
+#include <map>
 #include <memory>
 
 #include <QObject>
 
-#include "app/monitor/work/WorkGrowth.h"
+#include "app/monitor/work/WorkView.h"
 #include "core/client/Route.h"
 
 namespace dsmsg::monitor {
@@ -21,17 +22,18 @@ namespace dsmsg::monitor::work {
 class Poll
 {
 public:
-    /// `requests` outlives it. `answered` is called at the end of each round.
-    Poll(Requests& requests, std::function<void()> answered);
+    /// `requests` outlives it. `counted` is called when queues() has changed, and `judged` for judgement().
+    Poll(Requests& requests, std::function<void()> counted, std::function<void()> judged);
 
-    /// Begins the rounds whose pause is over. With another leader they begin anew.
-    void ask(const QUrl& leader);
+    /// Sends the requests whose pause is over. With another leader they begin anew.
+    void ask(const QUrl& leader, const QList<QUrl>& nodes);
     /// Ends the pauses.
     void hurry();
 
-    /// Has the lists, but nothing of /status. A list that has failed keeps its last rows.
-    const View& view() const { return view_; }
-    double donePerS() const { return donePerS_; } ///< between the last two rounds; NaN: unknown
+    // What the leader has last said stays when it fails to answer.
+    const QueuePage& queues() const { return queues_; }
+    Judgement judgement() const;
+    double donePerS() const { return donePerS_; } ///< between the last two answers; NaN: unknown
 
 private:
     struct Pace
@@ -40,33 +42,27 @@ private:
         qint64 beganMs = 0;
         qint64 dueMs = 0;
         bool begin();
-        void end(qint64 pauseLeastMs);
+        void end();
     };
-    /// The steps of a round of queues, in their order.
-    enum class Step
+    struct Node
     {
-        Dead,
-        Fullest,
-        Oldest,
-        Unattended
+        Pace pace;
+        Judgement judgement;
     };
 
-    void askQueues(Step step);
-    void takeQueues(Step step, const QueuePage& page);
-    void endQueues(const QueuePage& unattended);
-    void askInboxes();
-    client::HttpRequest request(client::Route route, const QString& query) const;
+    void takeQueues(const QueuePage& page);
+    void takeJudgement(const QUrl& node, const Judgement& judgement);
 
     Requests& requests_;
-    std::function<void()> answered_;
+    std::function<void()> counted_;
+    std::function<void()> judged_;
     std::unique_ptr<QObject> owner_; ///< of the requests in flight
     QUrl leader_;
     Pace queuePace_;
-    Pace inboxPace_;
-    QueuePage round_; ///< the results of this round's steps so far
-    View view_;
-    Growth growth_;
-    qint64 countedMs_ = 0; ///< when `view_.queues.totals` came
+    QueuePage queues_;
+    Judgement ofLeader_;
+    std::map<QUrl, Node> nodes_;
+    qint64 countedMs_ = 0; ///< when `queues_.totals` came
     double donePerS_;
 };
 

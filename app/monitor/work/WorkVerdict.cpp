@@ -17,36 +17,34 @@ struct Wording
     Q_DECLARE_TR_FUNCTIONS(WorkVerdict)
 };
 
-bool has(const QList<Concern>& concerns, Concern::Kind kind)
+QList<Concern>::const_iterator firstOfKind(const QList<Concern>& concerns, const char* kind)
 {
-    return std::ranges::find(concerns, kind, &Concern::kind) != concerns.end();
+    return std::ranges::find(concerns, QString::fromLatin1(kind), &Concern::kind);
 }
 
 /// The sentence for the case that no problem is known.
 Sentence calm(const View& view, const QList<Concern>& concerns)
 {
-    const QueuePage& queues = view.queues;
+    const Sight sight = view.judgement.sight;
     if (!view.led)
         return {Wording::tr("Without a leader it is unknown whether the work is being done.")};
-    if (queues.sight == Sight::Hidden)
+    if (sight == Sight::Hidden)
         return {Wording::tr("Whether the work is being done is hidden from this token.")};
-    if (queues.sight == Sight::Failed)
-        return {Wording::tr("Whether the work is being done is unknown.")};
-    if (queues.sight == Sight::Awaited || view.inboxes.sight == Sight::Awaited)
+    if (sight == Sight::Awaited)
         return {Wording::tr("Asking the leader about the work.")};
-    if (has(concerns, Concern::Unseen))
+    if (sight != Sight::Seen)
+        return {Wording::tr("Whether the work is being done is unknown.")};
+    if (firstOfKind(concerns, "unseen") != concerns.end())
         return {Wording::tr("No trouble with the work is known, but a part of it cannot be seen.")};
-    if (has(concerns, Concern::Paused))
+    if (firstOfKind(concerns, "paused") != concerns.end())
         return {Wording::tr("Jobs wait in a paused queue. The other work is being done.")};
-    if (queues.count == 0)
-        return {Wording::tr("The cluster has no queues yet, and no inbox is far behind."),
-                VerdictSeverity::Good};
+    const QueuePage& queues = view.queues;
+    if (queues.sight != Sight::Seen || !queues.whole || queues.count == 0)
+        return {Wording::tr("Nothing is wrong with queues, webhooks or devices."), VerdictSeverity::Good};
     const QString waiting =
         queues.totals.waiting == 0
             ? Wording::tr("No job waits")
             : counted(queues.totals.waiting, Wording::tr("1 job waits"), Wording::tr("%1 jobs wait"));
-    if (view.early)
-        return {Wording::tr("%1, and none is dead. Watching whether the backlog grows.").arg(waiting)};
     return {Wording::tr("The work is being done. %1, and none is dead.").arg(waiting), VerdictSeverity::Good};
 }
 
@@ -62,13 +60,12 @@ Verdict judge(const View& view)
             troubles.append(concern.summary);
     }
     if (!troubles.isEmpty()) {
-        const bool current = view.led && view.queues.sight != Sight::Failed;
+        const bool current = view.led && view.judgement.sight != Sight::Failed;
         verdict.text = (current ? Wording::tr("The work needs attention: %1.")
                                 : Wording::tr("When last seen, the work needed attention: %1."))
                            .arg(words::listed(troubles));
     }
-    if (const auto expiry = std::ranges::find(concerns, Concern::Expires, &Concern::kind);
-        expiry != concerns.end()) {
+    if (const auto expiry = firstOfKind(concerns, "expiry"); expiry != concerns.end()) {
         const QString ends = expiry->text + u'.';
         verdict.text = troubles.isEmpty() ? ends + u' ' + verdict.text : verdict.text + u' ' + ends;
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Says in one sentence whether the work is being done, from plain values. The result is good only if all
-// lists could be read.
+// Says in one sentence whether the work is being done, from plain values. The result is good only if the
+// leader has judged all of it.
 #pragma once
 
 #include "app/monitor/work/WorkConcerns.h"

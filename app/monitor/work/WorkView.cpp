@@ -22,7 +22,9 @@ QJsonObject openListing(const client::HttpReply& reply, QStringView name, Listin
         listing.sight = Sight::Seen;
         return answer;
     }
-    listing.sight = reply.status == 401 || reply.status == 403 ? Sight::Hidden : Sight::Failed;
+    listing.sight = reply.status == 401 || reply.status == 403 ? Sight::Hidden
+                    : reply.status == 404                      ? Sight::Lacking
+                                                               : Sight::Failed;
     listing.problem = reply.status == 0 ? reply.problem : client::readReason(reply.body);
     if (listing.problem.isEmpty())
         listing.problem = QStringLiteral("HTTP %1").arg(reply.status);
@@ -34,11 +36,7 @@ QueueLoad readLoad(const QJsonValue& queue)
     return {.name = queue[u"queue"].toString(),
             .waiting = queue[u"ready"].toDouble() + queue[u"blocked"].toDouble(),
             .running = queue[u"leased"].toDouble(),
-            .dead = queue[u"dead"].toDouble(),
-            .oldestS = queue[u"oldest_age"].toDouble(),
-            .idleS = queue[u"idle"].toDouble(),
-            .paused = queue[u"paused"].toBool(),
-            .counted = queue[u"ready_counted"].toBool(true)};
+            .dead = queue[u"dead"].toDouble()};
 }
 
 QueueTotals totalsOf(const QList<QueueLoad>& queues)
@@ -48,7 +46,6 @@ QueueTotals totalsOf(const QList<QueueLoad>& queues)
         totals.waiting += queue.waiting;
         totals.running += queue.running;
         totals.dead += queue.dead;
-        totals.queuesWithDead += queue.dead > 0 ? 1 : 0;
     }
     return totals;
 }
@@ -76,35 +73,43 @@ QueuePage readQueuePage(const client::HttpReply& reply)
     page.totals = {.waiting = sums[u"ready"].toDouble() + sums[u"blocked"].toDouble(),
                    .running = sums[u"leased"].toDouble(),
                    .dead = sums[u"dead"].toDouble(),
-                   .done = sums[u"done"].toDouble(),
-                   .queuesWithDead = sums[u"queues_with_dead"].toDouble()};
+                   .done = sums[u"done"].toDouble()};
     return page;
 }
 
-InboxPage readInboxPage(const client::HttpReply& reply)
+Judgement readJudgement(const client::HttpReply& reply)
 {
-    InboxPage page;
-    const QJsonObject answer = openListing(reply, u"inboxes", page);
-    const QJsonArray inboxes = answer[u"inboxes"].toArray();
-    for (const auto& inbox : inboxes)
-        page.inboxes.append(
-            {inbox[u"recipient"].toString(), inbox[u"lag"].toDouble(), inbox[u"oldest_age"].toDouble(-1)});
-    std::ranges::stable_sort(page.inboxes, std::greater(), &InboxLoad::waiting);
-    page.count = answer[u"count"].toDouble();
-    page.counted = answer[u"counted"].toBool(true);
-    page.older = page.sight == Sight::Seen && !answer.contains(u"matching");
-    page.whole = page.older ? double(inboxes.size()) >= page.count : !answer[u"own_only"].toBool();
-    return page;
+    Judgement judgement;
+    const QJsonObject answer = openListing(reply, u"concerns", judgement);
+    if (judgement.sight != Sight::Seen)
+        return judgement;
+    judgement.leads = answer[u"leads"].toBool();
+    judgement.problem = answer[u"problem"].toString();
+    const QJsonArray concerns = answer[u"concerns"].toArray();
+    for (const auto& one : concerns)
+        judgement.findings.append({.kind = one[u"kind"].toString(),
+                                   .name = one[u"name"].toString(),
+                                   .count = one[u"count"].toDouble(),
+                                   .seconds = one[u"seconds"].toDouble(),
+                                   .severity = one[u"severity"].toString(),
+                                   .subject = one[u"subject"].toString(),
+                                   .text = one[u"text"].toString(),
+                                   .reason = one[u"reason"].toString(),
+                                   .omitted = one[u"omitted"].toDouble()});
+    return judgement;
 }
 
-QList<Bridge> readBridges(const QVariantMap& status)
+void merge(Judgement& all, const Judgement& other)
 {
-    QList<Bridge> bridges;
-    const QJsonArray all = status.value(QStringLiteral("bridges")).toJsonArray();
-    for (const auto& bridge : all)
-        bridges.append({bridge[u"name"].toString(), bridge[u"works"].toBool(), bridge[u"trouble"].toString(),
-                        bridge[u"set_aside"].toDouble()});
-    return bridges;
+    for (const Finding& finding : other.findings) {
+        const auto same = std::ranges::find_if(all.findings, [&](const Finding& one) {
+            return one.kind == finding.kind && one.name == finding.name;
+        });
+        if (same == all.findings.end())
+            all.findings.append(finding);
+        else if (finding.count > same->count)
+            *same = finding;
+    }
 }
 
 QList<Expiry> readExpiries(const QVariantMap& status)

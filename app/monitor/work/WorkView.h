@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What the nodes say about queues, inboxes, bridges, disks and expiries, as plain values. Each list also says
+// What the nodes say about the work, their queues, disks and expiries, as plain values. Each list also says
 // whether it could be seen, so that a hidden list is never taken for an empty one.
 #pragma once
 
-#include <QHash>
 #include <QList>
 #include <QString>
 #include <QVariantMap>
@@ -13,24 +12,19 @@
 
 namespace dsmsg::monitor::work {
 
-/// A queue with ready jobs has no workers if none has asked for this long.
-inline constexpr int idleLeastS = 60;
-
 enum class Sight
 {
     Awaited, ///< no answer yet
     Seen,
-    Hidden, ///< the token lacks the right
+    Hidden,  ///< the token lacks the right
+    Lacking, ///< the node runs an earlier version
     Failed,
 };
 
 struct Listing
 {
     Sight sight = Sight::Awaited;
-    QString problem;    ///< why it is hidden or has failed
-    double count = 0;   ///< of all that match, listed or not
-    bool older = false; ///< the node cannot sort, filter or sum
-    bool whole = true;  ///< false: worse ones may exist beyond those that are listed
+    QString problem{}; ///< why it cannot be seen, or not all of it
 };
 
 struct QueueLoad
@@ -39,10 +33,6 @@ struct QueueLoad
     double waiting = 0; ///< ready jobs, and those that wait for an earlier job with their key
     double running = 0;
     double dead = 0;
-    double oldestS = 0;
-    double idleS = 0;
-    bool paused = false;
-    bool counted = true; ///< false: `waiting` is a lower bound
     bool operator==(const QueueLoad&) const = default;
 };
 
@@ -52,34 +42,35 @@ struct QueueTotals
     double running = 0;
     double dead = 0;
     double done = 0;
-    double queuesWithDead = 0;
 };
 
 struct QueuePage : Listing
 {
     QList<QueueLoad> queues;
     QueueTotals totals;
+    double count = 0;   ///< of all queues, listed or not
+    bool older = false; ///< the node cannot sort or sum
+    bool whole = true;  ///< false: `totals` leave some out
 };
 
-struct InboxLoad
+/// An entry of GET /concerns.
+struct Finding
 {
-    QString name;
-    double waiting = 0;
-    double oldestS = -1; ///< -1: the token may not read the inbox
+    QString kind;
+    QString name{};
+    double count = 0;
+    double seconds = 0;
+    QString severity{};
+    QString subject{};
+    QString text{};
+    QString reason{};
+    double omitted = 0;
 };
 
-struct InboxPage : Listing
+struct Judgement : Listing
 {
-    QList<InboxLoad> inboxes; ///< the most waiting messages first
-    bool counted = true;      ///< false: `waiting` is an upper bound
-};
-
-struct Bridge
-{
-    QString name;
-    bool works = true;
-    QString trouble; ///< empty if the bridge has only fallen silent
-    double setAside = 0;
+    bool leads = false;
+    QList<Finding> findings{};
 };
 
 /// A disk of which a node warns.
@@ -103,22 +94,18 @@ struct View
 {
     bool led = false; ///< without a leader the lists are the last known ones
     double nowTs = 0;
-    /// `totals` and `count` are those of all queues. The list has the worst by each measure.
-    QueuePage queues;
-    QueuePage unattended;          ///< the queues without workers
-    QHash<QString, double> growth; ///< of the backlogs that grow, in jobs a minute
-    bool early = false;            ///< the monitor has not watched long enough to see a growth
-    InboxPage inboxes;
-    QList<Bridge> bridges;
+    QueuePage queues;    ///< the fullest
+    Judgement judgement; ///< of all nodes together
     QList<Expiry> expiries;
     QList<FillingDisk> disks;
 };
 
-/// The answers of GET /queues and GET /inboxes. Any thread.
+/// The answers of GET /queues and GET /concerns. Any thread.
 QueuePage readQueuePage(const client::HttpReply& reply);
-InboxPage readInboxPage(const client::HttpReply& reply);
+Judgement readJudgement(const client::HttpReply& reply);
+/// Adds what another node has found. A finding that both have stands once, with the greater count.
+void merge(Judgement& all, const Judgement& other);
 /// Parts of GET /status.
-QList<Bridge> readBridges(const QVariantMap& status);
 QList<Expiry> readExpiries(const QVariantMap& status);
 QList<FillingDisk> readFillingDisk(const QVariantMap& status);
 

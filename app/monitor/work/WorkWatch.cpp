@@ -21,42 +21,13 @@ QString toneOfVerdict(VerdictSeverity severity)
     return QLatin1String(tones.at(static_cast<std::size_t>(severity)));
 }
 
-QString iconOfConcern(const work::Concern& concern)
-{
-    switch (concern.kind) {
-    case work::Concern::DiskFills:
-        return QStringLiteral("hard-drive");
-    case work::Concern::StuckBridge:
-        return QStringLiteral("unplug");
-    case work::Concern::DeadJobs:
-        return QStringLiteral("skull");
-    case work::Concern::NoWorkers:
-        return QStringLiteral("users");
-    case work::Concern::Growing:
-        return QStringLiteral("chart-line");
-    case work::Concern::OldJobs:
-        return QStringLiteral("hourglass");
-    case work::Concern::InboxBehind:
-        return QStringLiteral("inbox");
-    case work::Concern::SetAside:
-        return QStringLiteral("circle-slash");
-    case work::Concern::Expires:
-        return QStringLiteral("shield-alert");
-    case work::Concern::Paused:
-        return QStringLiteral("circle-pause");
-    case work::Concern::Unseen:
-        break;
-    }
-    return QStringLiteral("eye-off");
-}
-
 /// Stays the same while the numbers of a concern change.
 QString keyOfConcern(const work::Concern& concern)
 {
-    const bool isUnique = concern.kind != work::Concern::Unseen && concern.kind != work::Concern::Expires;
-    return QString::number(concern.kind) +
-           (isUnique ? QString::fromUtf8(QJsonDocument::fromVariant(concern.arguments).toJson())
-                     : concern.text);
+    const bool isUnique = concern.kind != u"unseen" && concern.kind != u"expiry";
+    return concern.kind + (isUnique
+                               ? QString::fromUtf8(QJsonDocument::fromVariant(concern.arguments).toJson())
+                               : concern.text);
 }
 
 } // namespace
@@ -68,7 +39,7 @@ WorkWatch::WorkWatch(ClusterMonitor& cluster, QObject* parent)
                    {{"text", &work::Concern::text},
                     {"detail", &work::Concern::detail},
                     {"severity", [](const work::Concern& one) { return toneOfVerdict(one.severity); }},
-                    {"iconName", iconOfConcern},
+                    {"iconName", &work::Concern::iconName},
                     {"place", &work::Concern::place},
                     {"placeArguments", &work::Concern::arguments}})
     , queueRows_(queues_, {{"name", &work::QueueLoad::name},
@@ -97,7 +68,7 @@ QString WorkWatch::headlineSeverity() const
 
 QVariantMap WorkWatch::totals() const
 {
-    const work::QueuePage& queues = poll_->view().queues;
+    const work::QueuePage& queues = poll_->queues();
     const bool known = queues.sight == work::Sight::Seen && queues.whole && !leader_.isNull();
     const auto figure = [known](double value) { return known ? value : unknown; };
     return {{QStringLiteral("queues"), figure(queues.count)},
@@ -110,7 +81,8 @@ QVariantMap WorkWatch::totals() const
 
 void WorkWatch::forget()
 {
-    poll_ = std::make_unique<work::Poll>(cluster_.requests(), [this] { take(); });
+    poll_ = std::make_unique<work::Poll>(
+        cluster_.requests(), [this] { take(); }, [this] { judge(); });
     take();
 }
 
@@ -136,13 +108,16 @@ void WorkWatch::ask()
     // Without auto-refresh, a status comes only when the person has asked for it.
     if (!cluster_.autoRefresh())
         poll_->hurry();
-    poll_->ask(leader_->url());
+    QList<QUrl> nodes;
+    for (const NodeState* node : cluster_.nodes()->nodes())
+        nodes.append(node->url());
+    poll_->ask(leader_->url(), nodes);
     judge();
 }
 
 void WorkWatch::take()
 {
-    QList<work::QueueLoad> fullest = poll_->view().queues.queues;
+    QList<work::QueueLoad> fullest = poll_->queues().queues;
     std::ranges::stable_sort(fullest, std::greater(), [](const work::QueueLoad& queue) {
         return std::tuple(queue.waiting, queue.dead, queue.running);
     });
@@ -153,11 +128,11 @@ void WorkWatch::take()
 
 void WorkWatch::judge()
 {
-    work::View view = poll_->view();
+    work::View view;
+    view.queues = poll_->queues();
+    view.judgement = poll_->judgement();
     view.led = cluster_.leader() != nullptr;
     view.nowTs = double(QDateTime::currentSecsSinceEpoch());
-    if (const NodeState* source = view.led ? cluster_.leader() : cluster_.target())
-        view.bridges = work::readBridges(source->status());
     for (const NodeState* node : cluster_.nodes()->nodes()) {
         view.expiries += work::readExpiries(node->status());
         view.disks += work::readFillingDisk(node->status());

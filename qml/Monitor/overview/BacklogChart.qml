@@ -18,7 +18,7 @@ ColumnLayout {
 
     onTotalsChanged: pause.restart()
 
-    // The answers about inboxes and queues come shortly after each other, and make one point.
+    // Answers that come shortly after each other make one point.
     Timer {
         id: pause
 

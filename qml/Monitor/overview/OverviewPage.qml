@@ -112,12 +112,6 @@ Page {
                         onEventChosen: event => root.shell.select("event", event)
                     }
                 }
-                HooksPanel {
-                    Layout.fillWidth: true
-                    active: root.visible
-                    cluster: root.cluster
-                    padding: Theme.s3
-                }
                 BridgesPanel {
                     Layout.fillWidth: true
                     active: root.visible

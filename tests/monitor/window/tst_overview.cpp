@@ -86,7 +86,7 @@ private Q_SLOTS:
         window_ = std::make_unique<MonitorWindow>(QSize(1024, 700));
         QVERIFY(window_->isOpen());
         QVERIFY(startEmbedded(*window_, 3));
-        QVERIFY(shows("The cluster has no queues yet"));
+        QVERIFY(shows("Nothing is wrong with queues"));
     }
 
     void cleanupTestCase()
@@ -109,12 +109,12 @@ private Q_SLOTS:
             QStringLiteral("{'results':[{'lease':'%1','do':'dead'}]}")
                 .arg(job.value(QStringLiteral("lease")).toString()));
         QVERIFY(shows("The work needs attention: 1 dead job."));
-        QVERIFY(hasConcern("1 dead job in", "skull"));
+        QVERIFY(hasConcern("Dead jobs in", "skull"));
         QVERIFY(std::ranges::any_of(
             told, [](const QVariantList& one) { return one[1].toString().contains(u"1 dead job"); }));
 
         QVERIFY(window_->settle());
-        QVERIFY(screen().click(QStringLiteral("1 dead job in")));
+        QVERIFY(screen().click(QStringLiteral("Dead jobs in")));
         QCOMPARE(window_->shell().property("page").toString(), QStringLiteral("queues"));
         QVERIFY(shows("Revive"));
 
@@ -136,15 +136,18 @@ private Q_SLOTS:
         window_->deselect();
     }
 
-    void aHookShowsItsCountsAndItsLastRefusal()
+    void aRefusingHookLeadsToItsPage()
     {
-        window_->resize({1400, 1100}); // the panel is at the foot of the page
         ask("POST", "/cluster/hooks", QStringLiteral("{'name':'payments','from':'github','secret':'s'}"));
-        QVERIFY(shows("payments, from github"));
-        ask("POST", "/hooks/payments", QStringLiteral("{}"), 403);
-        QVERIFY(shows("0 stored, 0 repeated, 1 refused"));
+        for (int refusal = 0; refusal < 3; ++refusal)
+            ask("POST", "/hooks/payments", QStringLiteral("{}"), 403);
+        QVERIFY(shows("1 hook that refuses"));
         QVERIFY(shows("the request has no signature"));
-        window_->resize({1024, 700});
+        QVERIFY(window_->settle());
+        QVERIFY(screen().click(QStringLiteral("refuses its events")));
+        QCOMPARE(window_->shell().property("page").toString(), QStringLiteral("webhooks"));
+        window_->deselect();
+        window_->goTo(QStringLiteral("overview"));
     }
 
     void whatATokenMayNotReadIsHidden()

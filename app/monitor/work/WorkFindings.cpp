@@ -1,0 +1,199 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/monitor/work/WorkFindings.h"
+
+#include <algorithm>
+#include <array>
+
+#include <QCoreApplication>
+
+#include "qml/Ui/Format.h"
+
+namespace dsmsg::monitor::work {
+
+namespace {
+
+constexpr qsizetype namedOfKindMax = 2;
+constexpr qsizetype reasonLettersMax = 240;
+
+struct FindingWords
+{
+    const char* kind;
+    const char* icon;
+    const char* text;   ///< %1 is the name
+    const char* detail; ///< %1 is the count, and %2 the time
+    const char* one;    ///< in the summary
+    const char* many;   ///< same; %1 is their number
+    bool sums = false;  ///< the summary adds their counts up
+};
+
+// clang-format off
+constexpr auto findingWords = std::to_array<FindingWords>({
+    {"stuck_bridge", "unplug", QT_TRANSLATE_NOOP("WorkFindings", "The bridge %1 is stuck"), "",
+     QT_TRANSLATE_NOOP("WorkFindings", "1 stuck bridge"), QT_TRANSLATE_NOOP("WorkFindings", "%1 stuck bridges")},
+    {"refusing_hook", "circle-x", QT_TRANSLATE_NOOP("WorkFindings", "The hook %1 refuses its events"),
+     QT_TRANSLATE_NOOP("WorkFindings", "%1 requests in a row."),
+     QT_TRANSLATE_NOOP("WorkFindings", "1 hook that refuses"), QT_TRANSLATE_NOOP("WorkFindings", "%1 hooks that refuse")},
+    {"no_deliverer", "unplug", QT_TRANSLATE_NOOP("WorkFindings", "No deliverer sends the events of endpoints"),
+     QT_TRANSLATE_NOOP("WorkFindings", "Waiting: %1. No dsmsg-bridge has asked for %2."),
+     QT_TRANSLATE_NOOP("WorkFindings", "no deliverer"), ""},
+    {"disabled_endpoint", "circle-slash", QT_TRANSLATE_NOOP("WorkFindings", "The endpoint %1 is disabled"),
+     QT_TRANSLATE_NOOP("WorkFindings", "Waiting: %1."),
+     QT_TRANSLATE_NOOP("WorkFindings", "1 disabled endpoint"), QT_TRANSLATE_NOOP("WorkFindings", "%1 disabled endpoints")},
+    {"failing_endpoint", "cloud-off", QT_TRANSLATE_NOOP("WorkFindings", "The endpoint %1 fails"),
+     QT_TRANSLATE_NOOP("WorkFindings", "%1 attempts in a row."),
+     QT_TRANSLATE_NOOP("WorkFindings", "1 failing endpoint"), QT_TRANSLATE_NOOP("WorkFindings", "%1 failing endpoints")},
+    {"failed_events", "skull", QT_TRANSLATE_NOOP("WorkFindings", "The endpoint %1 has given up events"),
+     QT_TRANSLATE_NOOP("WorkFindings", "Failed: %1. They are not sent again until they are replayed."),
+     QT_TRANSLATE_NOOP("WorkFindings", "1 failed event"), QT_TRANSLATE_NOOP("WorkFindings", "%1 failed events"), true},
+    {"dead_jobs", "skull", QT_TRANSLATE_NOOP("WorkFindings", "Dead jobs in %1"),
+     QT_TRANSLATE_NOOP("WorkFindings", "Dead: %1. They do not run again until they are revived."),
+     QT_TRANSLATE_NOOP("WorkFindings", "1 dead job"), QT_TRANSLATE_NOOP("WorkFindings", "%1 dead jobs"), true},
+    {"failing_jobs", "repeat", QT_TRANSLATE_NOOP("WorkFindings", "The jobs of %1 fail"),
+     QT_TRANSLATE_NOOP("WorkFindings", "%1 attempts more have failed than succeeded."),
+     QT_TRANSLATE_NOOP("WorkFindings", "1 queue with failing jobs"), QT_TRANSLATE_NOOP("WorkFindings", "%1 queues with failing jobs")},
+    {"no_worker", "users", QT_TRANSLATE_NOOP("WorkFindings", "%1 has no workers"),
+     QT_TRANSLATE_NOOP("WorkFindings", "Waiting: %1. No worker has asked for %2."),
+     QT_TRANSLATE_NOOP("WorkFindings", "1 queue without workers"), QT_TRANSLATE_NOOP("WorkFindings", "%1 queues without workers")},
+    {"growing_backlog", "chart-line", QT_TRANSLATE_NOOP("WorkFindings", "The backlog of %1 grows"),
+     QT_TRANSLATE_NOOP("WorkFindings", "%1 more jobs wait each minute."),
+     QT_TRANSLATE_NOOP("WorkFindings", "1 growing backlog"), QT_TRANSLATE_NOOP("WorkFindings", "%1 growing backlogs")},
+    {"old_jobs", "hourglass", QT_TRANSLATE_NOOP("WorkFindings", "Jobs wait long in %1"),
+     QT_TRANSLATE_NOOP("WorkFindings", "Waiting: %1. The oldest is %2 old."),
+     QT_TRANSLATE_NOOP("WorkFindings", "1 queue with old jobs"), QT_TRANSLATE_NOOP("WorkFindings", "%1 queues with old jobs")},
+    {"refused_devices", "lock", QT_TRANSLATE_NOOP("WorkFindings", "Devices are refused again and again"), "",
+     QT_TRANSLATE_NOOP("WorkFindings", "1 refused device"), QT_TRANSLATE_NOOP("WorkFindings", "%1 refused devices"), true},
+    {"denied_devices", "circle-slash", QT_TRANSLATE_NOOP("WorkFindings", "Messages or subscriptions of devices are refused"), "",
+     QT_TRANSLATE_NOOP("WorkFindings", "1 device with refused requests"), QT_TRANSLATE_NOOP("WorkFindings", "%1 devices with refused requests"), true},
+    {"reconnecting_devices", "wifi-off", QT_TRANSLATE_NOOP("WorkFindings", "Devices keep reconnecting"), "",
+     QT_TRANSLATE_NOOP("WorkFindings", "1 reconnecting device"), QT_TRANSLATE_NOOP("WorkFindings", "%1 reconnecting devices"), true},
+    {"inbox_behind", "inbox", QT_TRANSLATE_NOOP("WorkFindings", "The inbox %1 is far behind"),
+     QT_TRANSLATE_NOOP("WorkFindings", "%1 messages are unread, the first for %2."),
+     QT_TRANSLATE_NOOP("WorkFindings", "1 inbox far behind"), QT_TRANSLATE_NOOP("WorkFindings", "%1 inboxes far behind")},
+    {"set_aside", "circle-slash", QT_TRANSLATE_NOOP("WorkFindings", "The bridge %1 has set messages aside"),
+     QT_TRANSLATE_NOOP("WorkFindings", "Refused: %1."),
+     QT_TRANSLATE_NOOP("WorkFindings", "1 message set aside"), QT_TRANSLATE_NOOP("WorkFindings", "%1 messages set aside"), true},
+    {"paused", "circle-pause", QT_TRANSLATE_NOOP("WorkFindings", "%1 is paused"), QT_TRANSLATE_NOOP("WorkFindings", "Waiting: %1."),
+     "", ""},
+});
+// clang-format on
+
+QString inLanguage(const char* text)
+{
+    return QCoreApplication::translate("WorkFindings", text);
+}
+
+/// An empty name leads to the list.
+void leadToCause(Concern& concern, const Finding& finding)
+{
+    const auto lead = [&](const char* place, const char* argument, const QString& value) {
+        concern.place = QLatin1String(place);
+        if (!value.isEmpty())
+            concern.arguments.insert(QLatin1String(argument), value);
+    };
+    const QLatin1String endpointPrefix("$endpoint/");
+    if (finding.subject == u"bridge") {
+        lead(finding.name.isEmpty() ? "" : "bridge", "name", finding.name);
+    } else if (finding.subject == u"hook") {
+        lead("webhooks", "hook", finding.name);
+    } else if (finding.subject == u"endpoint") {
+        lead("webhooks", "endpoint", finding.name);
+    } else if (finding.subject == u"device") {
+        lead("topics", "show", QStringLiteral("devices"));
+        lead("topics", "device", finding.name);
+    } else if (finding.subject == u"inbox") {
+        finding.name.isEmpty() ? lead("queues", "show", QStringLiteral("inboxes"))
+                               : lead("queues", "inbox", finding.name);
+    } else if (finding.name.startsWith(endpointPrefix)) {
+        lead("webhooks", "endpoint", finding.name.mid(endpointPrefix.size()));
+    } else if (finding.name.isEmpty()) {
+        lead("queues", "show",
+             QLatin1String(finding.kind == u"dead_jobs"   ? "dead"
+                           : finding.kind == u"no_worker" ? "idle"
+                                                          : "worst"));
+    } else {
+        lead("queues", "queue", finding.name);
+        lead("queues", "state",
+             QLatin1String(finding.kind == u"dead_jobs"      ? "dead"
+                           : finding.kind == u"failing_jobs" ? "delayed"
+                                                             : ""));
+    }
+}
+
+/// Null `words`: a kind of a later version, which is shown in the node's words.
+Concern concernOf(const Finding& finding, const FindingWords* words)
+{
+    Concern concern{.kind = finding.kind,
+                    .iconName = QLatin1String(words != nullptr ? words->icon : "triangle-alert"),
+                    .severity = finding.severity == u"critical" ? VerdictSeverity::Critical
+                                : finding.severity == u"note"   ? VerdictSeverity::Neutral
+                                                                : VerdictSeverity::Warning,
+                    .text = quoted(finding.text, reasonLettersMax)};
+    QStringList details;
+    if (words != nullptr) {
+        concern.text = inLanguage(words->text).replace(QLatin1String("%1"), quoted(finding.name));
+        details.append(inLanguage(words->detail)
+                           .replace(QLatin1String("%1"), ui::Format::count(finding.count))
+                           .replace(QLatin1String("%2"), ui::Format::seconds(finding.seconds)));
+    }
+    if (finding.subject == u"device" && !finding.name.isEmpty())
+        details.append(quoted(finding.name) + u':');
+    if (!finding.reason.isEmpty())
+        details.append(quoted(finding.reason, reasonLettersMax));
+    concern.detail = details.join(u' ').trimmed();
+    leadToCause(concern, finding);
+    return concern;
+}
+
+QList<Concern> wordsOfKind(QList<Finding> findings)
+{
+    std::ranges::stable_sort(findings, std::greater(), &Finding::count);
+    const auto row = std::ranges::find_if(findingWords, [&](const FindingWords& one) {
+        return findings.first().kind == QLatin1String(one.kind);
+    });
+    const FindingWords* words = row != findingWords.end() ? &*row : nullptr;
+    double sum = 0;
+    double omitted = 0;
+    QList<Concern> concerns;
+    for (const Finding& finding : std::as_const(findings)) {
+        sum += finding.count;
+        omitted += finding.omitted;
+        if (concerns.size() < namedOfKindMax)
+            concerns.append(concernOf(finding, words));
+    }
+    const double all = double(findings.size()) + omitted;
+    if (all > namedOfKindMax) {
+        Finding rest = findings.first();
+        rest.name.clear();
+        Concern& more = concerns.emplace_back(concernOf(rest, words));
+        more.text = QCoreApplication::translate("WorkFindings", "%1 more of this kind")
+                        .arg(ui::Format::count(all - namedOfKindMax));
+        more.detail.clear();
+    }
+    Concern& first = concerns.first();
+    if (first.severity == VerdictSeverity::Neutral)
+        return concerns;
+    first.summary = words != nullptr
+                        ? counted(words->sums ? sum : all, inLanguage(words->one), inLanguage(words->many))
+                        : first.text;
+    if (words != nullptr && words->sums && omitted > 0)
+        first.summary = QCoreApplication::translate("WorkFindings", "more than %1").arg(first.summary);
+    return concerns;
+}
+
+} // namespace
+
+QList<Concern> wordsOf(const QList<Finding>& findings)
+{
+    QList<Concern> concerns;
+    QList<Finding> rest = findings;
+    while (!rest.isEmpty()) {
+        const QString kind = rest.first().kind;
+        QList<Finding> ofKind = rest;
+        ofKind.removeIf([&](const Finding& one) { return one.kind != kind; });
+        rest.removeIf([&](const Finding& one) { return one.kind == kind; });
+        concerns += wordsOfKind(ofKind);
+    }
+    return concerns;
+}
+
+} // namespace dsmsg::monitor::work
