@@ -71,27 +71,55 @@ groups:
         annotations:
           summary: "cluster time of {{ $labels.job }} is only certain to {{ $value | humanizeDuration }}"
           description: "Messages are ordered by a time that may be that wrong. Look at the links and clocks: dsmsg time."
+      # The nodes judge the work. These rules only show their list, which is that of dsmsg status and the monitor.
       - alert: DsmsgConsumerBehind
-        expr: max by (job, recipient) (dsmsg_inbox_lag_seqs) > 100000
+        expr: max by (job, recipient) (label_replace(dsmsg_concern{kind="inbox_behind"}, "recipient", "$1", "name", "(?s)(.*)"))
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "the inbox of {{ $labels.recipient }} is {{ $value }} messages behind"
           description: "Its consumer is slow or gone."
       - alert: DsmsgDeadMessages
-        expr: max by (job) (dsmsg_queue_dead_messages) > 0
+        expr: max by (job, queue) (label_replace(dsmsg_concern{kind="dead_jobs"}, "queue", "$1", "name", "(?s)(.*)"))
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value }} messages of queues are dead in {{ $labels.job }}"
+          summary: "{{ $value }} jobs of the queue {{ $labels.queue }} are dead in {{ $labels.job }}"
           description: "They failed too often. dsmsg queue NAME --dead says why; revive or purge them."
+      - alert: DsmsgJobsWaitLong
+        expr: >-
+          max by (job, queue) (dsmsg_queue_oldest_age_seconds)
+            and on (job, queue) label_replace(dsmsg_concern{kind="old_jobs"}, "queue", "$1", "name", "(?s)(.*)")
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "the oldest job of {{ $labels.queue }} has been due for {{ $value | humanizeDuration }}"
+          description: "Its workers are too few, or one job blocks its key. dsmsg queue NAME shows both."
+      - alert: DsmsgHookRefuses
+        expr: >-
+          sum by (job, hook) (increase(dsmsg_hook_requests_total{outcome="refused"}[1h]))
+            and on (job, hook) label_replace(dsmsg_concern{kind="refusing_hook"}, "hook", "$1", "name", "(.*)")
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "the hook {{ $labels.hook }} takes no events, and has refused {{ $value | humanize }} within an hour"
+          description: "Its source may have another secret. dsmsg hook list shows the last refusal."
       - alert: DsmsgBridgeFails
-        expr: min by (job, bridge) (dsmsg_bridge_works) == 0
+        expr: max by (job, bridge) (label_replace(dsmsg_concern{kind="stuck_bridge"}, "bridge", "$1", "name", "(?s)(.*)"))
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "the bridge {{ $labels.bridge }} of {{ $labels.job }} does not work"
           description: "It is silent, or cannot reach the other side. dsmsg bridges says why."
+      - alert: DsmsgWorkNeedsAttention
+        expr: >-
+          max by (job, kind, name) (dsmsg_concern{severity!="note",
+            kind!~"inbox_behind|dead_jobs|old_jobs|refusing_hook|stuck_bridge|set_aside"})
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "the work of {{ $labels.job }} needs attention: {{ $labels.kind }} {{ $labels.name }}"
+          description: "It is any other concern about queues, endpoints or MQTT clients. dsmsg status explains it, and names the remedy."
       # For Kafka the gauge never falls, so this asks for a rise. The second half is for a bridge that is younger than an hour.
       - alert: DsmsgBridgeSetsAside
         expr: >-
