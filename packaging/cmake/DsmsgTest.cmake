@@ -118,7 +118,7 @@ endfunction()
 
 # dsmsg_script_suite(<name> COMMAND ... [as dsmsg_suite]): a suite in Python or JavaScript on real nodes (tests/support).
 function(dsmsg_script_suite name)
-  set(modules tests/support/python core/client/python tests/client/python tests/teams tests/requests)
+  set(modules tests/support/python core/client/python tests/client/python tests/teams tests/requests tests/webhooks tests)
   list(TRANSFORM modules PREPEND ${CMAKE_SOURCE_DIR}/)
   list(JOIN modules : modules)
   dsmsg_suite(${name} ${ARGN} NEEDS dsmsg dsmsg-node LABELS cluster
