@@ -126,6 +126,7 @@ Result<InboxPage> readInbox(const QByteArray& body)
     page.cursor = *cursor;
     page.through = page.messages.isEmpty() ? page.cursor : page.messages.last().seq;
     page.through = std::max(page.through, counter(others["next"]));
+    page.waiting = counter(others["lag"]);
     page.clusterId = textOf(others["cluster_id"]);
     return page;
 }

@@ -23,6 +23,7 @@ struct InboxPage
                          ///< follows is not for this recipient, and then as good to acknowledge
     QList<Message> messages; ///< to the recipient or to "all", after the cursor, ascending by seq
     QString clusterId{};     ///< the cluster of these seqs; empty: the node does not report it
+    quint64 waiting = 0;     ///< after the cursor, with those of this page; 0 if the node does not report it
 };
 
 } // namespace dsmsg::client
