@@ -138,6 +138,20 @@ QString styled(const QString& text, Style style)
     return QString::fromLatin1(escape(style)) + text + u"\x1b[0m"_s;
 }
 
+QString shortened(const QString& text, qsizetype charactersMax)
+{
+    if (text.size() <= charactersMax)
+        return text;
+    return text.first(charactersMax - (text[charactersMax].isLowSurrogate() ? 1 : 0)).append(cutMark);
+}
+
+void printShortened(const QString& text, const char* whole)
+{
+    print(text);
+    if (text.contains(cutMark))
+        complain(filled("%1 marks a shortened text; %2 prints it whole", cutMark.toString(), whole));
+}
+
 QString grouped(quint64 number)
 {
     QString digits = QString::number(number);

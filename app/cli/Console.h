@@ -52,6 +52,12 @@ enum class Style
 QString styled(const QString& text, Style style);
 
 using app::printable;
+/// Stands where a text is shortened.
+inline constexpr QStringView cutMark = u"[…]";
+/// At most the first `charactersMax` of `text`, and then cutMark.
+QString shortened(const QString& text, qsizetype charactersMax);
+/// Prints `text`. If it has a cutMark, stderr says so, and that `whole` shows the rest.
+void printShortened(const QString& text, const char* whole = "--json");
 /// 12345678 as "12 345 678".
 QString grouped(quint64 number);
 /// "1 attempt", "2 attempts"

@@ -45,7 +45,7 @@ QStringList effectOf(const QJsonObject& preview)
         for (auto each = most.begin(); each != most.end() && shown < recipientsShown; ++each, ++shown)
             lines << filled("  to %1: %2", printable(each->second), grouped(quint64(-each->first)));
         if (std::ssize(most) > recipientsShown)
-            lines << u"  and to others"_s;
+            lines << u"  and to others, which --dry-run --json lists"_s;
     }
     if (const QString waits = textAt(preview, "waits"); !waits.isEmpty())
         lines << printable(waits);

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "app/cli/Console.h"
+#include "app/cli/Texts.h"
 
 namespace dsmsg::cli {
 
@@ -59,7 +60,10 @@ void Screen::draw(const QStringList& lines)
     QByteArray page = "\x1b[H";
     const qsizetype count = std::min<qsizetype>(lines.size(), size.rows);
     for (qsizetype i = 0; i < count; ++i) {
-        page += clipped(lines[i], size.columns).toUtf8() + "\x1b[K";
+        const bool standsForRest = i + 1 == count && count < lines.size();
+        const QString line =
+            standsForRest ? filled("%1 more lines need a higher window", lines.size() - i) : lines[i];
+        page += clipped(line, size.columns).toUtf8() + "\x1b[K";
         if (i + 1 < count)
             page += "\r\n";
     }
@@ -70,14 +74,18 @@ QString clipped(const QString& line, int columns)
 {
     QString result;
     int shown = 0;
+    qsizetype last = -1;
     for (qsizetype i = 0; i < line.size(); ++i) {
         if (line[i] == QChar(0x1b)) {
             const qsizetype end = line.indexOf(QLatin1Char('m'), i);
             result += line.mid(i, end < 0 ? -1 : end - i + 1);
             i = end < 0 ? line.size() : end;
         } else if (shown < columns) {
+            last = result.size();
             result += line[i];
             ++shown;
+        } else if (last >= 0) {
+            result[last] = u'…';
         }
     }
     return result;

@@ -36,7 +36,7 @@ private:
     termios former_{};
 };
 
-/// The first `columns` characters that show, styles kept.
+/// The first `columns` characters that show, styles kept. A line that is cut ends in an ellipsis.
 QString clipped(const QString& line, int columns);
 
 } // namespace dsmsg::cli

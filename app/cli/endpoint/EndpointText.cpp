@@ -3,6 +3,7 @@
 
 #include <QUrl>
 
+#include "app/cli/Console.h"
 #include "app/cli/JsonTable.h"
 #include "app/cli/Members.h"
 #include "app/cli/Texts.h"
@@ -83,10 +84,7 @@ QString answerCell(const QJsonObject& attempt, const char* key)
 QString answerStartCell(const QJsonObject& attempt, const char* key)
 {
     constexpr qsizetype charactersMax = 100;
-    QString text = answerCell(attempt, key);
-    if (text.size() <= charactersMax)
-        return text;
-    return filled("%1...", text.left(charactersMax - (text[charactersMax].isLowSurrogate() ? 1 : 0)));
+    return shortened(answerCell(attempt, key), charactersMax);
 }
 
 } // namespace

@@ -33,7 +33,7 @@ bool readHeaderOptions(const CommandLine& line, client::Headers& headers)
         const auto read = typedHeaders(typed);
         if (!read) {
             line.wrongUsage(filled("--header takes NAME:TEXT, NAME=TEXT or a JSON object of texts, not '%1'",
-                                   printable(typed.left(typedShownMax))));
+                                   printable(shortened(typed, typedShownMax))));
             return false;
         }
         headers += *read;

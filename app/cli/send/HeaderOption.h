@@ -11,7 +11,7 @@ namespace dsmsg::cli {
 inline constexpr CommandLine::Option headerOption{
     .name = "header",
     .value = "NAME:TEXT",
-    .text = "add a header, also as NAME=TEXT or with -H; repeat the option for several",
+    .text = "add a header, also as NAME=TEXT; repeat the option for several",
     .letter = "H",
     .repeats = true};
 /// The headers in the order of the options. Complains and returns false when they are wrong.

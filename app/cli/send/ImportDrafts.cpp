@@ -49,7 +49,7 @@ void noteOtherRecipients(drafts::ImportedFile& file, const QString& wanted)
     (file.isPlainTable && count == file.drafts.size() ? file.doubts : file.notes)
         .append(filled(
             "%1 of %2 messages name their own recipient, such as '%3', and do not go to %4. If that is a part of the payload, rename it in the file.",
-            grouped(count), grouped(file.drafts.size()), first->draft.recipient.left(40), wanted));
+            grouped(count), grouped(file.drafts.size()), shortened(first->draft.recipient, 40), wanted));
 }
 
 bool isDoubtful(const drafts::ImportedFile& file)
