@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // `dsmsg bridges`: lists the bridges to other engines, with their progress and their errors.
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 
@@ -9,6 +10,7 @@
 #include "app/cli/Console.h"
 #include "app/cli/OneRequest.h"
 #include "app/cli/Texts.h"
+#include "app/cli/words/Names.h"
 
 namespace dsmsg::cli {
 
@@ -19,11 +21,11 @@ using Method = client::HttpRequest::Method;
 CommandLine commandLine()
 {
     static constexpr CommandLine::Page page{
-        "bridges", "[OPTIONS]",
+        "bridges", "[ACTION] [OPTIONS]",
         "Shows the bridges to other engines (dsmsg-bridge): how far each is behind, how fast it moves messages,\n"
         "and why it fails. The lag of an outgoing bridge also counts messages that it does not select.",
         "  dsmsg bridges\n"
-        "  dsmsg bridges --forget archive"};
+        "  dsmsg bridges remove archive"};
     static constexpr CommandLine::Option options[] = {
         {"forget", "NAME", "forget a bridge that is gone for good, so that retention does not wait for it"},
         CommandLine::localOption,
@@ -40,26 +42,30 @@ void show(const QByteArray& answer)
 
 int run(const CommandLine& line)
 {
-    if (!line.positional().isEmpty())
-        return line.wrongUsage(filled("takes no argument '%1'", printable(line.positional().first())));
     const auto options = line.clientOptions();
     if (!options)
         return ExitCode::Usage;
     client::Client client(*options);
     const QString path = u"/bridges"_s;
+    if (line.verb() == "show"_L1)
+        return showNamed(
+            line, client, nouns::bridge, line.positional().first(),
+            [](const QJsonObject& bridge) { return bridgesInWords(QJsonArray() << bridge).join(u'\n'); });
     if (!line.isSet("forget"))
         return runOneRequest(
             client, {Method::Get, path, {}, {}}, client::Client::To::AnyNode,
             [&line](const QByteArray& answer) { line.isSet("json") ? print(answer) : show(answer); });
     const QString name = line.text("forget");
-    const QString one = path + QLatin1Char('/') + QString::fromLatin1(QUrl::toPercentEncoding(name));
-    return runOneRequest(
-        client, {Method::Delete, one, {}, {}}, client::Client::To::Leader, [&](const QByteArray& answer) {
-            if (line.isSet("json"))
-                print(answer);
-            else
-                print(filled("the cluster has forgotten the bridge %1", printable(name)));
-        });
+    const bool isMissing = tellIfMissing(line, nouns::bridge, name);
+    if (isMissing && !line.verb().isEmpty())
+        return ExitCode::Refused;
+    return runOneRequest(client, {Method::Delete, path + u'/' + encoded(name), {}, {}},
+                         client::Client::To::Leader, [&](const QByteArray& answer) {
+                             if (line.isSet("json"))
+                                 print(answer);
+                             else if (!isMissing)
+                                 print(filled("the cluster has forgotten the bridge %1", printable(name)));
+                         });
 }
 
 } // namespace bridgesParts

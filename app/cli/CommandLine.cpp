@@ -9,6 +9,7 @@
 #include "app/cli/Suggest.h"
 #include "app/cli/Texts.h"
 #include "app/cli/When.h"
+#include "app/cli/words/Forms.h"
 
 namespace dsmsg::cli {
 
@@ -19,11 +20,6 @@ QString typed(const CommandLine::Described& option)
 {
     return CommandLine::dashed(option.name) +
            (option.value.isEmpty() ? QString() : QLatin1Char(' ') + option.value);
-}
-
-QStringList wordsOf(const char* list)
-{
-    return QString::fromUtf8(list).split(u' ', Qt::SkipEmptyParts);
 }
 
 } // namespace
@@ -45,27 +41,60 @@ CommandLine::CommandLine(const Page& page, std::initializer_list<std::span<const
     static constexpr Option help[] = {{"help", "", "this page"}};
     for (const auto options : own)
         add(options);
+    const std::size_t ownCount = options_.size();
     if (subject == Subject::Cluster)
         add(ofCluster);
     if (subject != Subject::Nothing)
         add(json);
     add(help);
+    for (std::size_t at = 0; at < options_.size(); ++at) {
+        Described& option = options_[at];
+        option.isShared = at >= ownCount || option.name == QLatin1String(localOption.name);
+        for (const QString& other : otherNames(option.name, option.value)) {
+            if (!optionNames().contains(other))
+                option.otherNames.append(other);
+        }
+        parser_.addOption(
+            QCommandLineOption(QStringList{option.name} + option.otherNames, option.text, option.value));
+    }
 }
 
 void CommandLine::add(std::span<const Option> options)
 {
     for (const Option& option : options) {
         options_.push_back({QString::fromUtf8(option.name), QString::fromUtf8(option.value),
-                            QString::fromUtf8(option.text), wordsOf(option.choices), option.repeats});
-        const Described& added = options_.back();
-        parser_.addOption(
-            QCommandLineOption(wordsOf(option.name) + wordsOf(option.letter), added.text, added.value));
+                            QString::fromUtf8(option.text), wordsOf(option.choices), option.repeats,
+                            wordsOf(option.letter)});
     }
 }
 
 QStringList CommandLine::actions() const
 {
     return wordsOf(page_.actions);
+}
+
+QStringList CommandLine::verbs(const QString& noun) const
+{
+    QStringList words = noun.isEmpty() ? actions() : QStringList();
+    for (const Form* form : formsOf(QLatin1String(page_.name))) {
+        const QString own = wordsOf(form->noun).value(1);
+        if (noun.isEmpty() || isNumberOf(noun, own))
+            words.append(noun.isEmpty() && !own.isEmpty() ? own : QLatin1String(form->verb));
+    }
+    words.removeDuplicates();
+    return words;
+}
+
+QString CommandLine::text(const char* option) const
+{
+    const QStringList values = texts(option);
+    return values.value(values.size() - 1);
+}
+
+void CommandLine::setWords(const QString& verb, const QStringList& positional)
+{
+    verb_ = verb;
+    positional_ = positional;
 }
 
 bool CommandLine::fitsAction(std::span<const Option> options) const
@@ -88,18 +117,18 @@ std::optional<int> CommandLine::parse(const QStringList& arguments)
         return ExitCode::Ok;
     }
     if (!parser_.parse(QStringList{u"dsmsg"_s} + arguments)) {
-        QString what = parser_.errorText();
-        if (what.endsWith(QLatin1Char('.')))
-            what.chop(1);
-        const QString unknown = parser_.unknownOptionNames().value(0);
-        if (unknown == "token"_L1)
-            return wrongUsage(u"everybody who runs ps would see a token on the command line. Put it "
-                              "into a file for --token-file, or into $DSMSG_TOKEN"_s);
-        return wrongUsage(what + didYouMean(unknown, optionNames(), u"--"_s));
+        if (!parser_.unknownOptionNames().isEmpty())
+            return unknownOption(parser_.unknownOptionNames().constFirst());
+        const QString what = parser_.errorText();
+        return wrongUsage(what.endsWith(u'.') ? what.chopped(1) : what);
     }
+    positional_ = parser_.positionalArguments();
     for (const Described& option : options_) {
+        if (!parser_.isSet(option.name))
+            continue;
         // Qt 6.8 complains when one without a value is asked for it.
-        if (option.choices.isEmpty() || !parser_.isSet(option.name))
+        given_.insert(option.name, option.value.isEmpty() ? QStringList() : parser_.values(option.name));
+        if (option.choices.isEmpty())
             continue;
         const QString given = parser_.value(option.name);
         if (option.choices.contains(given, Qt::CaseInsensitive))
@@ -110,9 +139,24 @@ std::optional<int> CommandLine::parse(const QStringList& arguments)
     return std::nullopt;
 }
 
+int CommandLine::unknownOption(const QString& name) const
+{
+    if (name == "token"_L1)
+        return wrongUsage(u"everybody who runs ps would see a token on the command line. Put it "
+                          "into a file for --token-file, or into $DSMSG_TOKEN"_s);
+    QStringList words = optionNames();
+    words.removeIf([](const QString& word) { return word.size() == 1; });
+    QString hint = name.size() > 1 ? didYouMean(name, words, u"--"_s) : QString();
+    for (const QString& verb : verbs()) {
+        if (sameVerbs(name).contains(verb))
+            hint = filled("; did you mean 'dsmsg %1 %2'?", page_.name, verb);
+    }
+    return wrongUsage(filled("unknown option '%1'%2", printable(dashed(name)), hint));
+}
+
 bool CommandLine::areOptions(const QStringList& arguments)
 {
-    return parser_.parse(QStringList{u"dsmsg"_s} + arguments) && positional().isEmpty();
+    return parser_.parse(QStringList{u"dsmsg"_s} + arguments) && parser_.positionalArguments().isEmpty();
 }
 
 QString CommandLine::dashed(const QString& option)
@@ -124,7 +168,7 @@ QStringList CommandLine::optionNames() const
 {
     QStringList names;
     for (const Described& option : options_)
-        names.append(option.name);
+        names << option.name << option.otherNames;
     return names;
 }
 
@@ -133,11 +177,31 @@ QString CommandLine::choice(const char* option, const char* otherwise) const
     return isSet(option) ? text(option).toLower() : QString::fromLatin1(otherwise);
 }
 
+QString CommandLine::formsHelp() const
+{
+    QString page;
+    for (const Form* form : formsOf(QLatin1String(page_.name)))
+        page += filled("  %1  %2\n", form->usage().leftJustified(24), form->text);
+    if (!page.isEmpty())
+        page = (actions().isEmpty() ? "Actions:\n"_L1 : "More actions:\n"_L1) + page + u'\n';
+    QStringList others;
+    for (const QString& verb : verbs() + verbs(u"user"_s)) {
+        if (QStringList same = sameVerbs(verb); same.size() > 1 && same.removeOne(verb))
+            others.append(filled("%1 (%2)", verb, same.join(", "_L1)));
+    }
+    return others.isEmpty() ? page : filled("%1Synonyms: %2.\n\n", page, others.join(", "_L1));
+}
+
 QString CommandLine::help() const
 {
-    QString page = filled("usage: dsmsg %1 %2\n\n%3\n\n", page_.name, page_.synopsis, page_.text);
-    for (const Described& option : options_)
-        page += u"  %1  %2\n"_s.arg(typed(option), -22).arg(option.text);
+    QString page =
+        filled("usage: dsmsg %1 %2\n\n%3\n\n%4", page_.name, page_.synopsis, page_.text, formsHelp());
+    for (const Described& option : options_) {
+        page += filled("  %1  %2", typed(option).leftJustified(22), option.text);
+        for (const QString& other : option.otherNames)
+            page += (other == option.otherNames.first() ? "; also "_L1 : ", "_L1) + dashed(other);
+        page += u'\n';
+    }
     return page + u"\nExamples:\n"_s + QString::fromUtf8(page_.examples);
 }
 
@@ -151,9 +215,16 @@ int CommandLine::wrongUsage(const QString& what) const
 int CommandLine::wrongAction() const
 {
     const QStringList words = positional();
-    const QString typed = words.value(0);
-    return wrongUsage(filled("unknown or incomplete action '%1'%2", printable(words.join(QLatin1Char(' '))),
-                             actions().contains(typed) ? QString() : didYouMean(typed, actions())));
+    const bool hasNoun = words.size() > 1 && !verbs(words.first()).isEmpty();
+    const QStringList known = verbs(hasNoun ? words.first() : QString());
+    const QString typed = words.value(hasNoun ? 1 : 0);
+    const QString what = words.isEmpty()
+                             ? u"say what to do"_s
+                             : filled("unknown or incomplete action '%1'", printable(words.join(u' ')));
+    if (known.contains(typed))
+        return wrongUsage(what);
+    const QString hint = didYouMean(typed, known);
+    return wrongUsage(what + (hint.isEmpty() ? filled(". The actions are %1", known.join(", "_L1)) : hint));
 }
 
 std::optional<quint64> CommandLine::number(const char* option, quint64 otherwise, quint64 least,
@@ -205,6 +276,8 @@ bool CommandLine::moment(const char* option, std::optional<double>& time) const
 
 std::optional<client::Client::Options> CommandLine::clientOptions() const
 {
+    if (clientOptions_)
+        return clientOptions_;
     const auto typed = [this](const char* option) {
         return isSet(option) ? std::optional(text(option)) : std::nullopt;
     };
@@ -227,7 +300,7 @@ std::optional<client::Client::Options> CommandLine::clientOptions() const
     options.freshReads = optionNames().contains(u"local") && !isSet("local");
     options.seed = systemSeed();
     options.clock.enabled = false; // what sends messages of its own measures when it starts
-    return options;
+    return clientOptions_ = options;
 }
 
 } // namespace dsmsg::cli

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include <QCommandLineParser>
+#include <QMap>
 
 #include "core/client/Client.h"
 
@@ -51,6 +52,8 @@ public:
         QString text;
         QStringList choices;
         bool repeats = false;
+        QStringList otherNames{}; ///< its letter, and what other commands call it
+        bool isShared = false;    ///< it says how to ask or to print, and so fits every verb
     };
 
     /// What a subcommand works on.
@@ -77,13 +80,20 @@ public:
     /// Whether these are options of this subcommand with their values, and nothing else.
     bool areOptions(const QStringList& arguments);
 
-    bool isSet(const char* option) const { return parser_.isSet(QLatin1String(option)); }
-    QString text(const char* option) const { return parser_.value(QLatin1String(option)); }
+    bool isSet(const char* option) const { return given_.contains(QLatin1String(option)); }
+    QString text(const char* option) const;
     /// All values of an option that may be given several times.
-    QStringList texts(const char* option) const { return parser_.values(QLatin1String(option)); }
+    QStringList texts(const char* option) const { return given_.value(QLatin1String(option)); }
     /// The value of an option with choices; `otherwise` when it is not given.
     QString choice(const char* option, const char* otherwise) const;
-    QStringList positional() const { return parser_.positionalArguments(); }
+    QStringList positional() const { return positional_; }
+    /// The verb of the form that was typed (words/Forms.h); empty: the command's own words were.
+    const QString& verb() const { return verb_; }
+
+    /// These three replace a form by what it means.
+    void setWords(const QString& verb, const QStringList& positional);
+    void set(const QString& option, const QString& value) { given_.insert(option, {value}); }
+    void unset(const QString& option) { given_.remove(option); }
 
     /// A whole number in [least, greatest]; `otherwise` when the option is not given. Complains and returns
     /// nothing when it is something else.
@@ -115,17 +125,27 @@ public:
 
     const Page& page() const { return page_; }
     QStringList actions() const;
+    /// What may follow the command: its actions, and the first words of its forms. With `noun`, what may
+    /// follow that.
+    QStringList verbs(const QString& noun = {}) const;
     /// Its own and the shared ones.
     const std::vector<Described>& options() const { return options_; }
 
 private:
     void add(std::span<const Option> options);
     QString help() const;
+    QString formsHelp() const;
     QStringList optionNames() const;
+    int unknownOption(const QString& name) const;
 
     Page page_;
     std::vector<Described> options_;
     QCommandLineParser parser_;
+    QMap<QString, QStringList> given_; ///< by the first name of each option
+    QStringList positional_;
+    QString verb_;
+    /// Made once, because a token's file may be a pipe.
+    mutable std::optional<client::Client::Options> clientOptions_;
 };
 
 } // namespace dsmsg::cli

@@ -1,30 +1,40 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/Commands.h"
 
+#include "app/cli/words/Forms.h"
+
 namespace dsmsg::cli {
 
-namespace {
-
-constexpr const Command* all[] = {
-    &sendCommand,   &messagesCommand,   &tailCommand,      &inboxCommand,   &requestCommand,  &workCommand,
-    &queueCommand,  &jobCommand,        &scheduleCommand,  &hookCommand,    &endpointCommand, &bridgesCommand,
-    &mqttCommand,   &statusCommand,     &watchCommand,     &soakCommand,    &benchCommand,    &collectCommand,
-    &doctorCommand, &clusterCommand,    &retentionCommand, &timeCommand,    &orderingCommand, &backupCommand,
-    &verifyCommand, &restoreCommand,    &recoverCommand,   &salvageCommand, &certsCommand,    &tokenCommand,
-    &whoamiCommand, &completionCommand,
-};
-
-} // namespace
-
-std::span<const Command* const> commands()
+std::vector<CommandGroup> commandGroups()
 {
+    return {
+        {"Messages", {&sendCommand, &messagesCommand, &tailCommand, &inboxCommand, &requestCommand}},
+        {"Work queues", {&workCommand, &queueCommand, &jobCommand, &scheduleCommand}},
+        {"Webhooks", {&hookCommand, &endpointCommand}},
+        {"MQTT and other engines", {&mqttCommand, &bridgesCommand}},
+        {"Running a cluster",
+         {&statusCommand, &watchCommand, &doctorCommand, &clusterCommand, &retentionCommand, &timeCommand,
+          &orderingCommand}},
+        {"Access", {&tokenCommand, &whoamiCommand, &certsCommand}},
+        {"Backup and repair",
+         {&backupCommand, &verifyCommand, &restoreCommand, &recoverCommand, &salvageCommand}},
+        {"Measuring", {&soakCommand, &benchCommand, &collectCommand}},
+        {"Shell", {&completionCommand}},
+    };
+}
+
+std::vector<const Command*> commands()
+{
+    std::vector<const Command*> all;
+    for (const CommandGroup& group : commandGroups())
+        all.insert(all.end(), group.commands.begin(), group.commands.end());
     return all;
 }
 
 const Command* findCommand(const QString& name)
 {
-    for (const Command* command : all) {
-        if (name == QLatin1String(command->name))
+    for (const Command* command : commands()) {
+        if (isNumberOf(name, QLatin1String(command->name)))
             return command;
     }
     return nullptr;

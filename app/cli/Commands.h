@@ -4,7 +4,7 @@
 // help pages and the shell completions are made) and what it does.
 #pragma once
 
-#include <span>
+#include <vector>
 
 #include "app/cli/CommandLine.h"
 #include "app/cli/ExitCode.h"
@@ -20,9 +20,17 @@ struct Command
     int (*run)(const CommandLine& line);
 };
 
+/// A part of the help page.
+struct CommandGroup
+{
+    const char* title;
+    std::vector<const Command*> commands;
+};
+
+std::vector<CommandGroup> commandGroups();
 /// All of them, in the order of the help page.
-std::span<const Command* const> commands();
-/// Null when there is none of that name.
+std::vector<const Command*> commands();
+/// By its name, in the singular or the plural. Null when there is none.
 const Command* findCommand(const QString& name);
 
 extern const Command sendCommand;

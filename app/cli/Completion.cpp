@@ -8,6 +8,7 @@
 #include "app/cli/Commands.h"
 #include "app/cli/Console.h"
 #include "app/cli/Texts.h"
+#include "app/cli/words/Forms.h"
 
 namespace dsmsg::cli {
 
@@ -46,6 +47,34 @@ QString name(const Command& command)
     return QLatin1String(command.name);
 }
 
+/// Its singular and its plural.
+QStringList spellings(const Command& command)
+{
+    const QString own = name(command);
+    QStringList all{own, own + u's', own + "es"_L1, own.chopped(1)};
+    all.removeIf([&own](const QString& word) { return !isNumberOf(word, own); });
+    return all;
+}
+
+/// Its options, once by each of their names.
+std::vector<CommandLine::Described> byEachName(const CommandLine& line)
+{
+    std::vector<CommandLine::Described> all;
+    for (const CommandLine::Described& option : line.options()) {
+        for (const QString& each : QStringList{option.name} + option.otherNames)
+            all.emplace_back(option).name = each;
+    }
+    return all;
+}
+
+/// The words that have verbs of their own, as "user" in `dsmsg mqtt user list`.
+QStringList innerNouns(const CommandLine& line)
+{
+    QStringList words = line.verbs();
+    words.removeIf([&line](const QString& word) { return line.verbs(word).isEmpty(); });
+    return words;
+}
+
 /// In single quotes, for bash and zsh.
 QString quoted(QString text)
 {
@@ -69,11 +98,16 @@ QString bashKind(const CommandLine::Described& option)
 QString bash()
 {
     QStringList names;
-    QString values, tables;
+    QString numbers, values, tables;
     forEachCommand([&](const Command& command, const CommandLine& line) {
         names.append(name(command));
+        if (!line.verbs().isEmpty())
+            numbers += filled("        %1) command=%2 ;;\n", spellings(command).join(u'|'), name(command));
+        for (const QString& noun : innerNouns(line))
+            values += filled("        '%1 %2') kind=words words=%3 ;;\n", name(command), noun,
+                             quoted(line.verbs(noun).join(u' ')));
         QStringList options;
-        for (const CommandLine::Described& option : line.options()) {
+        for (const CommandLine::Described& option : byEachName(line)) {
             options.append(CommandLine::dashed(option.name));
             if (!option.value.isEmpty())
                 values += filled("        '%1 %2') %3 ;;\n", name(command), CommandLine::dashed(option.name),
@@ -83,7 +117,7 @@ QString bash()
         tables += filled("        %1)\n            options=%2\n            %3 ;;\n", name(command),
                          quoted(options.join(QLatin1Char(' '))),
                          takesPath ? u"kind=files"_s
-                                   : u"kind=words words="_s + quoted(line.actions().join(QLatin1Char(' '))));
+                                   : u"kind=words words="_s + quoted(line.verbs().join(QLatin1Char(' '))));
     });
     return filled(
         "# bash completion for dsmsg, made by: dsmsg completion bash\n"
@@ -94,6 +128,7 @@ QString bash()
         "        mapfile -t COMPREPLY < <(compgen -W %1 -- \"$current\")\n"
         "        return\n"
         "    fi\n"
+        "    case \"$command\" in\n%5    esac\n"
         "    case \"$command ${COMP_WORDS[COMP_CWORD - 1]}\" in\n%2    esac\n"
         "    if [ -z \"$kind\" ]; then\n"
         "        case \"$command\" in\n%3        help) kind=words words=%4 ;;\n        esac\n"
@@ -109,7 +144,7 @@ QString bash()
         "}\n"
         "complete -F _dsmsg dsmsg",
         quoted((names + QStringList{u"help"_s}).join(QLatin1Char(' '))), values, tables,
-        quoted((names + QStringList{u"exit-codes"_s}).join(QLatin1Char(' '))));
+        quoted((names + QStringList{u"exit-codes"_s}).join(QLatin1Char(' '))), numbers);
 }
 
 /// One specification of zsh's _arguments; colons and brackets mean something there.
@@ -143,13 +178,19 @@ QString zsh()
         list +=
             filled("        %1\n", quoted(name(command) + QLatin1Char(':') + QLatin1String(command.summary)));
         QStringList specifications;
-        for (const CommandLine::Described& option : line.options())
+        for (const CommandLine::Described& option : byEachName(line))
             specifications.append(zshSpecification(option));
-        if (!line.actions().isEmpty())
-            specifications.append(quoted(filled("1:action:(%1)", line.actions().join(QLatin1Char(' ')))));
+        if (const QStringList nouns = innerNouns(line); !nouns.isEmpty()) {
+            QString branches;
+            for (const QString& noun : nouns)
+                branches += filled("(%1) compadd %2 ;; ", noun, line.verbs(noun).join(u' '));
+            specifications.append(quoted(filled("2:verb:{case $words[2] in %1esac}", branches)));
+        }
+        if (!line.verbs().isEmpty())
+            specifications << quoted(filled("1:action:(%1)", line.verbs().join(u' '))) << u"'*:name: '"_s;
         else if (line.page().operand == CommandLine::Operand::Path)
             specifications.append(u"'*:path:_files'"_s);
-        cases += filled("        %1) _arguments \\\n            %2 ;;\n", name(command),
+        cases += filled("        %1) _arguments \\\n            %2 ;;\n", spellings(command).join(u'|'),
                         specifications.join(" \\\n            "_L1));
     });
     return filled("#compdef dsmsg\n"
@@ -181,8 +222,9 @@ QString fish()
     forEachCommand([&](const Command& command, const CommandLine& line) {
         script += filled("complete -c dsmsg -n __fish_use_subcommand -a %1 -d %2\n", name(command),
                          fishQuoted(QLatin1String(command.summary)));
-        const QString when = filled("complete -c dsmsg -n '__fish_seen_subcommand_from %1'", name(command));
-        for (const CommandLine::Described& option : line.options()) {
+        const QString when =
+            filled("complete -c dsmsg -n '__fish_seen_subcommand_from %1'", spellings(command).join(u' '));
+        for (const CommandLine::Described& option : byEachName(line)) {
             script += when + (option.name.size() == 1 ? " -s "_L1 : " -l "_L1) + option.name;
             if (isFile(option) || isDirectory(option))
                 script += " -r -F"_L1;
@@ -192,9 +234,11 @@ QString fish()
                 script += " -a "_L1 + fishQuoted(option.choices.join(QLatin1Char(' ')));
             script += " -d "_L1 + fishQuoted(option.text) + QLatin1Char('\n');
         }
-        if (!line.actions().isEmpty())
-            script +=
-                when + " -a "_L1 + fishQuoted(line.actions().join(QLatin1Char(' '))) + QLatin1Char('\n');
+        for (const QString& noun : innerNouns(line))
+            script += filled("%1; and __fish_seen_subcommand_from %2' -a %3\n", when.chopped(1), noun,
+                             fishQuoted(line.verbs(noun).join(u' ')));
+        if (const QString verbs = line.verbs().join(u' '); !verbs.isEmpty())
+            script += filled("%1; and not __fish_seen_subcommand_from %2' -a '%2'\n", when.chopped(1), verbs);
         else if (line.page().operand == CommandLine::Operand::Path)
             script += when + " -F\n"_L1;
     });

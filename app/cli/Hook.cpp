@@ -10,6 +10,7 @@
 #include "app/cli/HookList.h"
 #include "app/cli/OneRequest.h"
 #include "app/cli/When.h"
+#include "app/cli/words/Names.h"
 #include "app/program/WebhookSecrets.h"
 #include "core/signing/Kind.h"
 
@@ -31,6 +32,7 @@ CommandLine commandLine()
         QStringLiteral(
             "  create NAME --from KIND --secret-file FILE    take the signed webhooks of a source at /hooks/NAME\n"
             "  list                                          show the hooks, their counts and their last refusals\n"
+            "  show NAME                                     show one of them, with its settings\n"
             "  change NAME OPTION...                         change what the options name; '' removes a setting\n"
             "  rotate NAME --secret-file FILE                give it a new secret; the previous one works for --overlap\n"
             "  remove NAME                                   its requests are refused from now on\n\n"
@@ -46,7 +48,7 @@ CommandLine commandLine()
         "  dsmsg hook create tickets --from hmac --header X-Signature --id-from body:id --secret-file desk.secret\n"
         "  dsmsg hook rotate payments --secret-file new.secret\n"
         "  dsmsg hook list",
-        "create list change rotate remove"};
+        "create list show change rotate remove"};
     static const QByteArray choices = kinds.join(u' ').toLatin1();
     static const CommandLine::Option options[] = {
         {"from", "KIND", "create: the kind of source", choices.constData()},
@@ -111,7 +113,7 @@ std::optional<QJsonObject> settingsIn(const CommandLine& line)
 /// Empty: the options fit the action.
 QString misfit(const QString& action, const QJsonObject& body)
 {
-    if (action == u"list" || action == u"remove")
+    if (action == u"list" || action == u"show" || action == u"remove")
         return body.isEmpty() ? QString() : action + QLatin1String(" takes no settings");
     if (action == u"create" && body.contains(u"overlap"))
         return QStringLiteral("--overlap is for rotate and change");
@@ -149,8 +151,8 @@ int run(const CommandLine& line)
     if (const QString why = misfit(action, *body); !why.isEmpty())
         return line.wrongUsage(why);
     client::Client client(*options);
-    if (action == u"list")
-        return listHooks(client, line.isSet("json"));
+    if (action == u"list" || action == u"show")
+        return listHooks(client, line);
 
     const QString& name = words.at(1);
     client::Call::Request request{Method::Post, QStringLiteral("/cluster/hooks"), {}, {}};
@@ -158,18 +160,20 @@ int run(const CommandLine& line)
         body->insert(u"name", name);
     } else {
         request.method = action == u"remove" ? Method::Delete : Method::Put;
-        request.path += u'/' + QString::fromLatin1(QUrl::toPercentEncoding(name));
+        request.path += u'/' + encoded(name);
     }
     if (action != u"remove")
         request.body = QJsonDocument(*body).toJson(QJsonDocument::Compact);
-    return runOneRequest(client, request, client::Client::To::Leader, [&](const QByteArray& answer) {
-        if (line.isSet("json"))
-            print(answer);
-        else if (action == u"remove")
-            print(QStringLiteral("the hook %1 is removed").arg(printable(name)));
-        else
-            print(inWords(QJsonDocument::fromJson(answer).object(), options->endpoints.constFirst()));
-    });
+    const int code =
+        runOneRequest(client, request, client::Client::To::Leader, [&](const QByteArray& answer) {
+            if (line.isSet("json"))
+                print(answer);
+            else if (action == u"remove")
+                print(QStringLiteral("the hook %1 is removed").arg(printable(name)));
+            else
+                print(inWords(QJsonDocument::fromJson(answer).object(), options->endpoints.constFirst()));
+        });
+    return action == u"create" ? code : withNearest(line, nouns::hook, name, code);
 }
 
 } // namespace hookParts

@@ -6,7 +6,9 @@
 #include <QJsonDocument>
 
 #include "app/cli/EachNode.h"
+#include "app/cli/JsonTable.h"
 #include "app/cli/When.h"
+#include "app/cli/words/Names.h"
 
 namespace dsmsg::cli {
 
@@ -88,7 +90,26 @@ void printHooks(const QJsonArray& hooks, const QStringList& counted)
     print((table.lines() + notes).join(u'\n'));
 }
 
-int showHooks(const QList<NodeAnswer>& answers, bool asJson)
+int showHook(const QJsonObject& hook, const QStringList& counted, const CommandLine& line)
+{
+    static constexpr ListColumn settings[] = {{"hook", "name"},
+                                              {"id from", "id_from"},
+                                              {"key from", "key_from"},
+                                              {"id space", "id_space"},
+                                              {"header", "header"},
+                                              {"hash", "hash"},
+                                              {"url", "url"}};
+    if (hook.isEmpty()) {
+        tellMissing(line, nouns::hook, line.positional().at(1));
+        return ExitCode::Refused;
+    }
+    line.isSet("json") ? print(compact(hook)) : print(jsonFields(hook, settings));
+    if (!line.isSet("json"))
+        printHooks(QJsonArray() << hook, counted);
+    return ExitCode::Ok;
+}
+
+int showHooks(const QList<NodeAnswer>& answers, const CommandLine& line)
 {
     for (const NodeAnswer& answer : answers) {
         if (!answer.answered)
@@ -98,7 +119,10 @@ int showHooks(const QList<NodeAnswer>& answers, bool asJson)
     const QJsonArray hooks = summedHooks(answers, counted);
     if (counted.isEmpty())
         return failureOf(answers);
-    if (asJson)
+    if (line.positional().size() > 1)
+        return showHook(entryNamed(objectWith({{"hooks", hooks}}), nouns::hook, line.positional().at(1)),
+                        counted, line);
+    if (line.isSet("json"))
         print(QJsonDocument(QJsonObject{{QStringLiteral("hooks"), hooks},
                                         {QStringLiteral("nodes"), QJsonArray::fromStringList(counted)}})
                   .toJson(QJsonDocument::Compact));
@@ -109,12 +133,16 @@ int showHooks(const QList<NodeAnswer>& answers, bool asJson)
 
 } // namespace
 
-int listHooks(client::Client& client, bool asJson)
+int listHooks(client::Client& client, const CommandLine& line)
 {
-    askEachNode(
-        client, {client::HttpRequest::Method::Get, QStringLiteral("/cluster/hooks"), {}, {}},
-        [asJson](const QList<NodeAnswer>& answers) { QCoreApplication::exit(showHooks(answers, asJson)); });
-    return QCoreApplication::exec();
+    QList<NodeAnswer> all;
+    askEachNode(client, {client::HttpRequest::Method::Get, QStringLiteral("/cluster/hooks"), {}, {}},
+                [&all](const QList<NodeAnswer>& answers) {
+                    all = answers;
+                    QCoreApplication::exit();
+                });
+    QCoreApplication::exec();
+    return showHooks(all, line);
 }
 
 } // namespace dsmsg::cli

@@ -15,6 +15,7 @@
 #include "app/cli/inbox/Cursors.h"
 #include "app/cli/inbox/InboxRun.h"
 #include "app/cli/inbox/PipeReader.h"
+#include "app/cli/words/Names.h"
 
 namespace dsmsg::cli {
 
@@ -25,7 +26,7 @@ constexpr quint64 numberMax = 9007199254740991;
 CommandLine commandLine()
 {
     static constexpr CommandLine::Page page{
-        "inbox", "RECIPIENT [OPTIONS]",
+        "inbox", "[ACTION] RECIPIENT [OPTIONS]",
         "Prints the messages to RECIPIENT, and to \"all\", that RECIPIENT has not acknowledged. The cluster stores a\n"
         "cursor for each recipient: the last message that it has acknowledged. With --ack, printed messages are\n"
         "acknowledged. With -f dsmsg acknowledges them too, and goes on with new messages until Ctrl+C. When dsmsg\n"
@@ -42,6 +43,8 @@ CommandLine commandLine()
         "--exec where every message matters.\n\n"
         "--rewind now purges the inbox: nothing waits in it any more. The messages stay, and --rewind SEQ goes back.\n\n"
         "Good to know:\n"
+        "- A single word is a RECIPIENT, even if it is spelt like an action. Only list is the action, unless an inbox\n"
+        "  of that name has a cursor or messages, or an option such as --ack, --wait or -f reads it.\n"
         "- A string reaches the command without its quotes. DSMSG_HEADERS is not set if it would be longer than 127\n"
         "  KiB.\n"
         "- To end a command, dsmsg sends SIGTERM to its process group, and SIGKILL 5 s later. A child that has left\n"
@@ -58,8 +61,8 @@ CommandLine commandLine()
         "  dsmsg inbox alice -f --json | ./work\n"
         "  dsmsg inbox alice --ack-through 4711\n"
         "  dsmsg inbox alice --rewind 4000\n"
-        "  dsmsg inbox alice --rewind now\n"
-        "  dsmsg inbox --list --search shop --sort name"};
+        "  dsmsg inbox purge alice\n"
+        "  dsmsg inbox list --search shop --sort name"};
     static constexpr CommandLine::Option options[] = {
         {"f", "", "consume: print and acknowledge, and go on"},
         {"ack", "", "acknowledge what was printed"},
@@ -82,6 +85,7 @@ CommandLine commandLine()
         searchOption,
         {"sort", "ORDER", "order of the list: worst, name (worst)", "worst name"},
         offsetOption,
+        {"yes", "", "purge: do not ask"},
     };
     return CommandLine(page, {options});
 }
@@ -98,6 +102,8 @@ QString contradiction(const CommandLine& line)
     if (orders > 1 || (orders == 1 && reads))
         return u"--ack-through, --rewind, --delete and --list print no messages: use only one of them, and "
                "without --ack, -f, --wait, --exec, --retries and --reply"_s;
+    if (line.verb() == "set"_L1 && !line.isSet("rewind"))
+        return u"set needs --rewind start, --rewind now or --rewind SEQ"_s;
     if (line.isSet("filter") && !line.isSet("rewind"))
         return u"--filter needs --rewind start or --rewind now, which says where it begins"_s;
     for (const char* option : {"retries", "reply", "max-time"}) {
@@ -154,6 +160,18 @@ std::unique_ptr<Reader> readerFor(const CommandLine& line, const InboxRun::Setti
     return nullptr;
 }
 
+/// Says what a run has left out, or why it has found nothing. The exit code, which was `code` so far.
+int explain(const CommandLine& line, const client::InboxPage& page, int code)
+{
+    const auto read = quint64(page.messages.size());
+    if (code == ExitCode::Ok && read > 0 && page.waiting > read)
+        complain(filled("%1 more wait: --limit reads up to 1000, and -f all of them",
+                        grouped(page.waiting - read)));
+    const bool isMissing = code == ExitCode::Ok && page.cursor == 0 && read == 0 &&
+                           tellIfMissing(line, nouns::inbox, line.positional().first());
+    return isMissing && !line.verb().isEmpty() ? ExitCode::Refused : code;
+}
+
 int run(const CommandLine& line)
 {
     if (const QString wrong = contradiction(line); !wrong.isEmpty())
@@ -187,11 +205,14 @@ int run(const CommandLine& line)
     std::optional<ReaderWatch> output;
     if (!line.isSet("exec")) // with --exec the commands print, not this program
         output.emplace([&inbox] { inbox.endWithReader(); });
-    if (line.isSet("ack-through"))
+    if (line.isSet("ack-through")) {
+        tellIfNew(line, nouns::inbox, settings.recipient);
         inbox.acknowledgeOnly(*through);
-    else
-        inbox.read();
-    return QCoreApplication::exec();
+        return QCoreApplication::exec();
+    }
+    inbox.read();
+    const int code = QCoreApplication::exec();
+    return settings.follows ? code : explain(line, inbox.page(), code);
 }
 
 } // namespace inboxParts

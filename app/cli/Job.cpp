@@ -4,13 +4,17 @@
 #include <algorithm>
 #include <array>
 
+#include <QJsonDocument>
+
 #include "app/cli/Commands.h"
+#include "app/cli/Members.h"
 #include "app/cli/MessageText.h"
 #include "app/cli/OneRequest.h"
 #include "app/cli/Texts.h"
 #include "app/cli/queue/JobList.h"
 #include "app/cli/queue/JobText.h"
 #include "app/cli/send/QueueOptions.h"
+#include "app/cli/words/Names.h"
 
 namespace dsmsg::cli {
 
@@ -18,25 +22,18 @@ namespace jobParts {
 
 constexpr quint64 numberMax = 9007199254740991;
 
-/// In the order of JobState.
-QStringList listedStates()
-{
-    QStringList states;
-    for (const char* name : client::jobStateNames)
-        states.append(QLatin1String(name));
-    return states;
-}
-
 CommandLine commandLine()
 {
     static constexpr CommandLine::Page page{
-        "job", "QUEUE (ID | --seq SEQ | --state STATE) [OPTIONS]",
+        "job", "[ACTION] QUEUE (ID | --seq SEQ | --state STATE | --all) [OPTIONS]",
         "A job is a message in a queue. With the ID of the message, or --seq, it shows the job: its state, its\n"
         "attempts, why the last one failed, its progress and its result. With --state it lists jobs.\n\n"
         "--cancel, --run, --delay and --at change a job that is neither leased nor done. A dead job that is run or\n"
-        "rescheduled gets all its attempts again.\n\n"
+        "rescheduled gets all its attempts again. A job that awaits a retry is delayed; --run --all runs all of these now.\n\n"
         "With --wait the exit code is 0 if the job is done, 1 if it is dead or cancelled, and 3 if it has not ended.",
+        "  dsmsg job list orders\n"
         "  dsmsg job orders --state delayed\n"
+        "  dsmsg job run orders --all --reason timeout\n"
         "  dsmsg job orders --state dead --reason timeout\n"
         "  dsmsg job orders order-12\n"
         "  dsmsg job orders order-12 --wait 5m\n"
@@ -46,7 +43,7 @@ CommandLine commandLine()
         {"state", "STATE",
          "list the jobs that are ready, delayed, blocked (by their key), leased, dead, cancelled or done",
          "ready delayed blocked leased dead cancelled done"},
-        {"reason", "TEXT", "list only jobs whose reason contains TEXT"},
+        {"reason", "TEXT", "list or run only jobs whose reason contains TEXT"},
         {"limit", "N", "list at most this many, 1 to 1000 (50)"},
         {"after", "CURSOR", "continue a list, from the CURSOR that it has named"},
         {"id-space", "NAME", "the id space of ID; '' is the common one (that of the token)"},
@@ -56,6 +53,7 @@ CommandLine commandLine()
         {"wait", "DURATION", "wait up to this long until the job is done, dead or cancelled"},
         {"rerun", "", "run a done, cancelled or dead job again, with all its attempts"},
         {"run", "", "make the job due now"},
+        {"all", "", "with --run: every job that awaits a retry, instead of ID"},
         {"delay", "DURATION", "make it due after this long"},
         {"at", "TIME", "make it due at this time"},
     };
@@ -69,18 +67,55 @@ QString contradiction(const CommandLine& line)
     const QStringList words = line.positional();
     const auto changes =
         std::ranges::count_if(std::array{"cancel", "run", "rerun", "delay", "at", "wait"}, isSet);
+    const bool lists = line.isSet("state") || line.verb() == "list"_L1;
     if (words.isEmpty() || words.contains(QString()) ||
-        words.size() + std::ranges::count_if(std::array{"seq", "state"}, isSet) != 2)
-        return u"takes a QUEUE, and one of ID, --seq and --state"_s;
-    if (changes > (line.isSet("state") ? 0 : 1))
+        words.size() + int(lists) + std::ranges::count_if(std::array{"seq", "all"}, isSet) != 2)
+        return u"takes a QUEUE, and one of ID, --seq, --state and --all"_s;
+    if (changes > (lists ? 0 : 1))
         return u"use only one of --state, --cancel, --run, --rerun, --wait, --delay and --at"_s;
-    if (!line.isSet("state") && std::ranges::any_of(std::array{"reason", "limit", "after"}, isSet))
+    if (line.isSet("all") && !line.isSet("run"))
+        return u"--all needs --run"_s;
+    if (line.verb() == "set"_L1 && changes == 0)
+        return u"set needs --delay or --at"_s;
+    if (line.isSet("all") && line.isSet("reason") && line.text("reason").isEmpty())
+        return u"--reason takes a TEXT; leave it out for all jobs that await a retry"_s;
+    if ((!lists && (line.isSet("limit") || (line.isSet("reason") && !line.isSet("all")))) ||
+        (line.isSet("after") && !line.isSet("state")))
         return u"--reason, --limit and --after need --state"_s;
     if (line.isSet("running") && !line.isSet("cancel"))
         return u"--running needs --cancel"_s;
     if (line.isSet("id-space") && words.size() != 2)
         return u"--id-space needs an ID"_s;
     return {};
+}
+
+int runRetrying(const CommandLine& line, client::Client& client)
+{
+    QJsonObject body = objectWith({{"which", u"retrying"_s}});
+    if (line.isSet("reason"))
+        put(body, "reason", line.text("reason"));
+    const QString path = filled("/queue/%1/revive", encoded(line.positional().first()));
+    return runOneRequest(client, {client::HttpRequest::Method::Post, path, {}, compact(body)},
+                         client::Client::To::Leader, [&line](const QByteArray& answer) {
+                             const auto count =
+                                 quint64(integerAt(QJsonDocument::fromJson(answer).object(), "revived"));
+                             line.isSet("json")
+                                 ? print(answer)
+                                 : print(filled(count == 1 ? "%1 job that awaited a retry is due now"
+                                                           : "%1 jobs that awaited a retry are due now",
+                                                grouped(count)));
+                         });
+}
+
+/// The state that --state names, or else all.
+QList<client::JobState> statesIn(const CommandLine& line)
+{
+    QList<client::JobState> states;
+    for (std::size_t at = 0; at < client::jobStateNames.size(); ++at) {
+        if (!line.isSet("state") || line.choice("state", "") == QLatin1String(client::jobStateNames.at(at)))
+            states.append(client::JobState(at));
+    }
+    return states;
 }
 
 int run(const CommandLine& line)
@@ -95,14 +130,18 @@ int run(const CommandLine& line)
     if (!seq || !options || !wait || !readDueOptions(line, delay, at))
         return ExitCode::Usage;
     client::Client client(*options);
-    const client::QueueAdmin queue(client, line.positional().first(),
-                                   line.isSet("id-space") ? std::optional(line.text("id-space"))
-                                                          : std::nullopt);
-    if (line.isSet("state"))
-        return listJobs(line, queue, client::JobState(listedStates().indexOf(line.choice("state", ""))));
+    const QString name = line.positional().first();
+    const client::QueueAdmin queue(
+        client, name, line.isSet("id-space") ? std::optional(line.text("id-space")) : std::nullopt);
+    if (line.isSet("state") || line.isSet("all") || line.verb() == "list"_L1) {
+        if (tellIfMissing(line, nouns::queue, name) && (!line.verb().isEmpty() || line.isSet("all")))
+            return ExitCode::Refused;
+        return line.isSet("all") ? runRetrying(line, client) : listJobs(line, queue, statesIn(line));
+    }
     const client::JobId id = line.isSet("seq") ? client::JobId(*seq) : line.positional().last();
     const auto printJob = [&line](const client::JobStatus& job) {
-        line.isSet("json") ? print(messageJson(job.message)) : print(jobInWords(job).join(QLatin1Char('\n')));
+        line.isSet("json") ? print(messageJson(job.message))
+                           : printShortened(jobInWords(job).join(QLatin1Char('\n')));
     };
     const auto show = showAndExit(printJob);
     const auto showEnd = [printJob](const Result<client::JobStatus>& job) {
@@ -129,7 +168,10 @@ int run(const CommandLine& line)
         queue.runAt(id, *at, show);
     else
         queue.job(id, show);
-    return QCoreApplication::exec();
+    const int code = QCoreApplication::exec();
+    if (code == ExitCode::Refused)
+        tellIfMissing(line, nouns::queue, name);
+    return code;
 }
 
 } // namespace jobParts

@@ -16,9 +16,9 @@ std::optional<quint64> listOffset(const CommandLine& line)
     return line.number("offset", 0, 0, UINT32_MAX);
 }
 
-void tellNextPage(quint64 offset)
+void tellNextPage(const QString& options)
 {
-    complain(filled("there are more: --offset %1 goes on", offset));
+    complain(filled("there are more: %1 goes on", printable(options)));
 }
 
 } // namespace dsmsg::cli

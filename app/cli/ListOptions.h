@@ -13,7 +13,7 @@ inline constexpr CommandLine::Option offsetOption{"offset", "N", "leave out the 
 bool hasListOptions(const CommandLine& line);
 /// Complains and returns nothing when --offset is wrong.
 std::optional<quint64> listOffset(const CommandLine& line);
-/// Says on stderr how to get the next page, which begins at `offset`.
-void tellNextPage(quint64 offset);
+/// Says on stderr that a list is cut, and which `options` get its next page.
+void tellNextPage(const QString& options);
 
 } // namespace dsmsg::cli

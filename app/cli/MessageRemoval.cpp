@@ -17,23 +17,47 @@ namespace dsmsg::cli {
 
 namespace {
 
-/// The message for a person, or its number when no node shows it.
-QString wordsFor(client::Client& client, quint64 seq)
+/// None: no message has that seq.
+Result<std::optional<client::Message>> messageAt(client::Client& client, quint64 seq)
 {
-    QString words = filled("message %1", seq);
+    Result<std::optional<client::Message>> found = std::optional<client::Message>();
     client::MessagesQuery query;
     query.after = seq - 1;
     query.limit = 1;
     client.messages(query, [&](const Result<client::Page>& page) {
-        if (page && !page->messages.isEmpty() && page->messages.first().seq == seq)
-            words = messageInWords(page->messages.first(), client::Order::Seq);
+        if (!page)
+            found = page.error();
+        else if (!page->messages.isEmpty() && page->messages.first().seq == seq)
+            found = std::optional(page->messages.first());
         QCoreApplication::exit();
     });
     QCoreApplication::exec();
-    return words;
+    return found;
+}
+
+/// The message for a person, or its number when no node shows it.
+QString wordsFor(client::Client& client, quint64 seq)
+{
+    const auto found = messageAt(client, seq);
+    return found && *found ? messageInWords(**found, client::Order::Seq) : filled("message %1", seq);
 }
 
 } // namespace
+
+int showMessage(client::Client& client, const CommandLine& line)
+{
+    const quint64 seq = line.positional().constFirst().toULongLong();
+    if (seq == 0)
+        return line.wrongUsage(u"show takes the seq of a message; --id finds one by its id"_s);
+    const auto found = messageAt(client, seq);
+    if (!found || !*found) {
+        complain(found ? filled("there is no message %1", seq)
+                       : printable(QString::fromStdString(found.error().text)));
+        return found ? ExitCode::Refused : exitCodeOf(found.error());
+    }
+    line.isSet("json") ? print(messageJson(**found)) : print(messageInWords(**found, client::Order::Seq));
+    return ExitCode::Ok;
+}
 
 int removeMessage(client::Client& client, quint64 seq, bool asks, bool json)
 {

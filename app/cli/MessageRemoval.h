@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// `dsmsg messages --remove`: removes one message from all nodes. A person sees it first and must confirm.
+// Shows one message, or removes it from all nodes. A person sees it before its removal, and must confirm.
 #pragma once
 
-#include "core/client/Client.h"
+#include "app/cli/CommandLine.h"
 
 namespace dsmsg::cli {
 
-/// Runs until the cluster answers, and returns the exit code.
+/// Both run until the cluster answers, and return the exit code.
+int showMessage(client::Client& client, const CommandLine& line);
 int removeMessage(client::Client& client, quint64 seq, bool asks, bool json);
 
 } // namespace dsmsg::cli

@@ -16,6 +16,7 @@
 #include "app/cli/Members.h"
 #include "app/cli/MessageRemoval.h"
 #include "app/cli/MessageText.h"
+#include "app/cli/OneRequest.h"
 #include "app/cli/ReaderWatch.h"
 #include "app/cli/Texts.h"
 
@@ -30,7 +31,7 @@ constexpr quint64 numberMax = 9007199254740991;
 CommandLine commandLine()
 {
     static constexpr CommandLine::Page page{
-        "messages", "[OPTIONS]",
+        "messages", "[ACTION] [OPTIONS]",
         "Prints committed messages in the order of their seq: seq, time, sender, recipient, payload. With\n"
         "--order delivery it prints them in the order in which they were sent, by cluster time. The number in\n"
         "front, and the one that --after takes, is then the delivery seq; messages that still wait for their\n"
@@ -81,17 +82,21 @@ public:
         waited_.start();
     }
 
+    bool hasShown() const { return shown_; }
+
     void read()
     {
-        query_.limit = quint32(std::min<quint64>(left_, pageSize));
+        query_.limit = quint32(std::clamp<quint64>(left_, 1, pageSize));
         const Milliseconds toWait = wait_ - Milliseconds(waited_.elapsed());
         const bool mayWait = !shown_ && !query_.before && toWait.count() > 0;
         query_.wait = mayWait ? std::min(toWait, longPoll) : Milliseconds(0);
         client_.messages(query_, [this](const Result<client::Page>& page) {
-            if (page)
+            if (left_ == 0)
+                lookBeyond(page);
+            else if (page)
                 show(*page);
             else
-                fail(page.error());
+                exitWith(page.error());
         });
     }
 
@@ -110,9 +115,10 @@ private:
             else
                 print(messageInWords(message, query_.order));
             --left_;
+            last_ = message.number(query_.order);
             shown_ = true;
         }
-        const bool isLast = left_ == 0 || !query_.msgId.isEmpty(); // an id names one message
+        const bool isLast = !query_.msgId.isEmpty(); // an id names one message
         if (!shown_ && !query_.msgId.isEmpty() && !query_.idSpace)
             return findOtherSpaces();
         if (!shown_ && !otherIds_.isEmpty())
@@ -121,6 +127,21 @@ private:
             read();
         else
             QCoreApplication::exit(shown_ || wait_.count() == 0 ? ExitCode::Ok : ExitCode::Unreachable);
+    }
+
+    /// Finds out whether --limit has cut the list. With a rare sender that could read all messages, so it is
+    /// bounded.
+    void lookBeyond(const Result<client::Page>& page)
+    {
+        const bool isEmpty = page && page->messages.isEmpty();
+        if (isEmpty && !moveOn(*page))
+            return QCoreApplication::exit(ExitCode::Ok);
+        if (isEmpty && --looksLeft_ > 0)
+            return read();
+        complain(filled("there %1 more: %2 %3 goes on, and --all prints all",
+                        page && !isEmpty ? u"are"_s : u"may be"_s,
+                        query_.before ? u"--before"_s : u"--after"_s, last_));
+        QCoreApplication::exit(ExitCode::Ok);
     }
 
     /// A source shows an id without the space of its hook, and a receiver of webhooks sees "@SPACE/ID".
@@ -165,12 +186,6 @@ private:
         return true;
     }
 
-    void fail(const Error& error)
-    {
-        complain(printable(QString::fromStdString(error.text)));
-        QCoreApplication::exit(exitCodeOf(error));
-    }
-
     client::Client& client_;
     client::MessagesQuery query_;
     bool asJson_;
@@ -180,13 +195,13 @@ private:
     const bool goesOn_;
     GapReport gaps_;
     bool shown_ = false;
+    quint64 last_ = 0; ///< the number of the last message that was shown
+    int looksLeft_ = 3;
     QStringList otherIds_; ///< "SPACE/ID": what else an id may mean
 };
 
 int run(const CommandLine& line)
 {
-    if (!line.positional().isEmpty())
-        return line.wrongUsage(filled("takes no argument '%1'", printable(line.positional().first())));
     if (line.isSet("all") && line.isSet("limit"))
         return line.wrongUsage(u"--all and --limit exclude each other"_s);
     if (line.isSet("before") && (line.isSet("after") || line.isSet("wait")))
@@ -229,10 +244,18 @@ int run(const CommandLine& line)
     client::Client client(*options);
     if (line.isSet("remove"))
         return removeMessage(client, *removed, !line.isSet("yes") && canAsk(), line.isSet("json"));
+    if (line.verb() == "show"_L1)
+        return showMessage(client, line);
     Reader reader(client, query, line.isSet("json"), line.isSet("all") ? numberMax : *limit, *wait);
     const ReaderWatch output;
     reader.read();
-    return QCoreApplication::exec();
+    const int code = QCoreApplication::exec();
+    // A script that polls by --after finds nothing most of the time.
+    const bool isNamed =
+        line.isSet("id") || line.isSet("recipient") || line.isSet("sender") || line.isSet("filter");
+    if (code == ExitCode::Ok && isNamed && !reader.hasShown() && !line.isSet("after"))
+        complain(u"there is no such message"_s);
+    return code;
 }
 
 } // namespace messagesParts

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <array>
 
+#include <QJsonDocument>
+
 #include "app/cli/Commands.h"
 #include "app/cli/Confirm.h"
 #include "app/cli/Console.h"
@@ -15,6 +17,7 @@
 #include "app/cli/queue/JobText.h"
 #include "app/cli/queue/QueueText.h"
 #include "app/cli/queue/SettingOptions.h"
+#include "app/cli/words/Names.h"
 #include "core/client/Answers.h"
 
 namespace dsmsg::cli {
@@ -27,20 +30,22 @@ constexpr quint64 numberMax = 9007199254740991;
 CommandLine commandLine()
 {
     static constexpr CommandLine::Page page{
-        "queue", "[QUEUE [OPTIONS]]",
+        "queue", "[ACTION] [QUEUE] [OPTIONS]",
         "Without QUEUE it lists the queues: messages that are ready, at work, delayed and dead, and the age of the\n"
         "oldest. With QUEUE it shows the waiting jobs, and the jobs of each worker. Every recipient has a queue as soon as\n"
         "a worker takes from it (dsmsg work). dsmsg job shows single messages of a queue.\n\n"
         "A message is dead when its last attempt has failed. --dead lists these with their reasons, and --revive gives\n"
         "them all their attempts again. --reason selects among them.\n\n"
-        "The options from --pause on set how QUEUE hands out its messages. What is left out stays.",
+        "The options from --pause on set how QUEUE hands out its messages. What is left out stays.\n\n"
+        "A single word is a QUEUE, even if it is spelt like an action. Only list is the action, unless a queue has that\n"
+        "name. An action fails for a QUEUE that has had no message, worker or setting; create and set make it.",
         "  dsmsg queue\n"
         "  dsmsg queue --search mail --sort worst --limit 10\n"
         "  dsmsg queue orders\n"
         "  dsmsg queue orders --dead\n"
         "  dsmsg queue orders --revive 4711 4712\n"
         "  dsmsg queue orders --purge-dead --reason 'no such order'\n"
-        "  dsmsg queue orders --pause\n"
+        "  dsmsg queue pause orders\n"
         "  dsmsg queue orders --concurrency 20 --rate 100/m --max-time 1h\n"
         "  dsmsg queue orders --attempts 10 --backoff 1,30,5m --on-dead hold"};
     static constexpr CommandLine::Option options[] = {
@@ -60,16 +65,23 @@ CommandLine commandLine()
     return CommandLine(page, {options, settingOptions});
 }
 
+bool setsUp(const CommandLine& line)
+{
+    return hasSettingOptions(line) || line.verb() == "create"_L1;
+}
+
 /// Describes a conflict between the options; empty: there is none.
 QString contradiction(const CommandLine& line)
 {
     const auto isSet = [&line](const char* option) { return line.isSet(option); };
     const auto acts = std::ranges::count_if(actions, isSet);
-    const bool sets = hasSettingOptions(line);
+    const bool sets = setsUp(line);
     const QStringList words = line.positional();
     if (acts > 1 || (acts == 1 && sets))
         return u"use only one of --dead, --revive, --purge, --purge-dead and --forget, and "
                "without settings"_s;
+    if (line.verb() == "set"_L1 && !sets)
+        return u"say what to set, such as --attempts 10"_s;
     if (words.isEmpty() && (acts > 0 || sets))
         return u"say which QUEUE"_s;
     if (words.size() > 1 && !line.isSet("revive"))
@@ -106,7 +118,7 @@ int listQueues(const CommandLine& line, client::Client& client)
             else
                 print(u"nobody has taken from a queue yet; see dsmsg work --help"_s);
             if (list.more)
-                tellNextPage(query.offset + quint64(list.queues.size()));
+                tellNextPage(filled("--offset %1", query.offset + quint64(list.queues.size())));
         }));
     return QCoreApplication::exec();
 }
@@ -118,7 +130,7 @@ int listDead(const CommandLine& line, client::Client& client)
     if (!limit || !after)
         return ExitCode::Usage;
     const QString query = filled("limit=%1&after=%2", *limit, *after);
-    const QString queue = QString::fromLatin1(QUrl::toPercentEncoding(line.positional().first()));
+    const QString queue = encoded(line.positional().first());
     const client::Call::Request request{
         client::HttpRequest::Method::Get, filled("/queue/%1/dead", queue), query, {}};
     return runOneRequest(client, request, client::Client::To::Leader, [&line](const QByteArray& answer) {
@@ -129,30 +141,38 @@ int listDead(const CommandLine& line, client::Client& client)
             for (const client::Message& message : page->messages)
                 print(messageJson(message));
         } else {
-            print(deadInWords(page->messages).join(QLatin1Char('\n')));
+            printShortened(deadInWords(page->messages).join(QLatin1Char('\n')));
         }
         if (page->nextAfter)
-            complain(filled("there are more: --after %1 goes on", *page->nextAfter));
+            tellNextPage(filled("--after %1", *page->nextAfter));
     });
 }
 
-int revive(const CommandLine& line, const client::QueueAdmin& queue)
+/// Complains and returns nothing if a word after QUEUE is no seq.
+std::optional<QList<quint64>> seqsIn(const CommandLine& line)
 {
-    client::DeadJobs which{{}, line.text("reason")};
+    QList<quint64> seqs;
     for (const QString& word : line.positional().mid(1)) {
-        bool isNumber = false;
-        const quint64 seq = word.toULongLong(&isNumber);
-        if (!isNumber || seq == 0 || seq > numberMax)
-            return line.wrongUsage(filled("--revive takes the seqs of messages, not '%1'", printable(word)));
-        which.seqs.append(seq);
+        seqs.append(word.toULongLong());
+        if (seqs.last() == 0 || seqs.last() > numberMax) {
+            line.wrongUsage(filled("--revive takes the seqs of messages, not '%1'", printable(word)));
+            return std::nullopt;
+        }
     }
-    queue.revive(which, printAndExit(line, [](const client::QueueChange& revived) {
+    return seqs;
+}
+
+int revive(const CommandLine& line, const client::QueueAdmin& queue, const QList<quint64>& seqs)
+{
+    queue.revive({seqs, line.text("reason")}, printAndExit(line, [&](const client::QueueChange& revived) {
+                     if (revived.count < quint64(seqs.size()))
+                         complain(u"not every SEQ is that of a dead message; --dead lists them"_s);
                      return QStringList{messagesAre(revived.count) + " tried again"_L1};
                  }));
     return QCoreApplication::exec();
 }
 
-int purge(const CommandLine& line, const client::QueueAdmin& queue)
+int purge(const CommandLine& line, const client::QueueAdmin& queue, bool isMissing)
 {
     const QString name = printable(line.positional().first());
     const bool forgets = line.isSet("forget");
@@ -165,11 +185,20 @@ int purge(const CommandLine& line, const client::QueueAdmin& queue)
                          "begins with the first message to %1, done or not",
                          name)
                 : filled("settles all %2 of the queue %1: nobody works on them", name, which);
-    if (!line.isSet("yes") && canAsk() && !confirm(what, u"go on?"_s))
+    if (!isMissing && !line.isSet("yes") && canAsk() &&
+        !confirm(what + countsNow(lookUp(line, "/queue/"_L1 + encoded(line.positional().first()))),
+                 u"go on?"_s))
         return ExitCode::Refused;
-    const auto show = printAndExit(line, [&](const client::QueueChange& settled) {
-        return QStringList{forgets ? filled("the queue %1 is forgotten", name)
-                                   : messagesAre(settled.count) + " settled"_L1};
+    const auto show = showAndExit([&](const client::QueueChange& settled) {
+        if (line.isSet("json"))
+            print(settled.json);
+        else if (!forgets)
+            print(messagesAre(settled.count) + " settled"_L1);
+        else if (!isMissing)
+            print(filled("the queue %1 is forgotten", name));
+        if (line.verb() == "remove"_L1)
+            complain(
+                u"its stored messages stay, and a later worker gets them all again, also the done ones"_s);
     });
     if (forgets)
         queue.forget(show);
@@ -180,28 +209,51 @@ int purge(const CommandLine& line, const client::QueueAdmin& queue)
     return QCoreApplication::exec();
 }
 
+int showQueue(const CommandLine& line, const client::QueueAdmin& queue)
+{
+    bool isMissing = false;
+    queue.status(showAndExit([&](const client::QueueStatus& status) {
+        isMissing = !isQueue(QJsonDocument::fromJson(status.json).object());
+        if (!isMissing || line.verb().isEmpty())
+            line.isSet("json") ? print(status.json) : print(queueInWords(status).join(u'\n'));
+    }));
+    const int code = QCoreApplication::exec();
+    if (isMissing)
+        tellMissing(line, nouns::queue, line.positional().first());
+    return isMissing && !line.verb().isEmpty() ? ExitCode::Refused : code;
+}
+
 int run(const CommandLine& line)
 {
     if (const QString wrong = contradiction(line); !wrong.isEmpty())
         return line.wrongUsage(wrong);
     client::QueueSettings settings;
     const auto options = line.clientOptions();
-    if (!readSettingOptions(line, settings) || !options)
+    const auto seqs = seqsIn(line);
+    if (!seqs || !readSettingOptions(line, settings) || !options)
         return ExitCode::Usage;
     client::Client client(*options);
     if (line.positional().isEmpty())
         return listQueues(line, client);
-    const client::QueueAdmin queue(client, line.positional().first());
+    const QString name = line.positional().first();
+    const client::QueueAdmin queue(client, name);
+    if (!setsUp(line) && std::ranges::none_of(actions, [&line](const char* one) { return line.isSet(one); }))
+        return showQueue(line, queue);
+    const bool mayCreate = setsUp(line) && line.verb() != "pause"_L1 && line.verb() != "resume"_L1;
+    if (mayCreate)
+        tellIfNew(line, nouns::queue, name);
+    // Without a verb, a missing queue is no failure: scripts rely on that.
+    const bool isMissing = !mayCreate && tellIfMissing(line, nouns::queue, name);
+    if (isMissing && !line.verb().isEmpty())
+        return ExitCode::Refused;
     if (line.isSet("dead"))
-        return line.isSet("reason") ? listJobs(line, queue, client::JobState::Dead) : listDead(line, client);
+        return line.isSet("reason") ? listJobs(line, queue, {client::JobState::Dead})
+                                    : listDead(line, client);
     if (line.isSet("revive"))
-        return revive(line, queue);
-    if (line.isSet("purge") || line.isSet("purge-dead") || line.isSet("forget"))
-        return purge(line, queue);
-    if (hasSettingOptions(line))
-        queue.configure(settings, printAndExit(line, &settingsInWords));
-    else
-        queue.status(printAndExit(line, &queueInWords));
+        return revive(line, queue, *seqs);
+    if (!setsUp(line))
+        return purge(line, queue, isMissing);
+    queue.configure(settings, printAndExit(line, &settingsInWords));
     return QCoreApplication::exec();
 }
 

@@ -9,7 +9,6 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QUrl>
 
 #include "app/cli/CommandLine.h"
 #include "app/cli/Commands.h"
@@ -20,6 +19,7 @@
 #include "app/cli/RetentionPreview.h"
 #include "app/cli/Texts.h"
 #include "app/cli/When.h"
+#include "app/cli/words/Names.h"
 
 namespace dsmsg::cli {
 
@@ -63,7 +63,7 @@ std::optional<double> bytesIn(QString text)
 CommandLine commandLine()
 {
     static constexpr CommandLine::Page page{
-        "retention", "[OPTIONS]",
+        "retention", "[ACTION] [OPTIONS]",
         "Shows or changes which messages the cluster keeps. A rule is for all messages, or with --recipient\n"
         "for the messages to one recipient. Messages that a rule no longer keeps are removed from all nodes,\n"
         "the oldest first, once they are delivered. The cluster still knows their ids and stores no retry of them,\n"
@@ -76,7 +76,7 @@ CommandLine commandLine()
         "  dsmsg retention --max-age 7d --dry-run\n"
         "  dsmsg retention --recipient bob --max-messages 1000 --yes\n"
         "  dsmsg retention --forget-ids-after 1d\n"
-        "  dsmsg retention --recipient bob --clear"};
+        "  dsmsg retention remove bob"};
     static constexpr CommandLine::Option options[] = {
         {"recipient", "NAME", "the rule of this recipient"},
         {"filter", "FILTER", "the rule of all recipients that match, together"},
@@ -171,8 +171,7 @@ Request requestFor(const CommandLine& line, QJsonObject body)
     for (const char* scope : {"recipient", "filter"}) {
         if (!line.isSet(scope))
             continue;
-        query.append(QLatin1String(scope) + u'=' +
-                     QString::fromLatin1(QUrl::toPercentEncoding(line.text(scope))));
+        query.append(QLatin1String(scope) + u'=' + encoded(line.text(scope)));
         put(body, scope, line.text(scope));
     }
     if (clears)
@@ -193,31 +192,31 @@ QString ageOrDash(const QJsonValue& value)
                                             : QString::number(value.toDouble(), 'g', 12) + u" s"_s;
 }
 
+QString rulesTable(const QJsonArray& rules)
+{
+    Table table({{"recipient"}, {"age", true}, {"messages", true}, {"bytes", true}, {"ids", true}});
+    for (const auto& value : rules) {
+        const QJsonObject rule = value.toObject();
+        QString scope = rule.value(u"recipient").toString(u"(all messages)"_s);
+        if (rule.value(u"filter").isString())
+            scope = textAt(rule, "filter") + " (filter"_L1 +
+                    QLatin1String(flagAt(rule, "last_value") ? ", last value" : "") +
+                    QLatin1String(flagAt(rule, "unstored") ? ", unstored)" : ")");
+        table.addRow({{printable(scope)},
+                      {ageOrDash(rule.value("max_age"_L1))},
+                      {numberOrDash(rule.value("max_messages"_L1))},
+                      {numberOrDash(rule.value("max_bytes"_L1))},
+                      {ageOrDash(rule.value(forgetName))}});
+    }
+    return table.lines().join(u'\n');
+}
+
 void showRules(const QJsonObject& status)
 {
     QJsonArray rules = arrayAt(status, "rules");
-    for (const auto& value : arrayAt(status, "filter_rules")) {
-        QJsonObject rule = value.toObject();
-        rule[u"recipient"] = textAt(rule, "filter") + " (filter"_L1 +
-                             QLatin1String(flagAt(rule, "last_value") ? ", last value" : "") +
-                             QLatin1String(flagAt(rule, "unstored") ? ", unstored)" : ")");
+    for (const auto& rule : arrayAt(status, "filter_rules"))
         rules.append(rule);
-    }
-    if (rules.isEmpty()) {
-        print(u"no rules: everything without a ttl is kept"_s);
-    } else {
-        Table table({{"recipient"}, {"age", true}, {"messages", true}, {"bytes", true}, {"ids", true}});
-        for (const auto& value : rules) {
-            const QJsonObject rule = value.toObject();
-            const QJsonValue recipient = rule.value("recipient"_L1);
-            table.addRow({{recipient.isString() ? printable(recipient.toString()) : u"(all messages)"_s},
-                          {ageOrDash(rule.value("max_age"_L1))},
-                          {numberOrDash(rule.value("max_messages"_L1))},
-                          {numberOrDash(rule.value("max_bytes"_L1))},
-                          {ageOrDash(rule.value(forgetName))}});
-        }
-        print(table.lines().join(QLatin1Char('\n')));
-    }
+    print(rules.isEmpty() ? u"no rules: everything without a ttl is kept"_s : rulesTable(rules));
     const QJsonObject kept = objectAt(status, "kept");
     print(filled("kept: %1 messages, %2 bytes, from seq %3 on", numberOrDash(kept.value("messages"_L1)),
                  numberOrDash(kept.value("bytes"_L1)), numberOrDash(status.value("first_seq"_L1))));
@@ -234,11 +233,11 @@ int run(const CommandLine& line)
     QJsonObject body;
     if (const QString wrong = readLimits(line, body); !wrong.isEmpty())
         return line.wrongUsage(wrong);
-    if (!line.positional().isEmpty())
-        return line.wrongUsage(u"retention takes options only"_s);
     const bool shows = body.isEmpty() && !line.isSet("clear");
+    if ((line.verb() == "set"_L1 || line.verb() == "create"_L1) && body.isEmpty())
+        return line.wrongUsage(u"give the limits of the rule, such as --max-age 7d"_s);
     for (const char* scope : {"recipient", "filter"}) {
-        if (shows && line.isSet(scope))
+        if (shows && line.isSet(scope) && line.verb().isEmpty())
             return line.wrongUsage(
                 filled("--%1 needs a limit for its rule, such as --max-age 7d, or --clear", scope));
     }
@@ -246,6 +245,14 @@ int run(const CommandLine& line)
     if (!options)
         return ExitCode::Usage;
     client::Client client(*options);
+    const Noun& noun = line.isSet("filter") ? nouns::filterRule : nouns::rule;
+    const QString name = line.text(line.isSet("filter") ? "filter" : "recipient");
+    if (shows && !name.isEmpty())
+        return showNamed(line, client, noun, name,
+                         [](const QJsonObject& rule) { return rulesTable(QJsonArray() << rule); });
+    const bool isMissing = line.isSet("clear") && tellIfMissing(line, noun, name);
+    if (isMissing && !line.verb().isEmpty())
+        return ExitCode::Refused;
     if (const int asked =
             body.isEmpty() || line.isSet("filter") ? ExitCode::Ok : keepTheRest(client, line, body);
         asked != ExitCode::Ok)
@@ -264,7 +271,7 @@ int run(const CommandLine& line)
                                  print(answer);
                              else if (shows)
                                  showRules(QJsonDocument::fromJson(answer).object());
-                             else
+                             else if (!isMissing)
                                  print(request.method == Method::Delete ? u"the rule is cleared"_s
                                                                         : u"the rule is set"_s);
                          });

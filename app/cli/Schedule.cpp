@@ -3,11 +3,13 @@
 // `dsmsg schedule`: sets, lists and removes the schedules that send messages to a queue.
 #include "app/cli/Commands.h"
 #include "app/cli/OneRequest.h"
+#include "app/cli/Suggest.h"
 #include "app/cli/Texts.h"
 #include "app/cli/queue/JobText.h"
 #include "app/cli/send/HeaderOption.h"
 #include "app/cli/send/QueueOptions.h"
 #include "app/cli/send/TextInput.h"
+#include "app/cli/words/Names.h"
 #include "core/client/QueueAdmin.h"
 
 namespace dsmsg::cli {
@@ -20,6 +22,7 @@ CommandLine commandLine()
         "schedule", "ACTION QUEUE [OPTIONS]",
         "  set QUEUE NAME --cron CRON [TEXT]    send TEXT to QUEUE at each tick; replaces the schedule NAME\n"
         "  list QUEUE                           show the schedules, with their next and last ticks\n"
+        "  show QUEUE NAME                      show one, with its whole payload\n"
         "  remove QUEUE NAME                    send no more; what was sent stays\n\n"
         "CRON has five fields: minute, hour, day, month and day of the week. With six fields, the first is the\n"
         "second. It may also be @hourly, @daily and the like. The cluster sends one message for each tick.\n"
@@ -28,7 +31,7 @@ CommandLine commandLine()
         "  dsmsg schedule set mails digest --cron @hourly --key digest --value '{\"kind\": \"digest\"}'\n"
         "  dsmsg schedule list reports\n"
         "  dsmsg schedule remove reports nightly",
-        "set list remove"};
+        "set list show remove"};
     static constexpr CommandLine::Option options[] = {
         {"cron", "CRON", "the ticks"},
         {"every", "DURATION", "the time between two ticks, from now on"},
@@ -51,7 +54,7 @@ CommandLine commandLine()
 void show(const CommandLine& line, const QList<client::Schedule>& schedules)
 {
     if (!line.isSet("json"))
-        return print(schedulesInWords(schedules).join(QLatin1Char('\n')));
+        return printShortened(schedulesInWords(schedules).join(QLatin1Char('\n')));
     for (const client::Schedule& schedule : schedules)
         print(QByteArray(schedule.json).replace('\n', ' ').replace('\r', ' '));
 }
@@ -79,8 +82,25 @@ int set(const CommandLine& line, const client::QueueAdmin& queue)
             return line.wrongUsage(QString::fromStdString(payload.error().text));
         message.payload = payload->bytes;
     }
+    tellIfNew(line, nouns::queue, words.at(1));
     queue.setSchedule(schedule, showAndExit([&line](const client::Schedule& kept) { show(line, {kept}); }));
     return QCoreApplication::exec();
+}
+
+int showOne(const CommandLine& line, const client::QueueAdmin& queue, const QString& name)
+{
+    QStringList names;
+    queue.schedules(showAndExit([&](const QList<client::Schedule>& all) {
+        for (const client::Schedule& schedule : all) {
+            names.append(schedule.name);
+            if (schedule.name == name)
+                line.isSet("json") ? show(line, {schedule}) : print(scheduleInWords(schedule).join(u'\n'));
+        }
+    }));
+    if (const int code = QCoreApplication::exec(); code != ExitCode::Ok || names.contains(name))
+        return code;
+    complain(printable(filled("there is no schedule '%1'%2", name, didYouMean(name, names))));
+    return ExitCode::Refused;
 }
 
 int run(const CommandLine& line)
@@ -90,7 +110,8 @@ int run(const CommandLine& line)
     const bool sets = action == "set"_L1 && words.size() >= 3;
     const bool lists = action == "list"_L1 && words.size() == 2;
     const bool removes = action == "remove"_L1 && words.size() == 3;
-    if (!(sets || lists || removes) || words.mid(0, 3).contains(QString()))
+    const bool shows = action == "show"_L1 && words.size() == 3;
+    if (!(sets || lists || shows || removes) || words.mid(0, 3).contains(QString()))
         return line.wrongAction();
     for (const char* option :
          {"cron", "timezone", "missed", "value", "from", "ttl", "key", "priority", "group", "header", "every",
@@ -104,6 +125,9 @@ int run(const CommandLine& line)
     const client::QueueAdmin queue(client, words.at(1));
     if (sets)
         return set(line, queue);
+    tellIfMissing(line, nouns::queue, words.at(1));
+    if (shows)
+        return showOne(line, queue, words.at(2));
     if (lists)
         queue.schedules(showAndExit([&line](const QList<client::Schedule>& all) { show(line, all); }));
     else

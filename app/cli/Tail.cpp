@@ -12,6 +12,7 @@
 #include "app/cli/GapReport.h"
 #include "app/cli/Interrupt.h"
 #include "app/cli/MessageText.h"
+#include "app/cli/OneRequest.h"
 #include "app/cli/ReaderWatch.h"
 #include "app/cli/Texts.h"
 
@@ -92,7 +93,7 @@ public:
         newest.limit = 1;
         client_.messages(newest, [this, time](const Result<client::Page>& page) {
             if (!page)
-                return fail(page.error());
+                return exitWith(page.error());
             end_ = page->messages.isEmpty() ? 0 : page->messages.first().number(query_.order);
             query_.clusterId = page->clusterId;
             query_.fromTs = time;
@@ -107,7 +108,7 @@ private:
         query_.limit = quint32(std::min<quint64>(left_, pageSize));
         client_.messages(query_, [this](const Result<client::Page>& page) {
             if (!page)
-                return fail(page.error());
+                return exitWith(page.error());
             query_.clusterId = page->clusterId;
             for (const client::Message& message : page->messages.mid(0, qsizetype(left_)))
                 newestFirst_.append(message);
@@ -123,6 +124,8 @@ private:
 
     void showCollected()
     {
+        if (newestFirst_.isEmpty() && !(query_.sender + query_.recipient + query_.filter).isEmpty())
+            complain(u"there is no such message yet"_s);
         // Of an empty page nothing is known but that no such message exists yet: follow from the very first.
         const quint64 newest = newestFirst_.isEmpty() ? 0 : newestFirst_.first().number(query_.order);
         for (auto message = newestFirst_.crbegin(); message != newestFirst_.crend(); ++message)
@@ -139,7 +142,7 @@ private:
         query_.limit = pageSize;
         client_.messages(query_, [this](const Result<client::Page>& page) {
             if (!page)
-                return fail(page.error());
+                return exitWith(page.error());
             if (page->gap && !query_.fromTs)
                 gaps_.add(*page->gap);
             for (const client::Message& message : page->messages)
@@ -176,12 +179,6 @@ private:
             print(messageJson(message));
         else
             print(messageInWords(message, query_.order));
-    }
-
-    static void fail(const Error& error)
-    {
-        complain(printable(QString::fromStdString(error.text)));
-        QCoreApplication::exit(exitCodeOf(error));
     }
 
     client::Client& client_;

@@ -19,6 +19,7 @@
 #include "app/cli/TokenText.h"
 #include "app/cli/token/Rotate.h"
 #include "app/cli/token/TokenOptions.h"
+#include "app/cli/words/Names.h"
 #include "core/base/NewSecret.h"
 
 namespace dsmsg::cli {
@@ -34,6 +35,7 @@ CommandLine commandLine()
         "token", "ACTION [OPTIONS]",
         "  create NAME --allow RIGHT[,RIGHT...]    give out a token, which is printed this once\n"
         "  list                                    show the tokens and their rights\n"
+        "  show NAME                               show one of them\n"
         "  change NAME OPTION...                   change what the options name, and keep the secret\n"
         "  rotate NAME                             give it a new secret; the previous one works for --overlap\n"
         "  revoke NAME                             it is refused from now on\n\n"
@@ -58,7 +60,7 @@ CommandLine commandLine()
         "  dsmsg token change shop --rate 500 --queues 20 --token-file admin.token\n"
         "  dsmsg token rotate shop --out shop.token --token-file admin.token\n"
         "  dsmsg token revoke shop --token-file admin.token",
-        "create list change rotate revoke"};
+        "create list show change rotate revoke"};
     static constexpr CommandLine::Option options[] = {
         {"open", "", "revoke: even the last token, which opens the cluster to everybody"},
         CommandLine::localOption,
@@ -162,7 +164,8 @@ int describe(const CommandLine& line, const QString& action)
         return ExitCode::Usage;
     if (action == "create"_L1)
         return create(line, std::move(*options), *body);
-    return action == "change"_L1 ? change(line, std::move(*options), *body)
+    return action == "change"_L1 ? withNearest(line, nouns::token, line.positional().at(1),
+                                               change(line, std::move(*options), *body))
                                  : rotateToken(line, std::move(*options), *body);
 }
 
@@ -173,7 +176,7 @@ int run(const CommandLine& line)
     const bool lists = action == "list"_L1;
     if (!line.actions().contains(action) || words.size() != (lists ? 1 : 2))
         return line.wrongAction();
-    if (!lists && action != "revoke"_L1)
+    if (!lists && action != "show"_L1 && action != "revoke"_L1)
         return describe(line, action);
     const auto options = line.clientOptions();
     if (!options)
@@ -187,12 +190,16 @@ int run(const CommandLine& line)
                                  else
                                      showAll(QJsonDocument::fromJson(answer).object());
                              });
+    if (action == "show"_L1)
+        return showNamed(line, client, nouns::token, words.at(1), tokenInWords);
     const QString path = tokenPath(words.at(1));
-    return runOneRequest(client, {Method::Delete, path, line.isSet("open") ? u"open=true"_s : QString(), {}},
-                         To::Leader, [&](const QByteArray& answer) {
-                             print(line.isSet("json") ? QString::fromUtf8(answer)
-                                                      : filled("%1 is revoked", printable(words.at(1))));
-                         });
+    const int code =
+        runOneRequest(client, {Method::Delete, path, line.isSet("open") ? u"open=true"_s : QString(), {}},
+                      To::Leader, [&](const QByteArray& answer) {
+                          print(line.isSet("json") ? QString::fromUtf8(answer)
+                                                   : filled("%1 is revoked", printable(words.at(1))));
+                      });
+    return withNearest(line, nouns::token, words.at(1), code);
 }
 
 } // namespace tokenParts

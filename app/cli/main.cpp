@@ -10,6 +10,8 @@
 #include "app/cli/Console.h"
 #include "app/cli/Suggest.h"
 #include "app/cli/Texts.h"
+#include "app/cli/words/Forms.h"
+#include "app/cli/words/Rephrase.h"
 #include "app/program/Process.h"
 
 using namespace dsmsg;
@@ -28,20 +30,45 @@ QStringList commandNames()
 QString help()
 {
     QString page = u"usage: dsmsg COMMAND [OPTIONS]\n\n"
-                   "The command-line client of dsmsg, a fault-tolerant messaging system.\n\n"_s;
-    for (const Command* command : commands())
-        page += u"  %1  %2\n"_s.arg(QLatin1String(command->name), -10).arg(QLatin1String(command->summary));
+                   "The command-line client of dsmsg, a fault-tolerant messaging system.\n"_s;
+    for (const CommandGroup& group : commandGroups()) {
+        page += filled("\n%1:\n", group.title);
+        for (const Command* command : group.commands)
+            page +=
+                u"  %1  %2\n"_s.arg(QLatin1String(command->name), -10).arg(QLatin1String(command->summary));
+    }
     return page +
            u"\n"
+           "Nouns share the verbs list, show, create, set, remove, purge, pause and resume, as in: dsmsg queue pause orders.\n"
            "dsmsg COMMAND --help explains a command. Commands that ask a cluster take --node (default: $DSMSG_NODES).\n\n"
            "Exit codes (dsmsg help exit-codes):\n"_s +
            exitCodesPage();
 }
 
-/// `known`: what might have been meant.
-int unknownCommand(const QString& name, const QStringList& known)
+/// The command for a word that other programs use; else `word`.
+QString commandFor(const QString& word)
 {
-    const QString hint = didYouMean(name, known);
+    for (const char* row :
+         {"send pub publish produce", "tail sub subscribe", "work worker consume", "hook webhook",
+          "mqtt topic user session client device", "cluster node member", "schedule cron"}) {
+        const QStringList words = wordsOf(row);
+        if (std::ranges::any_of(words, [&word](const QString& one) { return isNumberOf(word, one); }))
+            return words.first();
+    }
+    return word;
+}
+
+/// `known`: what the first of `words` might have been meant to be.
+int unknownCommand(const QStringList& words, const QStringList& known)
+{
+    const QString& name = words.first();
+    QString hint = didYouMean(commandFor(name), known);
+    if (const Command* noun = findCommand(words.value(1))) {
+        for (const QString& verb : noun->commandLine().verbs()) {
+            if (sameVerbs(name).contains(verb))
+                hint = filled("; did you mean 'dsmsg %1 %2'?", noun->name, verb);
+        }
+    }
     complain(filled("no command '%1'%2 See: dsmsg --help", printable(name), hint.isEmpty() ? u"."_s : hint));
     return ExitCode::Usage;
 }
@@ -60,7 +87,7 @@ int runHelp(const QStringList& words)
     }
     const Command* command = findCommand(topic);
     if (command == nullptr)
-        return unknownCommand(topic, commandNames() + QStringList{u"exit-codes"_s});
+        return unknownCommand(words, commandNames() + QStringList{u"exit-codes"_s});
     return command->commandLine().parse({u"--help"_s}).value_or(ExitCode::Ok);
 }
 
@@ -104,10 +131,12 @@ int obey()
     }
     const Command* command = findCommand(name);
     if (command == nullptr)
-        return unknownCommand(name, commandNames());
+        return unknownCommand(arguments, commandNames());
     CommandLine line = command->commandLine();
     if (const auto done = line.parse(arguments.mid(1)))
         return *done;
+    if (const auto wrong = rephrase(line, name))
+        return *wrong;
     return command->run(line);
 }
 

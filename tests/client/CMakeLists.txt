@@ -11,6 +11,7 @@ dsmsg_test(client_clock SOURCES tst_clock_estimate.cpp DEPENDS dsmsg_fake_node d
 foreach(test cli cli_access cli_headers cli_import cli_inbox cli_queue cli_send cli_stream cli_time cli_manners cli_tools)
   dsmsg_test(${test} SOURCES tst_${test}.cpp DEPENDS dsmsg_fake_node dsmsg_base)
 endforeach()
+dsmsg_python_suites(cli TIMEOUT 180)
 dsmsg_with_exceptions(tst_queue_worker.cpp)
 target_link_libraries(suites_client PRIVATE util) # forkpty
 dsmsg_test(cli_soak SOURCES tst_soak.cpp DEPENDS dsmsg_fake_node dsmsg_soak)

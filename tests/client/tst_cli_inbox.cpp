@@ -338,7 +338,7 @@ private Q_SLOTS:
         const FakeNode node(always(answer(200, json("{'status':'ok','recipient':'a/b','cursor':16}"))));
         const Ran ran = run(words("inbox a/b") + words(options.constData()), {}, node.url().toString());
         QCOMPARE(ran.code, 0);
-        const FakeRequest& asked = node.requests.first();
+        const FakeRequest& asked = node.requests.last();
         QCOMPARE(asked.method + ' ' + asked.target + ' ' + asked.body, request);
     }
 

@@ -7,6 +7,7 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QProcess>
+#include <QRegularExpression>
 #include <QStandardPaths>
 #include <QTemporaryDir>
 #include <QTest>
@@ -36,16 +37,9 @@ QStringList completedInBash(const QString& script, const QStringList& typed)
 QStringList commandsInHelp()
 {
     QStringList names;
-    bool inList = false;
     const QStringList lines = run({QStringLiteral("--help")}).out.split(QLatin1Char('\n'));
-    for (const QString& line : lines) {
-        if (line.startsWith(QLatin1String("  send ")))
-            inList = true;
-        if (line.isEmpty())
-            inList = false;
-        if (inList)
-            names.append(line.trimmed().section(QLatin1Char(' '), 0, 0));
-    }
+    for (const QString& line : lines.filter(QRegularExpression(QStringLiteral("^  [a-z]+  "))))
+        names.append(line.trimmed().section(QLatin1Char(' '), 0, 0));
     return names;
 }
 
@@ -246,6 +240,9 @@ private Q_SLOTS:
         QCOMPARE(offers("dsmsg send --ti"), QStringList{QStringLiteral("--timeout")});
         QVERIFY(offers("dsmsg cluster ").contains(QLatin1String("transfer")));
         QVERIFY(offers("dsmsg cluster transfer ").isEmpty());
+        QCOMPARE(offers("dsmsg queues p"), words("pause purge"));
+        QCOMPARE(offers("dsmsg mqtt user "), words("list show create set remove"));
+        QCOMPARE(offers("dsmsg tail --to"), words("--to --token-file"));
         QVERIFY(offers("dsmsg ").contains(QLatin1String("help")));
         QVERIFY(offers("dsmsg help exit").contains(QLatin1String("exit-codes")));
         QVERIFY(offers("dsmsg send --to ").isEmpty());

@@ -102,8 +102,12 @@ private Q_SLOTS:
         const FakeNode node(always(answer(409, json("{'reason':'not now'}"))));
         const Ran ran = run(words(QTest::currentDataTag()), {}, node.url().toString());
         QVERIFY2(ran.code == 1 && ran.err.contains("not now"_L1), qPrintable(ran.err));
-        const FakeRequest& asked = node.requests.first();
-        QCOMPARE(asked.method + ' ' + asked.target + ' ' + asked.body, request);
+        QByteArrayList asked;
+        for (const FakeRequest& one : node.requests)
+            asked.append(one.method + ' ' + one.target + ' ' + one.body);
+        asked.removeIf(
+            [](const QByteArray& one) { return one == "GET /queue/q " || one == "GET /queue/a%2Fb "; });
+        QCOMPARE(asked, QByteArrayList{request});
     }
 
     void aWrongCommandLineAsksNothing()
@@ -177,7 +181,9 @@ private Q_SLOTS:
     {
         const char* dead = "'state':'dead','attempts':1,'reason':'x','due':null,'priority':3,'group':'g'";
         QByteArrayList pages{jobWith(dead, 1), {}, jobWith(dead, 2)};
-        const FakeNode node([&pages](const FakeRequest&) {
+        const FakeNode node([&pages](const FakeRequest& request) {
+            if (request.target == "/queue/q")
+                return answer(200, json("{'exists':true}"));
             return answer(200, json("{'more':true,'next_after':'c','jobs':[") + pages.takeFirst() + "]}");
         });
         const Ran ran = run(words("job q --state dead --limit 2 --json"), {}, node.url().toString());

@@ -29,6 +29,24 @@ class ActionsTest(ClusterCommandTest):
         self.assertNotIn("lamp", self.rights())
         self.assertIn("lamp", self.mqtt("delete-user", "lamp", code=1).stderr)
 
+    def test_users_have_the_common_verbs_and_may_be_named_like_one(self):
+        self.mqtt("user", "remove", "--allow", "publish:a")
+        self.mqtt("user", "set", "remove", "--allow", "publish:b")
+        self.assertEqual([one["allow"] for one in self.objects("user", "show", "remove")], [["publish:b"]])
+        self.assertIn("remove", self.mqtt("users", "ls").stdout)
+        self.assertIn("did you mean 'remove'", self.mqtt("user", "show", "remvoe", code=1).stderr)
+        self.mqtt("users", "rm", "remove")
+        self.assertNotIn("remove", self.rights())
+
+    def test_a_retained_message_is_shown_whole_and_a_missing_one_is_named(self):
+        self.assertEqual(self.admin(0).publish("long/text", "x" * 300, retain=True), 0)
+        await_that(lambda: "long/text" in self.mqtt("retained", "list").stdout)
+        self.assertIn("shortened", self.mqtt("retained", "long/#").stderr)
+        self.assertIn("x" * 300, self.mqtt("retained", "show", "long/text").stdout)
+        self.assertIn("there is no retained", self.mqtt("clear", "long/txet").stderr)
+        self.mqtt("retained", "remove", "long/txet", code=1)
+        self.assertEqual(self.mqtt("retained", "remove", "long/text").stderr, "")
+
     def test_the_empty_name_is_the_anonymous_user(self):
         self.mqtt("user", "", "--allow", "subscribe:public/#")
         self.addCleanup(self.mqtt, "delete-user", "")

@@ -7,11 +7,14 @@
 #include "app/cli/Commands.h"
 #include "app/cli/Confirm.h"
 #include "app/cli/JsonTable.h"
+#include "app/cli/ListOptions.h"
 #include "app/cli/Members.h"
 #include "app/cli/OneRequest.h"
 #include "app/cli/Texts.h"
 #include "app/cli/endpoint/EndpointOptions.h"
 #include "app/cli/endpoint/EndpointText.h"
+#include "app/cli/queue/QueueText.h"
+#include "app/cli/words/Names.h"
 #include "core/client/EndpointAdmin.h"
 
 namespace dsmsg::cli {
@@ -95,10 +98,15 @@ public:
 
     int remove()
     {
-        if (!line_.isSet("yes") && canAsk() &&
-            !confirm(filled("removes the endpoint %1: the events that wait are never delivered", name_),
-                     u"go on?"_s))
-            return ExitCode::Refused;
+        if (!line_.isSet("yes") && canAsk()) {
+            endpoint_.status(receiver_);
+            if (!await())
+                return exitCode_;
+            const QString what =
+                filled("removes the endpoint %1: the events that wait are never delivered", name_);
+            if (!confirm(what + countsNow(answer_), u"go on?"_s))
+                return ExitCode::Refused;
+        }
         endpoint_.remove(receiver_);
         return await() ? tell(filled("the endpoint %1 is removed", name_)) : exitCode_;
     }
@@ -177,7 +185,7 @@ public:
                             "dsmsg queue '$endpoint/%1' --dead",
                             name_));
         if (hasMore())
-            complain(filled("there are more: --after %1 goes on", printable(textAt(answer_, "next"))));
+            tellNextPage("--after "_L1 + textAt(answer_, "next"));
         return ExitCode::Ok;
     }
 
@@ -217,7 +225,7 @@ private:
 
     int tellEach(const QJsonArray& objects, const QString& words) const
     {
-        line_.isSet("json") ? printObjects(objects) : print(words);
+        line_.isSet("json") ? printObjects(objects) : printShortened(words);
         return ExitCode::Ok;
     }
 
@@ -292,7 +300,9 @@ int run(const CommandLine& line)
         if (!body)
             return ExitCode::Usage;
         client::Client client(*options);
-        return (Actions(line, client, *body).*row.run)();
+        const int code = (Actions(line, client, *body).*row.run)();
+        const bool isNamed = row.operandsMin > 0 && row.run != &Actions::create;
+        return isNamed ? withNearest(line, nouns::endpoint, words.at(1), code) : code;
     }
     return line.wrongAction();
 }

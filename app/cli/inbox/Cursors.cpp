@@ -4,8 +4,8 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QUrl>
 
+#include "app/cli/Confirm.h"
 #include "app/cli/Console.h"
 #include "app/cli/ExitCode.h"
 #include "app/cli/ListOptions.h"
@@ -13,6 +13,7 @@
 #include "app/cli/OneRequest.h"
 #include "app/cli/Texts.h"
 #include "app/cli/When.h"
+#include "app/cli/words/Names.h"
 
 namespace dsmsg::cli {
 
@@ -53,6 +54,15 @@ QByteArray placeOf(const QString& target)
     return isNumber && seq > 0 ? "{\"seq\":" + QByteArray::number(seq - 1) + '}' : QByteArray();
 }
 
+bool confirmPurge(const CommandLine& line, const QString& recipient)
+{
+    const auto page = lookUp(line, "/inbox/"_L1 + encoded(recipient), u"limit=1"_s);
+    return confirm(filled("acknowledges all messages in the inbox %1; it has %2 waiting",
+                          printable(recipient),
+                          page ? grouped(quint64(integerAt(*page, "lag"))) : u"an unknown number"_s),
+                   u"go on?"_s);
+}
+
 } // namespace
 
 int listCursors(client::Client& client, const CommandLine& line, quint32 limit)
@@ -62,7 +72,7 @@ int listCursors(client::Client& client, const CommandLine& line, quint32 limit)
         return ExitCode::Usage;
     QString query = filled("limit=%1", limit);
     if (line.isSet("search"))
-        query += "&search="_L1 + QString::fromLatin1(QUrl::toPercentEncoding(line.text("search")));
+        query += "&search="_L1 + encoded(line.text("search"));
     if (line.isSet("sort"))
         query += "&sort="_L1 + line.choice("sort", "");
     if (*offset > 0)
@@ -72,16 +82,15 @@ int listCursors(client::Client& client, const CommandLine& line, quint32 limit)
                              line.isSet("json") ? print(answer) : showCursors(answer);
                              const QJsonObject all = QJsonDocument::fromJson(answer).object();
                              if (flagAt(all, "more"))
-                                 tellNextPage(*offset + quint64(arrayAt(all, "inboxes").size()));
+                                 tellNextPage(filled("--offset %1",
+                                                     *offset + quint64(arrayAt(all, "inboxes").size())));
                          });
 }
 
 int setCursor(client::Client& client, const CommandLine& line)
 {
     const QString recipient = line.positional().first();
-    client::Call::Request request{Method::Delete,
-                                  "/inbox/"_L1 + QString::fromLatin1(QUrl::toPercentEncoding(recipient)),
-                                  QString(), QByteArray()};
+    client::Call::Request request{Method::Delete, "/inbox/"_L1 + encoded(recipient), QString(), QByteArray()};
     if (line.isSet("rewind")) {
         request.method = Method::Post;
         request.path += "/cursor"_L1;
@@ -95,9 +104,21 @@ int setCursor(client::Client& client, const CommandLine& line)
                                             : client::jsonString(line.text("filter"))) +
                                        ',');
     }
+    const bool purges = line.verb() == "purge"_L1;
+    const bool mayCreate = line.isSet("rewind") && !purges;
+    if (mayCreate)
+        tellIfNew(line, nouns::inbox, recipient);
+    const bool isMissing =
+        !mayCreate && tellIfMissing(line, purges ? nouns::inbox : nouns::cursor, recipient);
+    if (isMissing && !line.verb().isEmpty())
+        return ExitCode::Refused;
+    if (purges && !line.isSet("yes") && canAsk() && !confirmPurge(line, recipient))
+        return ExitCode::Refused;
     return runOneRequest(client, request, client::Client::To::Leader, [&](const QByteArray& answer) {
         if (line.isSet("json"))
             return print(answer);
+        if (isMissing)
+            return;
         const QJsonObject told = QJsonDocument::fromJson(answer).object();
         print(line.isSet("delete")
                   ? filled("the cursor of %1 is deleted", printable(recipient))

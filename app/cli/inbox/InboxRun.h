@@ -40,6 +40,8 @@ public:
     void interrupt();
     /// The reader of stdout has gone: ends the program once the messages that it read are acknowledged.
     void endWithReader();
+    /// The last one that was read.
+    const client::InboxPage& page() const { return page_; }
 
 private:
     void show(const client::InboxPage& page);

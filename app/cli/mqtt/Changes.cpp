@@ -8,6 +8,7 @@
 #include "app/cli/mqtt/Actions.h"
 #include "app/cli/mqtt/Text.h"
 #include "app/cli/mqtt/TextFile.h"
+#include "app/cli/words/Names.h"
 
 namespace dsmsg::cli::mqttParts {
 
@@ -86,6 +87,15 @@ void deleteSession(const CommandLine& line, const QStringList& words, Remote& re
 
 void clearRetained(const CommandLine& line, const QStringList& words, Remote& remote)
 {
+    const auto page = lookUp(line, phrase(retainedRoute.path), parameter("filter", words.first()));
+    if (page && page->value(QLatin1String(retainedRoute.list)) == QJsonValue(QJsonArray()) &&
+        !page->value(u"next").isString()) {
+        const QString missing =
+            phrase("there is no retained message at '%1'. See: dsmsg mqtt retained", words.first());
+        if (!line.verb().isEmpty())
+            return remote.fail(missing);
+        complain(missing);
+    }
     const QJsonObject answer =
         remote.ask(Method::Delete, retainedRoute.path, parameter("topic", words.first()));
     confirmDone(line, remote, answer, "'%1' has no retained message now", words.first());

@@ -9,9 +9,11 @@
 #include "app/cli/Console.h"
 #include "app/cli/JsonTable.h"
 #include "app/cli/Members.h"
+#include "app/cli/Suggest.h"
 #include "app/cli/When.h"
 #include "app/cli/mqtt/Actions.h"
 #include "app/cli/mqtt/Text.h"
+#include "app/cli/words/Forms.h"
 
 namespace dsmsg::cli::mqttParts {
 
@@ -37,28 +39,42 @@ QString backlogCell(const QJsonObject& entry, const char* key)
 
 QString payloadCell(const QJsonObject& entry, const char* key)
 {
-    constexpr qsizetype charactersMax = 100;
     const QJsonValue payload = entry[QLatin1String(key)];
     const QJsonObject body = payload.toObject();
     const bool isBody = body.size() == 2 && body.contains(u"content_type");
     if (isBody && body.contains(u"base64"))
         return phrase("(%1)", field(body, "content_type"));
-    const QString text =
-        isBody && body.contains(u"text")
-            ? field(body, "text")
-            : QString::fromUtf8(QJsonDocument(QJsonArray{} << payload).toJson(QJsonDocument::Compact))
-                  .mid(1)
-                  .chopped(1);
-    return phrase(text.size() > charactersMax ? "%1..." : "%1", text.left(charactersMax));
+    return isBody && body.contains(u"text")
+               ? field(body, "text")
+               : QString::fromUtf8(QJsonDocument(QJsonArray{} << payload).toJson(QJsonDocument::Compact))
+                     .mid(1)
+                     .chopped(1);
 }
 
-void show(const CommandLine& line, const Remote& remote, const QJsonArray& entries,
+QString payloadStartCell(const QJsonObject& entry, const char* key)
+{
+    constexpr qsizetype charactersMax = 100;
+    return shortened(payloadCell(entry, key), charactersMax);
+}
+
+/// What `fetch` finds for the words. `sessions list` shows all sessions, unless one has the id "list".
+template <class Fetch>
+QJsonArray foundFor(const CommandLine& line, const QStringList& words, const Remote& remote, Fetch fetch)
+{
+    const QJsonArray found = fetch(words);
+    const bool isVerb = line.verb().isEmpty() && sameVerbs(words.value(0)).contains(u"list");
+    return found.isEmpty() && remote.ok() && isVerb ? fetch({}) : found;
+}
+
+void show(const CommandLine& line, Remote& remote, const QJsonArray& entries,
           std::span<const ListColumn> columns, const char* ifNone)
 {
+    if (entries.isEmpty() && remote.ok() && line.verb() == u"show")
+        return remote.fail(phrase(ifNone));
     if (line.isSet("json"))
         return printObjects(entries);
     if (!entries.isEmpty())
-        print(jsonTable(entries, columns));
+        printShortened(jsonTable(entries, columns));
     else if (remote.ok())
         print(phrase(ifNone));
 }
@@ -104,11 +120,20 @@ QString optionalParameter(const char* key, const QStringList& words)
 
 } // namespace
 
-void listUsers(const CommandLine& line, const QStringList& /*words*/, Remote& remote)
+void listUsers(const CommandLine& line, const QStringList& words, Remote& remote)
 {
     static constexpr ListColumn columns[] = {
         {"name", "name", nameCell}, {"login", "login"}, {"created", "created", timeCell}, {"allow", "allow"}};
-    show(line, remote, remote.list(usersRoute), columns, "there is no user");
+    const QJsonArray users = remote.list(usersRoute);
+    if (words.isEmpty() || !remote.ok())
+        return show(line, remote, users, columns, "there is no user");
+    QStringList names;
+    for (const auto& user : users) {
+        names.append(textAt(user.toObject(), "name"));
+        if (names.last() == words.first())
+            return show(line, remote, QJsonArray() << user, columns, "");
+    }
+    remote.fail(phrase("there is no user '%1'%2", words.first(), didYouMean(words.first(), names)));
 }
 
 void listClients(const CommandLine& line, const QStringList& words, Remote& remote)
@@ -117,9 +142,11 @@ void listClients(const CommandLine& line, const QStringList& words, Remote& remo
                                              {"node", "node"},          {"address", "address"},
                                              {"version", "version"},    {"TLS", "tls"},
                                              {"persistent", "lasting"}, {"filters", "filters"}};
-    const QString query = parameter("search", words.value(0, phrase("mqtt")));
-    show(line, remote, clientsOfMembers(remote, "/clients", query, "client_id"), columns,
-         "no client was found");
+    const auto fetch = [&remote](const QStringList& text) {
+        return clientsOfMembers(remote, "/clients", parameter("search", text.value(0, phrase("mqtt"))),
+                                "client_id");
+    };
+    show(line, remote, foundFor(line, words, remote, fetch), columns, "no client was found");
 }
 
 void listClosed(const CommandLine& line, const QStringList& words, Remote& remote)
@@ -140,16 +167,22 @@ void listSessions(const CommandLine& line, const QStringList& words, Remote& rem
                                              {"expires", "expires", timeCell},
                                              {"backlog", "backlog", backlogCell},
                                              {"filters", "filters"}};
-    show(line, remote, remote.list(sessionsRoute, optionalParameter("id", words)), columns,
-         "no session was found");
+    const auto fetch = [&remote](const QStringList& id) {
+        return remote.list(sessionsRoute, optionalParameter("id", id));
+    };
+    show(line, remote, foundFor(line, words, remote, fetch), columns, "no session was found");
 }
 
 void listRetained(const CommandLine& line, const QStringList& words, Remote& remote)
 {
-    static constexpr ListColumn columns[] = {
-        {"topic", "recipient"}, {"time", "corrected_ts", timeCell}, {"payload", "payload", payloadCell}};
-    show(line, remote, remote.list(retainedRoute, optionalParameter("filter", words)), columns,
-         "no retained message was found");
+    const ListColumn columns[] = {
+        {"topic", "recipient"},
+        {"time", "corrected_ts", timeCell},
+        {"payload", "payload", line.verb() == u"show" ? payloadCell : payloadStartCell}};
+    const auto fetch = [&remote](const QStringList& filter) {
+        return remote.list(retainedRoute, optionalParameter("filter", filter));
+    };
+    show(line, remote, foundFor(line, words, remote, fetch), columns, "no retained message was found");
 }
 
 } // namespace dsmsg::cli::mqttParts

@@ -4,6 +4,7 @@
 #include <climits>
 
 #include "app/cli/Commands.h"
+#include "app/cli/Suggest.h"
 #include "app/cli/mqtt/Actions.h"
 #include "app/cli/mqtt/Text.h"
 
@@ -26,7 +27,7 @@ constexpr ActionRow actionRows[] = {
     {"delete-session", 1, 1, deleteSession},
     {"retained", 0, 1, listRetained},
     {"clear", 1, 1, clearRetained},
-    {"users", 0, 0, listUsers},
+    {"users", 0, 1, listUsers},
     {"user", 1, 1, setUser},
     {"delete-user", 1, INT_MAX, removeUsers},
     {"import", 0, 1, importMosquitto},
@@ -60,7 +61,7 @@ CommandLine commandLine()
         "  delete-session ID       delete a session with its subscriptions\n"
         "  retained [FILTER]       show the retained messages\n"
         "  clear TOPIC             clear a retained message\n"
-        "  users                   show the users and their rights\n"
+        "  users [NAME]            show the users and their rights\n"
         "  user NAME OPTION...     create a user, or change what the options name\n"
         "  delete-user NAME...     delete users\n"
         "  import [FILE]           take over the users and rights of a mosquitto.conf, and retained messages\n\n"
@@ -104,7 +105,7 @@ int run(const CommandLine& line)
             operands.size() <= row.operandsMax)
             return runAction(line, row, operands);
     }
-    if (name == u"user" && operands.size() > 1)
+    if (name == u"user" && operands.size() > 1 && nearest(operands.first(), line.verbs(name)).isEmpty())
         return line.wrongUsage(phrase(
             "user takes one name. Give the password by --password-file, because ps shows the command line"));
     return line.wrongAction();

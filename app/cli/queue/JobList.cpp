@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/queue/JobList.h"
 
+#include <algorithm>
+
 #include <QCoreApplication>
 
 #include "app/cli/Console.h"
 #include "app/cli/ExitCode.h"
+#include "app/cli/ListOptions.h"
 #include "app/cli/MessageText.h"
 #include "app/cli/OneRequest.h"
 #include "app/cli/Texts.h"
@@ -12,34 +15,39 @@
 
 namespace dsmsg::cli {
 
-int listJobs(const CommandLine& line, const client::QueueAdmin& queue, client::JobState state)
+int listJobs(const CommandLine& line, const client::QueueAdmin& queue, const QList<client::JobState>& states)
 {
     const auto limit = line.number("limit", 50, 1, 1000);
     if (!limit)
         return ExitCode::Usage;
-    client::JobsQuery query{state, line.text("reason"), line.text("after"), quint32(*limit)};
     QList<client::JobStatus> jobs;
-    client::QueueAdmin::Receiver<client::JobPage> add = [&](const Result<client::JobPage>& page) {
-        if (!page)
-            return exitWith(page.error());
-        jobs += page->jobs;
-        query.after = page->nextAfter;
-        if (!query.after.isEmpty() && quint64(jobs.size()) < *limit) {
-            query.limit -= quint32(page->jobs.size());
-            return queue.jobs(query, add);
-        }
-        if (line.isSet("json")) {
-            for (const client::JobStatus& job : std::as_const(jobs))
-                print(messageJson(job.message));
-        } else {
-            print(jobsInWords(jobs, query).join(QLatin1Char('\n')));
-        }
+    QStringList nextPages;
+    int code = ExitCode::Ok;
+    for (qsizetype at = 0; at < states.size() && code == ExitCode::Ok; ++at) {
+        client::JobsQuery query{states[at], line.text("reason"), line.text("after"), quint32(*limit)};
+        do {
+            queue.jobs(query, showAndExit([&](const client::JobPage& page) {
+                           jobs += page.jobs;
+                           query.after = page.nextAfter;
+                           query.limit -= std::min(query.limit, quint32(page.jobs.size()));
+                       }));
+            code = QCoreApplication::exec();
+        } while (code == ExitCode::Ok && !query.after.isEmpty() && query.limit > 0);
         if (!query.after.isEmpty())
-            complain(filled("there are more: --after %1 goes on", printable(query.after)));
-        QCoreApplication::exit(ExitCode::Ok);
-    };
-    queue.jobs(query, add);
-    return QCoreApplication::exec();
+            nextPages.append(filled(states.size() > 1 ? "--state %1 --after %2" : "--after %2",
+                                    nameOfState(query.state), query.after));
+    }
+    if (line.isSet("json")) {
+        for (const client::JobStatus& job : std::as_const(jobs))
+            print(messageJson(job.message));
+    } else if (!jobs.isEmpty()) {
+        printShortened(jobsInWords(jobs, states.size() > 1).join(u'\n'), "dsmsg job QUEUE ID, or --json,");
+    } else if (code == ExitCode::Ok) {
+        print(filled(states.size() > 1 ? "there is no job%2" : "no job is %1%2", nameOfState(states.first()),
+                     line.text("reason").isEmpty() ? QString() : u" with such a reason"_s));
+    }
+    std::ranges::for_each(nextPages, tellNextPage);
+    return code;
 }
 
 } // namespace dsmsg::cli

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Lists the jobs of a queue that are in one state. A node may answer with a short or empty page, so the list
+// Lists the jobs of a queue by state. A node may answer with a short or empty page, so the list
 // asks again until it has as many jobs as were wanted.
 #pragma once
 
@@ -9,7 +9,8 @@
 
 namespace dsmsg::cli {
 
-/// Takes --reason, --after, --limit and --json from `line`. Runs the event loop; the exit code.
-int listJobs(const CommandLine& line, const client::QueueAdmin& queue, client::JobState state);
+/// Takes --reason, --after, --limit and --json from `line`; the limit is for each state. Runs the event loop;
+/// the exit code.
+int listJobs(const CommandLine& line, const client::QueueAdmin& queue, const QList<client::JobState>& states);
 
 } // namespace dsmsg::cli

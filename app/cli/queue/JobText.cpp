@@ -18,23 +18,19 @@ constexpr qsizetype reasonMax = 200; ///< characters in a table
 
 QString cutForTable(const QString& text)
 {
-    return text.size() > payloadMax ? text.first(payloadMax) + QChar(0x2026) : text;
+    return shortened(printable(text), payloadMax);
 }
 
 QString lastLineOf(const QString& reason)
 {
-    const QString line = printable(reason.trimmed().section(QLatin1Char('\n'), -1).trimmed());
-    return line.size() > reasonMax ? QChar(0x2026) + line.last(reasonMax) : line;
+    const QString whole = reason.trimmed();
+    const QString line = whole.section(u'\n', -1).trimmed().right(reasonMax);
+    return line == whole ? printable(line) : printable(line).prepend(cutMark);
 }
 
 QString timeOrNothing(const std::optional<double>& time)
 {
     return time ? localTime(*time) : QString();
-}
-
-QString nameOfState(client::JobState state)
-{
-    return QLatin1String(client::jobStateNames.at(std::size_t(state)));
 }
 
 QString priorityOrNothing(int priority)
@@ -43,6 +39,11 @@ QString priorityOrNothing(int priority)
 }
 
 } // namespace
+
+QString nameOfState(client::JobState state)
+{
+    return QLatin1String(client::jobStateNames.at(std::size_t(state)));
+}
 
 QStringList deadInWords(const QList<client::Message>& messages)
 {
@@ -57,7 +58,7 @@ QStringList deadInWords(const QList<client::Message>& messages)
         QList<Table::Cell> cells{{QString::number(message.seq)},
                                  {sinceNow(client::numberOf(dead["died"]).value_or(0)) + " ago"_L1},
                                  {grouped(client::counterOf(dead["attempts"]).value_or(0))},
-                                 {cutForTable(printable(message.payloadText()))},
+                                 {cutForTable(message.payloadText())},
                                  {lastLineOf(client::textOf(dead["dead_reason"]))}};
         if (!message.headers.isEmpty())
             cells.append({cutForTable(headersInWords(message.headers))});
@@ -66,23 +67,23 @@ QStringList deadInWords(const QList<client::Message>& messages)
     return table.lines();
 }
 
-QStringList jobsInWords(const QList<client::JobStatus>& jobs, const client::JobsQuery& query)
+QStringList jobsInWords(const QList<client::JobStatus>& jobs, bool withStates)
 {
-    if (jobs.isEmpty())
-        return {"no job is "_L1 + nameOfState(query.state) +
-                QLatin1String(query.reason.isEmpty() ? "" : " with such a reason")};
     QList<QStringList> rows;
     for (const client::JobStatus& job : jobs) {
         const client::Message& message = job.message;
         rows.append({QString::number(message.seq), printable(message.msgId), printable(message.idSpace),
-                     timeOrNothing(job.due), timeOrNothing(job.died), grouped(job.attempts),
-                     printable(job.worker), priorityOrNothing(message.priority), printable(message.group),
-                     printable(message.key), cutForTable(printable(message.payloadText())),
-                     lastLineOf(job.reason), cutForTable(printable(QString::fromUtf8(job.result)))});
+                     withStates ? nameOfState(job.state) : QString(), timeOrNothing(job.due),
+                     timeOrNothing(job.died), grouped(job.attempts), printable(job.worker),
+                     priorityOrNothing(message.priority), printable(message.group), printable(message.key),
+                     cutForTable(message.payloadText()), lastLineOf(job.reason),
+                     cutForTable(QString::fromUtf8(job.progress)),
+                     cutForTable(QString::fromUtf8(job.result))});
     }
     return filledColumns({{"seq", true},
                           {"id"},
                           {"id space"},
+                          {"state"},
                           {"due"},
                           {"died"},
                           {"attempts", true},
@@ -92,6 +93,7 @@ QStringList jobsInWords(const QList<client::JobStatus>& jobs, const client::Jobs
                           {"key"},
                           {"payload"},
                           {"reason"},
+                          {"progress"},
                           {"result"}},
                          rows);
 }
@@ -123,9 +125,13 @@ QStringList jobInWords(const client::JobStatus& job)
     add("job", QString::fromUtf8(client::bytesOf(client::JsonObject(message.json)["job"].raw)));
     add("progress", QString::fromUtf8(job.progress));
     add("result", QString::fromUtf8(job.result));
+    quint64 expected = 1;
     for (const client::JobAttempt& attempt : job.history) {
+        if (const quint64 first = std::exchange(expected, attempt.number + 1); first < attempt.number)
+            add("attempt", filled("%1 to %2 are not kept", grouped(first), grouped(attempt.number - 1)));
+        const QString reason = attempt.reason.trimmed();
         const QString why =
-            attempt.reason.isEmpty() ? QString() : ": "_L1 + attempt.reason.section(QLatin1Char('\n'), 0, 0);
+            reason.isEmpty() ? QString() : ": "_L1 + shortened(reason, reason.section(u'\n', 0, 0).size());
         add("attempt", filled("%1 at %2 by %3, %4 after %5 s%6", grouped(attempt.number),
                               localTime(attempt.began), attempt.worker, attempt.outcome,
                               QString::number(attempt.ended - attempt.began, 'f', 2), why));
@@ -153,7 +159,7 @@ QStringList schedulesInWords(const QList<client::Schedule>& schedules)
                      schedule.skipsMissed ? u"skip"_s : u"once"_s,
                      schedule.skipsOverlap ? u"skip"_s : QString(),
                      schedule.next ? localTime(*schedule.next) : u"never"_s, timeOrNothing(schedule.last),
-                     cutForTable(printable(message.payloadText()))});
+                     cutForTable(message.payloadText())});
     }
     return filledColumns({{"name"},
                           {"cron"},
@@ -165,6 +171,17 @@ QStringList schedulesInWords(const QList<client::Schedule>& schedules)
                           {"last"},
                           {"payload"}},
                          rows);
+}
+
+QStringList scheduleInWords(const client::Schedule& schedule)
+{
+    client::Schedule plain = schedule;
+    client::Message message;
+    message.payload = std::exchange(plain.message.payload, {});
+    QStringList lines = schedulesInWords({plain});
+    if (!schedule.message.headers.isEmpty())
+        lines.append("headers: "_L1 + headersInWords(schedule.message.headers));
+    return lines << "payload: "_L1 + printable(message.payloadText());
 }
 
 } // namespace dsmsg::cli

@@ -11,9 +11,11 @@ namespace dsmsg::cli {
 
 /// The answer to GET /queue/{name}/dead.
 QStringList deadInWords(const QList<client::Message>& messages);
-/// The jobs that `query` has found.
-QStringList jobsInWords(const QList<client::JobStatus>& jobs, const client::JobsQuery& query);
+QString nameOfState(client::JobState state);
+/// A table of jobs, of which there is at least one.
+QStringList jobsInWords(const QList<client::JobStatus>& jobs, bool withStates);
 QStringList jobInWords(const client::JobStatus& job);
 QStringList schedulesInWords(const QList<client::Schedule>& schedules);
+QStringList scheduleInWords(const client::Schedule& schedule);
 
 } // namespace dsmsg::cli

@@ -41,18 +41,26 @@ QStringList workersIn(const QJsonObject& queue)
 {
     Table table({{"worker"}, {"seq", true}, {"attempt", true}, {"for", true}});
     const QJsonArray workers = arrayAt(queue, "workers");
+    quint64 listed = 0;
     for (const auto& value : workers) {
         const QJsonObject worker = value.toObject();
         const QString name = printable(textAt(worker, "worker"));
         for (const auto& entry : arrayAt(worker, "messages")) {
             const QJsonObject message = entry.toObject();
+            ++listed;
             table.addRow({{name.isEmpty() ? u"-"_s : name},
                           {QString::number(countIn(message, "seq"))},
                           {numberIn(message, "attempt")},
                           {sinceNow(numberAt(message, "since"))}});
         }
     }
-    return workers.isEmpty() ? QStringList() : table.lines();
+    if (workers.isEmpty())
+        return {};
+    QStringList lines = table.lines();
+    if (const quint64 leased = countIn(queue, "leased"); leased > listed)
+        lines.append(
+            filled("and %1 more at work, which dsmsg job --state leased lists", grouped(leased - listed)));
+    return lines;
 }
 
 } // namespace
@@ -96,8 +104,10 @@ QStringList queueInWords(const client::QueueStatus& queue)
     if (queue.totals && queue.totals->expired > 0)
         lines.last() += filled(", of which %1 expired before they were done", grouped(queue.totals->expired));
     const QJsonObject answer = QJsonDocument::fromJson(queue.json).object();
+    quint64 listed = 0;
     for (const auto& value : arrayAt(answer, "blocked_keys")) {
         const QJsonObject busy = value.toObject();
+        listed += countIn(busy, "waiting");
         const QJsonValue key = busy.value("key"_L1);
         const bool isOne = countIn(busy, "waiting") == 1;
         lines.append(filled("%1 with the key %2 %3 for seq %4",
@@ -105,7 +115,21 @@ QStringList queueInWords(const client::QueueStatus& queue)
                             key.isString() ? printable(key.toString()) : u"of that message"_s,
                             isOne ? u"waits"_s : u"wait"_s, countIn(busy, "seq")));
     }
+    if (listed > 0 && queue.blocked > listed)
+        lines.append(filled("and %1 with other keys, which dsmsg job --state blocked lists",
+                            grouped(queue.blocked - listed)));
     return lines + workersIn(answer) + settingsInWords(queue.settings);
+}
+
+QString countsNow(const Result<QJsonObject>& status)
+{
+    if (!status)
+        return filled("\nits counts are not known: %1",
+                      printable(QString::fromStdString(status.error().text)));
+    return filled("\nit has %1%2 ready, %3 at work, %4 delayed, %5 blocked and %6 dead",
+                  status->value(u"ready_counted").toBool(true) ? QString() : u"at least "_s,
+                  numberIn(*status, "ready"), numberIn(*status, "leased"), numberIn(*status, "delayed"),
+                  numberIn(*status, "blocked"), numberIn(*status, "dead"));
 }
 
 QStringList settingsInWords(const client::QueueSettings& settings)

@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/words/Forms.h"
+
+#include "app/cli/Texts.h"
+
+namespace dsmsg::cli {
+
+namespace {
+
+/// The first form that fits is taken. The actions that a command has by itself get their synonyms without a
+/// row.
+constexpr Form formRows[] = {
+    {"messages", "list", "", "", "*", "print messages"},
+    {"messages", "show", "SEQ", "", "", "print one message"},
+    {"messages", "remove", "SEQ", "--remove=", "yes", "remove one message"},
+
+    {"inbox", "list", "", "--list", "search sort offset limit", "list the inboxes that have a cursor"},
+    {"inbox", "show", "RECIPIENT", "", "limit", "print what waits, and acknowledge nothing"},
+    {"inbox", "set", "RECIPIENT", "", "rewind filter", "create or move its cursor, by --rewind"},
+    {"inbox", "purge", "RECIPIENT", "--rewind=now", "yes", "acknowledge all that waits"},
+    {"inbox", "remove", "RECIPIENT", "--delete", "yes", "delete its cursor; the messages stay"},
+
+    {"queue", "list", "", "", "search sort offset limit", "list the queues"},
+    {"queue", "show", "QUEUE", "", "dead limit after reason", "show its counts, workers and settings"},
+    {"queue", "create", "QUEUE", "", "*", "create it before its first worker, with any settings"},
+    {"queue", "set", "QUEUE", "", "*", "change the settings that the options name"},
+    {"queue", "pause", "QUEUE", "--pause", "", "hand out nothing"},
+    {"queue", "resume", "QUEUE", "--resume", "", "end the pause"},
+    {"queue", "revive", "QUEUE [SEQ...]", "--revive", "reason", "try the dead messages again"},
+    {"queue", "purge", "QUEUE --dead", "--purge-dead", "reason yes", "settle the dead messages"},
+    {"queue", "purge", "QUEUE", "--purge", "yes", "settle every message that waits"},
+    {"queue", "remove", "QUEUE", "--forget", "yes",
+     "forget it; a later worker gets all stored messages again"},
+
+    {"job", "list", "QUEUE", "", "state reason limit after", "list the jobs of every state, or of --state"},
+    {"job", "show", "QUEUE [ID]", "", "seq id-space wait", "show the whole story of a job"},
+    {"job", "set", "QUEUE [ID]", "", "seq id-space delay at", "make it due by --delay or --at"},
+    {"job", "run", "QUEUE [ID]", "--run", "seq id-space all reason",
+     "make it due now, or --all that await a retry"},
+    {"job", "rerun", "QUEUE [ID]", "--rerun", "seq id-space", "run it again after its end"},
+    {"job", "cancel", "QUEUE [ID]", "--cancel", "seq id-space running", "give it up"},
+    {"job", "remove", "QUEUE [ID]", "--cancel", "seq id-space running", "the same as cancel"},
+
+    {"schedule", "create", "QUEUE NAME [TEXT]", "set", "*", "the same as set"},
+    {"token", "remove", "NAME", "revoke", "*", "the same as revoke"},
+    {"cluster", "list", "", "members", "", "the same as members"},
+    {"cluster", "show", "", "members", "", "the same as members"},
+
+    {"bridges", "list", "", "", "", "list the bridges"},
+    {"bridges", "show", "NAME", "", "", "show one of them"},
+    {"bridges", "remove", "NAME", "--forget=", "", "forget one that is gone for good"},
+
+    {"retention", "list", "", "", "", "list the rules"},
+    {"retention", "show", "[RECIPIENT]", "--recipient=", "recipient filter", "show one rule"},
+    {"retention", "create", "[RECIPIENT]", "--recipient=", "*", "the same as set"},
+    {"retention", "set", "[RECIPIENT]", "--recipient=", "*", "set the rule that the options describe"},
+    {"retention", "remove", "[RECIPIENT]", "--clear --recipient=", "recipient filter yes", "remove a rule"},
+
+    {"mqtt user", "list", "", "users", "", "the same as users"},
+    {"mqtt user", "show", "NAME", "users", "", "show one user"},
+    {"mqtt user", "create", "NAME", "user", "*", "the same as user"},
+    {"mqtt user", "set", "NAME", "user", "*", "the same as user"},
+    {"mqtt user", "remove", "NAME...", "delete-user", "", "the same as delete-user"},
+    {"mqtt client", "list", "[TEXT]", "clients", "", "the same as clients"},
+    {"mqtt client", "show", "ID", "clients", "", "the same as clients"},
+    {"mqtt client", "remove", "ID", "close", "", "the same as close"},
+    {"mqtt session", "list", "", "sessions", "", "the same as sessions"},
+    {"mqtt session", "show", "ID", "sessions", "", "the same as sessions"},
+    {"mqtt session", "remove", "ID", "delete-session", "", "the same as delete-session"},
+    {"mqtt retained", "list", "[FILTER]", "retained", "", "the same as retained"},
+    {"mqtt retained", "show", "TOPIC", "retained", "", "show it with its whole payload"},
+    {"mqtt retained", "remove", "TOPIC", "clear", "", "the same as clear"},
+};
+
+constexpr const char* verbRows[] = {"list ls",
+                                    "show info get status",
+                                    "create add new",
+                                    "set change edit update",
+                                    "remove rm delete del",
+                                    "resume unpause"};
+
+struct OptionRow
+{
+    const char* value; ///< tells --from NAME from the --from KIND of a hook
+    const char* names;
+};
+constexpr OptionRow optionNameRows[] = {
+    {"NAME", "to recipient"}, {"NAME", "from sender"},
+    {"N", "limit n count"},   {"DURATION", "duration seconds"},
+    {"FILE", "out output o"}, {"URL[,URL...]", "node nodes"},
+    {"", "f follow"},         {"", "yes y"},
+    {"", "quiet q"},
+};
+
+} // namespace
+
+QString Form::usage() const
+{
+    return (wordsOf(noun).mid(1) + wordsOf(verb) + wordsOf(operands)).join(u' ');
+}
+
+std::vector<const Form*> formsOf(const QString& command)
+{
+    std::vector<const Form*> forms;
+    for (const Form& form : formRows) {
+        if (wordsOf(form.noun).constFirst() == command)
+            forms.push_back(&form);
+    }
+    return forms;
+}
+
+QStringList sameVerbs(const QString& word)
+{
+    for (const char* row : verbRows) {
+        if (QStringList verbs = wordsOf(row); verbs.contains(word))
+            return verbs;
+    }
+    return {word};
+}
+
+QStringList otherNames(const QString& option, const QString& value)
+{
+    for (const OptionRow& row : optionNameRows) {
+        if (QStringList names = wordsOf(row.names);
+            value == QLatin1String(row.value) && names.removeOne(option))
+            return names;
+    }
+    return {};
+}
+
+bool isNumberOf(const QString& word, const QString& noun)
+{
+    const auto plural = [](const QString& one) -> QString {
+        return one.endsWith(u's') ? one : one + (one.endsWith(u'x') ? "es"_L1 : "s"_L1);
+    };
+    return word == noun || word == plural(noun) || plural(word) == noun;
+}
+
+QStringList wordsOf(const char* list)
+{
+    return QString::fromUtf8(list).split(u' ', Qt::SkipEmptyParts);
+}
+
+} // namespace dsmsg::cli

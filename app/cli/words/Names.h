@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Finds out whether a name exists. A node answers for any queue or inbox, and removes a rule or a bridge that
+// it never had, so a misspelt name would pass for done. These questions only add a remark: each has a short
+// timeout, and one that fails, as with a narrow token, is not reported.
+#pragma once
+
+#include <QJsonObject>
+
+#include "app/cli/CommandLine.h"
+
+namespace dsmsg::cli {
+
+/// A kind of thing with a name, and the route that lists it.
+struct Noun
+{
+    const char* name;
+    const char* command; ///< that lists them
+    const char* path;
+    const char* query;
+    const char* list; ///< the member with the entries
+    const char* key;  ///< the member of an entry with its name
+};
+
+namespace nouns {
+/// It exists from its first message, worker or setting on.
+inline constexpr Noun queue{"queue", "queue", "/queues", "limit=1000", "queues", "queue"};
+/// It has a cursor, or messages.
+inline constexpr Noun inbox{"inbox", "inbox", "/inboxes", "limit=1000&sort=name", "inboxes", "recipient"};
+inline constexpr Noun cursor{"cursor of", "inbox", inbox.path, inbox.query, inbox.list, inbox.key};
+inline constexpr Noun bridge{"bridge", "bridges", "/bridges", "", "bridges", "name"};
+inline constexpr Noun rule{"rule for", "retention", "/cluster/retention", "", "rules", "recipient"};
+inline constexpr Noun filterRule{"rule for the filter", "retention", rule.path, "", "filter_rules", "filter"};
+inline constexpr Noun hook{"hook", "hook", "/cluster/hooks", "", "hooks", "name"};
+inline constexpr Noun endpoint{"endpoint", "endpoint", "/endpoints", "limit=1000", "endpoints", "name"};
+inline constexpr Noun token{"token", "token", "/tokens", "", "tokens", "name"};
+} // namespace nouns
+
+/// All of these run the event loop, and `line` has valid clientOptions().
+Result<QJsonObject> lookUp(const CommandLine& line, const QString& path, const QString& query = {});
+Result<bool> exists(const CommandLine& line, const Noun& noun, const QString& name);
+
+/// Says that there is no such name, with the nearest one or else where they are listed.
+void tellMissing(const CommandLine& line, const Noun& noun, const QString& name);
+/// The same if the name is known not to exist; whether that is so.
+bool tellIfMissing(const CommandLine& line, const Noun& noun, const QString& name);
+/// For a command that creates the name if it does not exist.
+void tellIfNew(const CommandLine& line, const Noun& noun, const QString& name);
+/// For a node that reports a missing name itself: adds the nearest one if `code` is Refused. Returns `code`.
+int withNearest(const CommandLine& line, const Noun& noun, const QString& name, int code);
+
+/// The verb `show` for a noun that the node only lists: prints the entry as JSON or in `words`. The exit
+/// code.
+int showNamed(const CommandLine& line, client::Client& client, const Noun& noun, const QString& name,
+              QString (*words)(const QJsonObject& entry));
+/// The entry of that name in an answer to the route of `noun`; empty if it has none.
+QJsonObject entryNamed(const QJsonObject& answer, const Noun& noun, const QString& name);
+/// Whether the answer to GET /queue/{name} is of a queue that exists.
+bool isQueue(const QJsonObject& status);
+/// For a path or a query.
+QString encoded(const QString& name);
+
+} // namespace dsmsg::cli

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Turns `dsmsg NOUN VERB ...` into the words that the command reads (Forms.h).
+//
+// A queue, an inbox or an MQTT user may be named like a verb. So a command line that is complete without a
+// verb keeps its meaning: `dsmsg queue purge --pause` pauses the queue "purge". The one exception changes no
+// data: a plain `list` is the verb, unless the cluster knows that name.
+#pragma once
+
+#include "app/cli/CommandLine.h"
+
+namespace dsmsg::cli {
+
+/// `line` is parsed, and its command was typed as `noun`. The exit code if its words are wrong, which was
+/// complained of.
+std::optional<int> rephrase(CommandLine& line, const QString& noun);
+
+} // namespace dsmsg::cli
