@@ -123,6 +123,8 @@ std::optional<int> CommandLine::parse(const QStringList& arguments)
         return wrongUsage(what.endsWith(u'.') ? what.chopped(1) : what);
     }
     positional_ = parser_.positionalArguments();
+    if (!positional_.isEmpty() && qstrcmp(page_.synopsis, "[OPTIONS]") == 0)
+        return wrongUsage(filled("takes no argument '%1'", printable(positional_.first())));
     for (const Described& option : options_) {
         if (!parser_.isSet(option.name))
             continue;

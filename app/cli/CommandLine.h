@@ -16,6 +16,9 @@
 
 namespace dsmsg::cli {
 
+/// The greatest seq or count: JSON keeps no greater whole number exact.
+inline constexpr quint64 numberMax = 9007199254740991;
+
 class CommandLine
 {
 public:

@@ -21,8 +21,6 @@ namespace dsmsg::cli {
 
 namespace inboxParts {
 
-constexpr quint64 numberMax = 9007199254740991;
-
 CommandLine commandLine()
 {
     static constexpr CommandLine::Page page{

@@ -20,8 +20,6 @@ namespace dsmsg::cli {
 
 namespace jobParts {
 
-constexpr quint64 numberMax = 9007199254740991;
-
 CommandLine commandLine()
 {
     static constexpr CommandLine::Page page{

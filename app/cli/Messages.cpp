@@ -26,7 +26,6 @@ namespace messagesParts {
 
 constexpr quint32 pageSize = 500;
 constexpr Milliseconds longPoll{30000}; ///< a request that waits; the nodes take up to 60 s
-constexpr quint64 numberMax = 9007199254740991;
 
 CommandLine commandLine()
 {

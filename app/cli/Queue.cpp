@@ -25,7 +25,6 @@ namespace dsmsg::cli {
 namespace queueParts {
 
 constexpr std::array actions{"dead", "revive", "purge", "purge-dead", "forget"};
-constexpr quint64 numberMax = 9007199254740991;
 
 CommandLine commandLine()
 {

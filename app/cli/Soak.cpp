@@ -187,8 +187,6 @@ private:
 
 int run(const CommandLine& line)
 {
-    if (!line.positional().isEmpty())
-        return line.wrongUsage(filled("takes no argument '%1'", printable(line.positional().first())));
     const auto duration = line.seconds("seconds", Milliseconds(30000));
     const auto rate = line.number("rate", 200, 1, 100000);
     const auto senders = line.number("senders", 48, 1, 1024);

@@ -22,7 +22,6 @@ namespace tailParts {
 
 constexpr quint64 lastMax = 10000; ///< messages that are kept until they can be printed in their order
 constexpr quint32 pageSize = 500;
-constexpr quint64 numberMax = 9007199254740991;
 
 CommandLine commandLine()
 {
@@ -196,8 +195,6 @@ private:
 
 int run(const CommandLine& line)
 {
-    if (!line.positional().isEmpty())
-        return line.wrongUsage(filled("takes no argument '%1'", printable(line.positional().first())));
     if (line.isSet("n") + line.isSet("after") + line.isSet("since") > 1)
         return line.wrongUsage(u"-n, --after and --since exclude each other"_s);
     const auto count = line.number("n", 10, 0, lastMax);

@@ -249,8 +249,6 @@ private:
 
 int run(const CommandLine& line)
 {
-    if (!line.positional().isEmpty())
-        return line.wrongUsage(filled("takes no argument '%1'", printable(line.positional().first())));
     const auto every = line.seconds("every", Milliseconds(1000));
     const auto most = line.number("count", 0, 1, 1'000'000'000);
     auto options = line.clientOptions();

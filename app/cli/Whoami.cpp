@@ -35,8 +35,6 @@ QString inWords(const QJsonObject& answer)
 
 int run(const CommandLine& line)
 {
-    if (!line.positional().isEmpty())
-        return line.wrongUsage(filled("takes no argument '%1'", printable(line.positional().first())));
     const auto options = line.clientOptions();
     if (!options)
         return ExitCode::Usage;

@@ -161,8 +161,6 @@ int run(const CommandLine& line)
     auto options = line.clientOptions();
     if (!settings || !options)
         return ExitCode::Usage;
-    if (!line.positional().isEmpty())
-        return line.wrongUsage(filled("takes no argument '%1'", printable(line.positional().first())));
     settings->plan.patience = options->limits.total;
     settings->plan.attempt = options->limits.attempt;
     const StopSignal stop;

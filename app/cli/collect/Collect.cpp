@@ -142,8 +142,6 @@ private:
 
 int run(const CommandLine& line)
 {
-    if (!line.positional().isEmpty())
-        return line.wrongUsage(filled("takes no argument '%1'", printable(line.positional().first())));
     const auto duration = line.seconds("duration", Milliseconds(10000));
     auto options = line.clientOptions();
     if (!duration || !options)
