@@ -81,12 +81,16 @@ class VerbsTest(CommandTest):
 
     def test_the_other_nouns_have_them_too(self):
         for create, show, remove, shown in (
-            ("hook add pay --from github --secret-file -", "hook info pay", "hook rm pay", "/hooks/pay"),
-            ("schedule create q n --every 1d " + "x" * 99, "schedule show q n", "schedules del q n", "x" * 99),
-            ("retention set bob --max-age 90", "retention show bob", "retention remove bob", "90 s"),
+            ("hook add pay --from github --secret-file -", "hook info pay",
+             "hook rm pay", "/hooks/pay"),
+            ("schedule create q n --every 1d " + "x" * 99, "schedule show q n",
+             "schedules del q n", "x" * 99),
+            ("retention set bob --max-age 90", "retention show bob",
+             "retention remove bob", "90 s"),
             ("retention add --filter a/# --max-age 9", "retention show --filter a/#",
              "retention rm --filter a/#", "a/# (filter)"),
-            ("endpoint new e --url https://shop.example --filter e", "endpoint get e", "endpoints rm e", "shop"),
+            ("endpoint new e --url https://shop.example --filter e", "endpoint get e",
+             "endpoints rm e", "shop"),
         ):
             with self.subTest(create):
                 self.dsmsg(create, given="a secret")
@@ -114,7 +118,8 @@ class VerbsTest(CommandTest):
         self.assertRegex(self.dsmsg("job list mail").stdout, "delayed .* partner is down")
         self.assertIn("0 jobs", self.dsmsg("job run mail --all --reason other").stdout)
         self.assertIn("2 jobs", self.dsmsg("job run mail --all --reason down").stdout)
-        self.dsmsg("work mail --drain --result --progress --exec", "echo progress: half >&2; echo sent")
+        self.dsmsg("work mail --drain --result --progress --exec",
+                   "echo progress: half >&2; echo sent")
         self.dsmsg("job cancel mail later")
         jobs = self.objects("jobs ls mail")
         self.assertEqual([job["state"] for job in jobs], ["cancelled", "done", "done"])
@@ -127,7 +132,8 @@ class VerbsTest(CommandTest):
             ("list queues", "'dsmsg queue list'"), ("publish x", "'send'"),
             ("hook --list", "'dsmsg hook list'"), ("send --recipeint q", "'--recipient'"),
             ("hook pause h", "create, list, show"), ("mqtt user rmove u", "'remove'"),
-            ("queue show q --purge", "--purge is not for show"), ("inbox show a --ack", "--ack is not"),
+            ("queue show q --purge", "--purge is not for show"),
+            ("inbox show a --ack", "--ack is not"),
             ("job show q m --cancel", "--cancel is not"), ("queue create q --forget", "only one"),
             ("queue set q", "what to set"), ("retention set", "limits"), ("jobs", "job list QUEUE"),
             ("retention rm a --to b", "--recipient is not"),
@@ -162,11 +168,13 @@ class NamedLikeAVerbTest(CommandTest):
 class TruthTest(CommandTest):
     def test_a_missing_name_is_named_and_only_a_verb_fails(self):
         self.fill("orders", 1)
-        for line in ("queue create orders", "inbox orders --ack", "retention set orders --max-age 1h"):
+        for line in ("queue create orders", "inbox orders --ack",
+                     "retention set orders --max-age 1h"):
             self.dsmsg(line)
         for plain, verb in (
             ("queue ordres", "queue show ordres"), ("queue ordres --forget", "queue remove ordres"),
-            ("queue ordres --dead", "queue pause ordres"), ("job ordres --state dead", "job list ordres"),
+            ("queue ordres --dead", "queue pause ordres"),
+            ("job ordres --state dead", "job list ordres"),
             ("inbox ordres", "inbox purge ordres"), ("inbox ordres --delete", "inbox rm ordres"),
             ("retention --recipient ordres --clear", "retention rm ordres"),
             ("schedule list ordres", "job show ordres m"),
@@ -178,8 +186,9 @@ class TruthTest(CommandTest):
         self.assertIn("no bridge 'b'", self.dsmsg("bridges --forget b").stderr)
         self.assertIn("no such message", self.dsmsg("messages --id nothing").stderr)
         self.assertIn("is new; did you mean 'orders'", self.dsmsg("queue odrers --pause").stderr)
-        for line in ("queue orders", "queue orders --pause", "inbox orders", "inbox orders --delete",
-                     "retention --to orders --clear", "queue orders --forget"):
+        for line in ("queue orders", "queue orders --pause", "inbox orders",
+                     "inbox orders --delete", "retention --to orders --clear",
+                     "queue orders --forget"):
             self.assertEqual(self.dsmsg(line).stderr, "", line)
 
     def test_a_cut_list_says_how_it_goes_on(self):
@@ -207,7 +216,8 @@ class TruthTest(CommandTest):
         self.fill("full", 3)
         self.dsmsg("send --to full --delay 1h x")
         for line in ("queue purge full", "queue full --purge-dead", "queue remove full"):
-            self.assertIn("3 ready, 0 at work, 1 delayed, 0 blocked and 1 dead", self.declined(line))
+            self.assertIn("3 ready, 0 at work, 1 delayed, 0 blocked and 1 dead",
+                          self.declined(line))
         self.assertIn("it has 5 waiting", self.declined("inbox purge full"))
         self.assertEqual(self.queue("full")["ready"], 3)
 
@@ -220,7 +230,9 @@ class TokenTest(CommandTest):
         self.dsmsg("queue create mine --token-file shop")
         self.assertIn("mine", self.dsmsg("queue list --token-file shop").stdout)
         piped = (self.cluster.folder / "shop").read_text()
-        self.assertEqual(self.dsmsg("queue pause mine --token-file /dev/stdin", given=piped).stderr, "")
-        self.assertIn("did you mean 'shop'", self.dsmsg("token rm shpo --token-file root", code=1).stderr)
+        paused = self.dsmsg("queue pause mine --token-file /dev/stdin", given=piped)
+        self.assertEqual(paused.stderr, "")
+        self.assertIn("did you mean 'shop'",
+                      self.dsmsg("token rm shpo --token-file root", code=1).stderr)
         self.dsmsg("token rm shop --token-file root")
         self.dsmsg("queue list --token-file shop", code=1)

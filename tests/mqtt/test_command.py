@@ -32,7 +32,7 @@ class ActionsTest(ClusterCommandTest):
     def test_users_have_the_common_verbs_and_may_be_named_like_one(self):
         self.mqtt("user", "remove", "--allow", "publish:a")
         self.mqtt("user", "set", "remove", "--allow", "publish:b")
-        self.assertEqual([one["allow"] for one in self.objects("user", "show", "remove")], [["publish:b"]])
+        self.assertEqual(self.objects("user", "show", "remove")[0]["allow"], ["publish:b"])
         self.assertIn("remove", self.mqtt("users", "ls").stdout)
         self.assertIn("did you mean 'remove'", self.mqtt("user", "show", "remvoe", code=1).stderr)
         self.mqtt("users", "rm", "remove")
