@@ -30,7 +30,7 @@ class ActionsTest(ClusterCommandTest):
         self.assertIn("lamp", self.mqtt("delete-user", "lamp", code=1).stderr)
 
     def test_users_have_the_common_verbs_and_may_be_named_like_one(self):
-        self.mqtt("user", "remove", "--allow", "publish:a")
+        self.mqtt("user", "remove", "--allow", "publish:a", "--login", "certificate")
         self.mqtt("user", "set", "remove", "--allow", "publish:b")
         self.assertEqual(self.objects("user", "show", "remove")[0]["allow"], ["publish:b"])
         self.assertIn("remove", self.mqtt("users", "ls").stdout)

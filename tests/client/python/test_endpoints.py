@@ -137,7 +137,7 @@ class TestEndpoints(ClosedTest):
     def test_the_command_shows_attempts_harmlessly_and_replays(self) -> None:
         self.one_success_and_one_failure("\x1b[2J\r\n\x9b" + "x" * 400)
         _, failed, done = self.dsmsg("endpoint attempts shop").stdout.splitlines()
-        self.assertRegex(failed, r"orders/2 +dead +1 +250 ms +500 +\\u001b\[2J \\u009bx+\.\.\.$")
+        self.assertRegex(failed, r"orders/2 +dead +1 +250 ms +500 +\\u001b\[2J \\u009bx+\[…\]$")
         self.assertRegex(done, r"^\d{4}-.* 200 +thanks$")
         self.assertEqual(self.json("endpoint attempts shop", ODD),
                          self.json("endpoint attempts shop --failed"))
