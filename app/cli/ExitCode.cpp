@@ -19,7 +19,7 @@ struct ExitCodeText
     const char* meaning;
 };
 
-constexpr ExitCodeText table[] = {
+constexpr ExitCodeText exitCodeRows[] = {
     {ExitCode::Ok, "ok", "done"},
     {ExitCode::Refused, "refused", "refused for good; soak, verify, doctor, bench: the verdict is not clean"},
     {ExitCode::Usage, "usage", "wrong command line; nothing was done"},
@@ -39,7 +39,7 @@ constexpr ExitCodeText table[] = {
 QString exitCodesPage()
 {
     QStringList lines;
-    for (const ExitCodeText& entry : table)
+    for (const ExitCodeText& entry : exitCodeRows)
         lines.append(u"  %1  %2  %3"_s.arg(int(entry.code), 3)
                          .arg(QLatin1String(entry.name), -12)
                          .arg(QLatin1String(entry.meaning)));
@@ -49,7 +49,7 @@ QString exitCodesPage()
 QByteArray exitCodesJson()
 {
     QJsonArray array;
-    for (const ExitCodeText& entry : table)
+    for (const ExitCodeText& entry : exitCodeRows)
         array.append(objectWith({{"code", int(entry.code)},
                                  {"name", QLatin1String(entry.name)},
                                  {"meaning", QLatin1String(entry.meaning)}}));
