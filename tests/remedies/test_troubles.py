@@ -183,7 +183,7 @@ class TroublesTest(ConcernsTest):
                 f"/queue/{queue}/settle",
                 {"results": [{"lease": jobs[0]["lease"], "do": "done"}]},
             )
-        for queue in "mail", "thumbs", "left", "rising", "slow":
+        for queue in "builds", "mail", "thumbs", "left", "rising", "slow":
             self.finish_jobs(queue)
         self.root.ok("POST", "/inbox/eve/cursor", {"seq": "last"})
         self.assertEqual(self.device("stranger", self.sensor).code, 0)
@@ -227,7 +227,7 @@ class TroublesTest(ConcernsTest):
         self.assertEqual(checked.returncode, 0, checked.stdout + checked.stderr)
 
     def check_calm(self, window):
-        await_that(lambda: not self.concerns(), lambda: str(self.concerns()), seconds=120)
+        await_that(lambda: not self.concerns(), lambda: str(list(self.concerns())))
         self.assertIn("nothing is wrong with the work", run_dsmsg(self.watcher, "status").stdout)
         self.check_alerts([])
         calm = "The work is being done", "Nothing is wrong with"
