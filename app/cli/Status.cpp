@@ -392,8 +392,6 @@ private:
 
 int run(const CommandLine& line)
 {
-    if (!line.positional().isEmpty())
-        return line.wrongUsage(filled("takes no argument '%1'", printable(line.positional().first())));
     const QString role = line.choice("role", "");
     const auto wait = line.seconds("wait", Milliseconds(0));
     auto options = line.clientOptions();
