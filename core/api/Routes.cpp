@@ -56,7 +56,7 @@ constexpr Route routes[] = {
      "header: Prefer, body: Settle, 200: Settled, 409: LeaseLost|Refusal", rules::settle},
     {Method::Get, "/queue/{name}/dead", op::inspectQueue, showDead, "The dead messages of a queue",
      "query: {...Limit, after?: int, reason?: text}, 200: DeadMessages, 409: Refusal"},
-    {Method::Post, "/queue/{name}/revive", op::manage, reviveJobs, "Give dead messages all their attempts again",
+    {Method::Post, "/queue/{name}/revive", op::manage, reviveJobs, "Give dead jobs all their attempts again, or run those that await a retry",
      "body: Revival, 200: {...Ok, revived: int}, 409: Refusal"},
     {Method::Get, "/queue/{name}/jobs", op::inspectQueue, listJobs, "The jobs of a queue that are in one state",
         "query: JobsQuery, 200: JobPage, 409: Refusal", rules::jobs},

@@ -110,6 +110,7 @@ private Q_SLOTS:
         row("PUT", "/queue/q", R"({"on_dead":"stop"})", "on_dead must be");
         row("DELETE", "/queue/q?only=done", "", "only=dead purges the dead");
         row("POST", "/queue/q/revive", R"({"seqs":[]})", "seqs must be an array");
+        row("POST", "/queue/q/revive", R"({"which":"delayed"})", "which must be");
         row("PUT", "/queue/q", R"({"paused":"yes"})", "paused must be true or false");
         row("PUT", "/queue/q", R"({"rate":1.5})", "rate must be a whole number");
         row("GET", "/queues?sort=best", "", "sort must be");

@@ -260,6 +260,43 @@ private Q_SLOTS:
         QCOMPARE(office.numbers("q"), (Seqs{3, 0, 0, 0, 26}));
     }
 
+    void onlyJobsThatAwaitARetryAreRunAndTheyKeepTheirAttempts()
+    {
+        Office office(tiny());
+        office.set("q", {.attempts = 2u, .backoff = {1h}});
+        office.sendMany("q", 30);
+        for (const LeasedMessage& leased : office.take("q", 30)) {
+            const std::uint64_t seq = leased.lease.seq.value;
+            const auto action = seq == 1   ? SettleAction::Dead
+                                : seq == 2 ? SettleAction::Return
+                                           : SettleAction::Retry;
+            QVERIFY(office.ask<SettledJobs>(
+                SettleJobs{"q", {{leased.lease, action, 1h, seq % 10 == 0 ? "Timeout" : "Other"}}, {}, {}}));
+        }
+        office.send("q", {}, 1h);
+        QVERIFY(office.ask<JobReport>(ChangeJob{"q", {Seq(3)}, ChangeJob::Action::Reschedule, {}, 2h}));
+        const auto run = [&office](const std::vector<Seq>& chosen, const std::string& reason) {
+            const ReviveJobs request{
+                .queue = "q", .seqs = chosen, .reason = reason, .which = ReviveJobs::Which::Retrying};
+            return office.ask<JobCount>(request)->jobs;
+        };
+        QCOMPARE(run({}, "Timeout"), std::uint64_t(3));
+        QCOMPARE(run({Seq(1), Seq(2), Seq(3), Seq(4), Seq(4), Seq(31)}, ""), std::uint64_t(1));
+        QCOMPARE(run({}, ""), std::uint64_t(23));
+        QCOMPARE(office.numbers("q"), (Seqs{27, 3, 0, 0, 1}));
+        const LeasedMessage last = office.take("q").at(0);
+        QCOMPARE(last.attempt, 2u);
+        QCOMPARE(office.settle("q", last.lease, SettleAction::Retry).results.at(0).state,
+                 std::optional(messaging::JobState::Dead));
+    }
+
+    void aLeaderOfTheFirstReleaseIsNotAskedToRunRetries()
+    {
+        QVERIFY((ReviveJobs{"q", {}}.need().release <= Release::V1_0));
+        QVERIFY((ReviveJobs{.queue = "q", .seqs = {}, .which = ReviveJobs::Which::Retrying}.need().release ==
+                 Release::V1_1));
+    }
+
     void aJobThatIsRemovedWhileItIsSettledCountsOnce()
     {
         Office office;

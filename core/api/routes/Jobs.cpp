@@ -49,6 +49,8 @@ void writeJob(JsonWriter& json, const replica::JobReport& report, bool brief = f
         .field("due", report.due);
     if (report.status == JobStatus::Leased)
         json.field("worker", job.note).field("since", job.at).field("expires", report.expires);
+    if (replica::awaitsRetry(report.status, job))
+        json.field("retrying", true);
     if (job.stopping)
         json.field("cancelling", true);
     if (report.status == JobStatus::Dead)
@@ -149,7 +151,7 @@ std::optional<Refusal> readJobChange(const Request& request, const Caller& calle
 
 std::optional<Refusal> readRevival(const Request& request, const Caller& caller, replica::ReviveJobs& revive)
 {
-    constexpr std::array<std::string_view, 2> names{"seqs", "reason"};
+    constexpr std::array<std::string_view, 3> names{"seqs", "reason", "which"};
     std::array<JsonValue, names.size()> values;
     auto refusal = changeRefusal(request, caller);
     if (!refusal && !request.body.empty())
@@ -158,6 +160,10 @@ std::optional<Refusal> readRevival(const Request& request, const Caller& caller,
         refusal = readText("reason", values[1], messaging::reasonBytesMax, revive.reason);
     if (!refusal)
         refusal = emptyReason(!values[1].missing(), revive.reason);
+    if (values[2].raw == R"("retrying")")
+        revive.which = replica::ReviveJobs::Which::Retrying;
+    else if (!refusal && !values[2].missing() && values[2].raw != R"("dead")")
+        refusal = Refusal{400, R"(which must be "dead" or "retrying")"};
     if (refusal || values[0].missing())
         return refusal;
     bool sound = values[0].kind == JsonKind::Array;

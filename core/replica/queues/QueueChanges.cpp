@@ -175,6 +175,46 @@ void QueueDispatcher::reopen(Decision& decision, const messaging::StoredMessage&
     revive(decision, {.seq = stored.seq, .lease = ++decision.leases, .note = {}}, at);
 }
 
+void QueueDispatcher::reviveIfMeant(Decision& decision, Seq seq, ReviveJobs& request)
+{
+    auto job = jobOf(decision, seq);
+    if (!job || decision.isTouched(seq) || job->note.find(request.reason) == std::string::npos)
+        return;
+    const bool isDelayed = job->state == JobState::Waiting && job->at > time_.stamp;
+    if (request.which == ReviveJobs::Which::Dead && job->state == JobState::Dead) {
+        revive(decision, std::move(*job), time_.stamp);
+    } else if (request.which == ReviveJobs::Which::Retrying && isDelayed &&
+               awaitsRetry(JobStatus::Delayed, *job)) {
+        job->at = time_.stamp;
+        job->time = {};
+        job->lease = 0; // a repeated result from its last worker does not undo this
+        record(decision, std::move(*job));
+    } else {
+        return;
+    }
+    ++request.sweep.jobs;
+}
+
+/// Goes by seqs rather than by due times, so that a job which fails again meanwhile is not run twice.
+Result<QueueDispatcher::Reply> QueueDispatcher::runRetries(Decision& decision, ReviveJobs request)
+{
+    const auto prepared = prepare(decision);
+    if (!prepared)
+        return prepared.error();
+    Sweep& sweep = request.sweep;
+    if (!sweep.end)
+        sweep.end = decision.head->reach;
+    for (; *prepared && sweep.through < sweep.end && hasTime(); ++used_.work) {
+        const auto job = queues_.ledger().jobAfter(*decision.head, sweep.through);
+        sweep.through = job ? job->seq : sweep.end;
+        if (job)
+            reviveIfMeant(decision, job->seq, request);
+    }
+    if (sweep.through >= sweep.end)
+        return Reply{decision.change.empty() ? When::Now : When::Applied, JobCount{sweep.jobs}};
+    return Reply{decision.change.empty() ? When::NextTurn : When::Applied, {}, std::move(request)};
+}
+
 Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ReviveJobs& request)
 {
     Decision& decision = this->decision(request.queue);
@@ -182,19 +222,15 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ReviveJobs& request)
         return Reply{When::Now, JobCount{}};
     if (!decision.isUndisturbed() || !isRoomy())
         return Reply{When::NextTurn};
-    if (request.which != ReviveJobs::Which::Dead)
+    if (request.which > ReviveJobs::Which::Retrying)
         return replay(decision, request);
+    if (request.seqs.empty() && request.which == ReviveJobs::Which::Retrying)
+        return runRetries(decision, request);
     if (request.seqs.empty())
         return sweepDead(request, [&](Job dead) { revive(decision, std::move(dead), time_.stamp); });
     ReviveJobs rest = request;
-    for (; !rest.seqs.empty() && isRoomy(); rest.seqs.pop_back()) {
-        auto job = jobOf(decision, rest.seqs.back());
-        if (!job || job->state != JobState::Dead || decision.isTouched(job->seq) ||
-            job->note.find(request.reason) == std::string::npos)
-            continue;
-        revive(decision, std::move(*job), time_.stamp);
-        ++rest.sweep.jobs;
-    }
+    for (; !rest.seqs.empty() && isRoomy(); rest.seqs.pop_back())
+        reviveIfMeant(decision, rest.seqs.back(), rest);
     return Reply{decision.change.empty() ? When::Now : When::Applied, JobCount{rest.sweep.jobs},
                  rest.seqs.empty() ? std::nullopt : std::optional<QueueRequest>(rest)};
 }

@@ -217,6 +217,9 @@ private:
     template <class Request, class Change>
     Result<Reply> sweepDead(Request request, const Change& change);
     void revive(Decision& decision, messaging::Job job, UnixTime at);
+    /// Revives the job or makes it due, if the request means it.
+    void reviveIfMeant(Decision& decision, Seq seq, ReviveJobs& request);
+    Result<Reply> runRetries(Decision& decision, ReviveJobs request);
     /// Makes a settled job wait until `at`.
     void reopen(Decision& decision, const messaging::StoredMessage& stored, UnixTime at);
     /// Decides on a job that the request may change. Refused: its state or its ttl does not allow that.

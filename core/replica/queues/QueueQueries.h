@@ -113,6 +113,13 @@ struct JobName
     std::optional<std::string> idSpace{}; ///< none: that of the client
 };
 
+/// Whether the job waits for the end of the pause after an attempt. A job that was sent for later has had no
+/// attempt, and one that an operator has rescheduled has no lease.
+inline bool awaitsRetry(messaging::JobStatus status, const messaging::Job& job)
+{
+    return status == messaging::JobStatus::Delayed && job.attempts > 0 && job.lease != 0;
+}
+
 struct JobReport
 {
     std::shared_ptr<const messaging::StoredMessage> message;

@@ -201,7 +201,7 @@ struct PurgeQueue
     Holder holder{};
 };
 
-/// Dead messages get all their attempts again.
+/// Dead messages get all their attempts again. Jobs that await a retry only become due.
 struct ReviveJobs
 {
     using Answer = FromLeader<JobCount>;
@@ -211,7 +211,7 @@ struct ReviveJobs
     Sweep sweep{};
     Holder holder{};
 
-    /// The others are for endpoints, and go by times instead of `seqs` and `reason`.
+    /// Failed and All are for endpoints, and go by times instead of `seqs` and `reason`.
     enum class Which : std::uint8_t
     {
         Dead,
@@ -222,6 +222,11 @@ struct ReviveJobs
     Which which = Which::Dead;
     std::optional<UnixTime> since{};
     std::optional<UnixTime> until{}; ///< exclusive
+
+    Need need() const
+    {
+        return which == Which::Dead ? Need() : Need{Release::V1_1, "running all jobs that await a retry"};
+    }
 };
 
 /// The answer to PurgeQueue and ReviveJobs.

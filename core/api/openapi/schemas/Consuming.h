@@ -64,7 +64,8 @@ QueuesQuery = {...Limit, after?: text "only names after this one", search?: text
 Queues = {...Ok, queues: QueueSummary[], count: int "all that the search finds", more: bool,
     sums: {ready leased delayed dead blocked done queues_with_dead: int},
     own_only: bool "the token's rights do not cover all names"}
-Revival = exactly{seqs?: int[], reason?: text "only those whose reason contains it"}
+Revival = exactly{seqs?: int[], reason?: text "only those whose reason contains it",
+    which?: 'dead'|'retrying' "default: dead. Jobs that await a retry become due, and keep the count of their attempts"}
 JobName = {id?: text "its msg_id", ...IdSpace, seq?: int}
 JobQuery = {...JobName, wait?: num "seconds to wait until it is done, dead or cancelled, up to 60; then it is shown as it is. A wait follows a job that has given way to one of the same unique name, and shows a purged job as cancelled"}
 JobChange = exactly{...JobName, do: 'cancel'|'run'|'rerun'|'reschedule', delay?: num "seconds from now", at?: num,
@@ -73,6 +74,7 @@ JobState = 'ready'|'delayed'|'blocked'|'leased'|'dead'
 JobFacts = {state: JobState|'cancelled'|'done', attempts: int "of a done job, 0 means that it was purged, or done under release 1.0",
     reason: text|null "why its last attempt failed", due: num|null,
     worker?: text, since? expires?: num "of its lease", died?: num,
+    retrying?: bool "it is delayed after an attempt, and was neither sent for later nor rescheduled",
     cancelling?: bool "it is leased, and its worker is to stop"}
 Attempt = {...AttemptFacts, answer?: ShownAnswer}
 ShownJob = {...Message, ...JobFacts, progress? result?: any "as its worker has reported it",
