@@ -2,7 +2,7 @@
 #
 # Dsmsg.Ui: theme, controls and charts without a word of the domain.
 dsmsg_qml_module(dsmsg_ui URI Dsmsg.Ui
-  SINGLETONS Theme.qml TipPlaces.qml
+  SINGLETONS StateLook.qml Theme.qml TipPlaces.qml
   SOURCES
     ApplicationPalette.cpp ApplicationPalette.h
     Clipboard.cpp Clipboard.h
@@ -29,7 +29,7 @@ dsmsg_qml_module(dsmsg_ui URI Dsmsg.Ui
     SearchField.qml Segmented.qml SelectField.qml SwitchRow.qml TextBox.qml
     # what is shown
     BandAxis.qml BandTrack.qml BusyDot.qml CurlLine.qml EmptyState.qml FactRow.qml Figure.qml KeyHint.qml Meter.qml Notice.qml ProgressLine.qml Staleness.qml
-    Tag.qml TipBubble.qml Toast.qml
+    StateTag.qml Tag.qml TipBubble.qml Toast.qml
     Chart.qml ChartLegend.qml Sparkline.qml
     # above the page
     ConfirmDialog.qml KeepClear.qml Popover.qml PopupPaper.qml Shield.qml)

@@ -55,6 +55,9 @@ QtObject {
     readonly property color criticalSoft: tones.criticalSoft
     readonly property color infoSoft: tones.infoSoft
     property color onCritical
+    /// What a worker has in hand.
+    readonly property color busy: tones.busy
+    readonly property color busySoft: tones.busySoft
 
     // Spacing
     readonly property int s1: 4
@@ -105,7 +108,7 @@ QtObject {
         return colours[((index % colours.length) + colours.length) % colours.length];
     }
 
-    /// "good", "warning", "critical", "info"; anything else is neutral.
+    /// "good", "warning", "critical", "info", "busy"; anything else is neutral.
     function severity(name: string): color {
         switch (name) {
         case "good":
@@ -116,6 +119,8 @@ QtObject {
             return root.critical;
         case "info":
             return root.info;
+        case "busy":
+            return root.busy;
         default:
             return root.textDim;
         }
@@ -131,6 +136,8 @@ QtObject {
             return root.criticalSoft;
         case "info":
             return root.infoSoft;
+        case "busy":
+            return root.busySoft;
         default:
             return root.pressed;
         }
@@ -189,6 +196,8 @@ QtObject {
         warningSoft: "#fbeed6"
         criticalSoft: "#fce7e8"
         infoSoft: "#e3effb"
+        busy: "#8a3a9c"
+        busySoft: "#f6e8f9"
         criticalInk: "#ffffff"
         series: ["#0072b2", "#c27d00", "#008f68", "#b85c91", "#2f8fc7", "#d55e00", "#8f8500", "#5b6470"]
     }
@@ -218,6 +227,8 @@ QtObject {
         warningSoft: "#2d2312"
         criticalSoft: "#361b1f"
         infoSoft: "#14253a"
+        busy: "#dba2ee"
+        busySoft: "#2d1c35"
         criticalInk: "#1c0608"
         series: ["#3f9fdc", "#e69f00", "#17b88a", "#d98ab6", "#56b4e9", "#f07a2b", "#f0e442", "#a9b1bd"]
     }
@@ -247,6 +258,8 @@ QtObject {
         warningSoft: "#2b1f00"
         criticalSoft: "#330909"
         infoSoft: "#001c2e"
+        busy: "#f2bcff"
+        busySoft: "#26082e"
         criticalInk: "#000000"
         series: ["#56b4e9", "#ffb31a", "#1fe0a8", "#ff9ed2", "#8ad0ff", "#ff8a3d", "#f0e442", "#ffffff"]
     }

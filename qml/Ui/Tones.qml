@@ -31,6 +31,8 @@ QtObject {
     required property color warningSoft
     required property color criticalSoft
     required property color infoSoft
+    required property color busy
+    required property color busySoft
     required property color criticalInk
     required property list<color> series
 }

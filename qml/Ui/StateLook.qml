@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// One colour and one icon for each state, on every page: in a tag, a count, a row and a line of a chart.
+// A state that is not listed is neutral and has no icon.
+pragma Singleton
+
+import QtQuick
+import Dsmsg.Ui
+
+QtObject {
+    id: root
+
+    /// State, as the API spells it: its severity (see Theme.severity) and its icon.
+    readonly property var table: ({
+            // Jobs, events of webhooks, and attempts
+            ready: ["info", "circle-dot"],
+            leased: ["busy", "play"],
+            delayed: ["", "clock"],
+            blocked: ["", "hourglass"],
+            retrying: ["warning", "repeat"],
+            failed: ["warning", "circle-x"],
+            dead: ["critical", "skull"],
+            done: ["good", "circle-check"],
+            cancelled: ["", "circle-slash"],
+            expired: ["", "clock-alert"],
+            // Queues, hooks, endpoints and bridges
+            active: ["good", "circle-check"],
+            paused: ["info", "circle-pause"],
+            unserved: ["warning", "users"],
+            failing: ["warning", "triangle-alert"],
+            refused: ["warning", "shield-alert"],
+            disabled: ["critical", "circle-stop"],
+            stuck: ["critical", "unplug"],
+            // Devices and nodes
+            online: ["good", "radio"],
+            away: ["", "wifi-off"],
+            down: ["critical", "power-off"]
+        })
+
+    function severity(state: string): string {
+        return root.table[state]?.[0] ?? "";
+    }
+
+    function icon(state: string): string {
+        return root.table[state]?.[1] ?? "";
+    }
+
+    /// For a word, a figure, an icon, or a line of a chart.
+    function ink(state: string): color {
+        return Theme.severity(root.severity(state));
+    }
+
+    /// For what lies behind the ink.
+    function paper(state: string): color {
+        return Theme.severitySoft(root.severity(state));
+    }
+}

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// A tag in the colour of a state, with its icon.
+import Dsmsg.Ui
+
+Tag {
+    id: root
+
+    /// One of StateLook.
+    required property string stateName
+
+    iconName: StateLook.icon(root.stateName)
+    severity: StateLook.severity(root.stateName)
+}
