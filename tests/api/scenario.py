@@ -204,6 +204,8 @@ def single_jobs(s: Session) -> None:
     s.ask(change, {"id": "none", "do": "cancel"}, 404)
     for name in ("leased", "done", "cancelled"):
         s.ask(change, {"id": name, "do": "run"}, 409)
+    s.ask("GET /queue/mail/jobs?state=delayed&retrying=false")
+    s.ask("POST /queue/mail/revive", {"which": "retrying"})
     s.ask("POST /queue/mail/revive", {"reason": "revived"})
     s.ask("DELETE /queue/mail?only=dead&reason=purged")
     s.ask("GET /queue/mail")

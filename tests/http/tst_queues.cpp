@@ -116,6 +116,7 @@ private Q_SLOTS:
         row("GET", "/queues?sort=best", "", "sort must be");
         row("GET", "/queue/q/jobs?state=gone", "", "state must be ready");
         row("GET", "/queue/q/jobs?state=dead&after=x", "", "after must be the next_after");
+        row("GET", "/queue/q/jobs?state=dead&retrying=true", "", "retrying chooses among the delayed");
         row("GET", "/queue/q/job?id=a&seq=1", "", "but not by both");
         row("POST", "/queue/q/job", R"({"id":"a","do":"reschedule"})", "needs either delay");
         row("POST", "/queue/q/job", R"({"id":"a","do":"run","delay":1})", "delay and at belong to");

@@ -275,6 +275,18 @@ private Q_SLOTS:
         }
         office.send("q", {}, 1h);
         QVERIFY(office.ask<JobReport>(ChangeJob{"q", {Seq(3)}, ChangeJob::Action::Reschedule, {}, 2h}));
+        for (const auto& [retrying, count] : {std::pair(true, 27U), std::pair(false, 3U)}) {
+            const ShowJobs list{.queue = "q", .status = JobStatus::Delayed, .retrying = retrying};
+            std::size_t listed = 0;
+            for (std::optional<std::string> after = ""; after;) {
+                ShowJobs next = list;
+                next.after = *after;
+                const auto page = std::get<JobPage>(office.show(next));
+                listed += page.jobs.size();
+                after = page.next;
+            }
+            QCOMPARE(listed, std::size_t(count));
+        }
         const auto run = [&office](const std::vector<Seq>& chosen, const std::string& reason) {
             const ReviveJobs request{
                 .queue = "q", .seqs = chosen, .reason = reason, .which = ReviveJobs::Which::Retrying};

@@ -49,8 +49,8 @@ void writeJob(JsonWriter& json, const replica::JobReport& report, bool brief = f
         .field("due", report.due);
     if (report.status == JobStatus::Leased)
         json.field("worker", job.note).field("since", job.at).field("expires", report.expires);
-    if (replica::awaitsRetry(report.status, job))
-        json.field("retrying", true);
+    if (report.status == JobStatus::Delayed)
+        json.field("retrying", replica::awaitsRetry(report.status, job));
     if (job.stopping)
         json.field("cancelling", true);
     if (report.status == JobStatus::Dead)
@@ -97,6 +97,12 @@ std::optional<Refusal> readJobListing(const Request& request, const HttpLimits& 
         return Refusal{400, "ready and delayed jobs are listed in the order of their turns; leave order out"};
     if (auto refusal = readQueryFlag(*query, "brief", asked.brief))
         return refusal;
+    if (query->find("retrying")) {
+        if (*status != JobStatus::Delayed)
+            return Refusal{400, "retrying chooses among the delayed jobs; ask for state=delayed"};
+        if (auto refusal = readQueryFlag(*query, "retrying", asked.retrying.emplace()))
+            return refusal;
+    }
     asked.queue = request.segment;
     asked.status = *status;
     asked.after = QByteArray::fromHex(after).toStdString();
@@ -188,12 +194,15 @@ void listJobs(const Request& request, const Caller& caller)
     if (const auto refusal = readJobListing(request, caller.limits(), asked))
         return caller.refuse(*refusal);
     const bool brief = asked.brief;
-    caller.administer(request, std::move(asked), [brief](const replica::JobPage& page) {
+    const std::optional<bool> retrying = asked.retrying;
+    caller.administer(request, std::move(asked), [brief, retrying](const replica::JobPage& page) {
         Response response;
         JsonWriter json(response.body);
         json.beginObject().field("status", "ok").key("jobs").beginArray();
-        for (const replica::JobReport& job : page.jobs)
-            writeJob(json, job, brief);
+        for (const replica::JobReport& job : page.jobs) {
+            if (retrying != !replica::awaitsRetry(job.status, job.job)) // a leader of 1.0 lists both kinds
+                writeJob(json, job, brief);
+        }
         const std::string next = QByteArray::fromStdString(page.next.value_or("")).toHex().toStdString();
         json.endArray().field("more", page.next.has_value());
         json.field("next_after", page.next ? std::optional<std::string_view>(next) : std::nullopt)

@@ -37,7 +37,7 @@ void parts(auto& io, A<SettleJobs> auto& v) { record(io, v.queue, v.results, v.s
 void parts(auto& io, A<PurgeQueue> auto& v) { record(io, v.queue, v.what, v.reason); }
 void parts(auto& io, A<ReviveJobs> auto& v) { record(io, v.queue, v.seqs, v.reason, v.which, v.since, v.until); }
 void parts(auto& io, A<ShowQueues> auto& v) { record(io, v.queue, v.after, v.limit, v.detail, v.search, v.sort, v.offset, v.idle, v.onlyEndpoints); }
-void parts(auto& io, A<ShowJobs> auto& v) { record(io, v.queue, v.status, v.after, v.limit, v.reason, v.backwards, v.brief, v.attempts); }
+void parts(auto& io, A<ShowJobs> auto& v) { record(io, v.queue, v.status, v.after, v.limit, v.reason, v.backwards, v.brief, v.attempts, v.retrying); }
 void parts(auto& io, A<ShowJob> auto& v) { record(io, v.queue, v.job.seq, v.job.msgId, v.job.idSpace, v.wait); }
 void parts(auto& io, A<ChangeJob> auto& v) { record(io, v.queue, v.job.seq, v.job.msgId, v.action, v.at, v.delay, v.job.idSpace); }
 void parts(auto& io, A<ShowSchedules> auto& v) { record(io, v.queue); }

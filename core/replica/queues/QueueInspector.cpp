@@ -397,7 +397,8 @@ Result<JobPage> QueueInspector::page(const TrackedQueue& queue, const ShowJobs& 
         }
         JobReport job = report(queue, *seq);
         const std::string_view reason = job.status != JobStatus::Leased ? job.job.note : std::string_view();
-        if (reason.find(request.reason) == std::string_view::npos)
+        if (reason.find(request.reason) == std::string_view::npos ||
+            request.retrying == !awaitsRetry(job.status, job.job))
             continue;
         auto message = request.brief ? std::vector{withOnly(*seq)} : reader_.bySeqs({&*seq, 1});
         if (!message)

@@ -167,6 +167,8 @@ struct ShowJobs
         Failed
     };
     Attempts attempts = Attempts::None;
+    std::optional<bool>
+        retrying{}; ///< only the jobs for which awaitsRetry() says this; release 1.0 ignores it
 
     Need need() const
     {

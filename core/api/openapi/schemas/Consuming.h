@@ -74,7 +74,7 @@ JobState = 'ready'|'delayed'|'blocked'|'leased'|'dead'
 JobFacts = {state: JobState|'cancelled'|'done', attempts: int "of a done job, 0 means that it was purged, or done under release 1.0",
     reason: text|null "why its last attempt failed", due: num|null,
     worker?: text, since? expires?: num "of its lease", died?: num,
-    retrying?: bool "it is delayed after an attempt, and was neither sent for later nor rescheduled",
+    retrying?: bool "of a delayed job: it has had an attempt, and was not rescheduled since",
     cancelling?: bool "it is leased, and its worker is to stop"}
 Attempt = {...AttemptFacts, answer?: ShownAnswer}
 ShownJob = {...Message, ...JobFacts, progress? result?: any "as its worker has reported it",
@@ -84,6 +84,7 @@ AnyJob = ShownJob|BriefJob
 FoundJob = {...Ok, job: ShownJob}
 JobsQuery = {state: JobState|'cancelled'|'done', ...Limit, after?: text "next_after of the page before",
     reason?: text "only those whose reason contains it", brief?: bool "of each message only the seq",
+    retrying?: bool "of the delayed jobs only those that await a retry, or only the others",
     order?: 'oldest'|'newest' "newest: the highest seq first; not for ready and delayed jobs"}
 JobPage = {...Ok, jobs: AnyJob[], more: bool, next_after: text|null}
 ScheduleWish = exactly{...ScheduleOptions, ...GivenSchedule,
