@@ -28,6 +28,8 @@ constexpr Route routes[] = {
      "200: Removed, 404 409: Refusal", rules::removal},
     {Method::Get, "/messages/{seq}/body", op::read, readBody, "Read the payload of a message byte for byte",
      "200: any @*/*, 404: Refusal"},
+    {Method::Get, "/find", op::read, findMessages, "Find messages by an id in every space, or by seqs, with their states as jobs",
+     "query: FindQuery, 200: {...Ok, messages: FoundMessage[], more: bool \"there are over 100, or over 8 MiB of them\"}"},
     {Method::Post, "/in/{recipient}", op::publish, takeIn, "Send a body of any type, as webhooks do",
      "query: IntakeQuery, header: IntakeHeaders, body?: any @*/*, 200: Sent|Challenge", rules::intake, true},
     {Method::Post, "/hooks/{name}", op::publishSigned, takeSigned, "Deliver an event with the signature of its source",

@@ -56,6 +56,7 @@ private:
         Row{"sendMessage", Post, "/send"},
         Row{"sendBatch", Post, "/send/batch"},
         Row{"readMessages", Get, "/messages"},
+        Row{"findMessages", Get, "/find"},
         Row{"readInbox", Get, "/inbox/%1"},
         Row{"removeInboxCursor", Delete, "/inbox/%1"},
         Row{"acknowledgeInbox", Post, "/inbox/%1/ack"},

@@ -115,6 +115,22 @@ void RaftDriver::handle(const FindId& id, const replica::AnswerTo<FindId>& answe
     });
 }
 
+void RaftDriver::handle(const replica::FindMessages& request,
+                        const replica::AnswerTo<replica::FindMessages>& answer)
+{
+    if (replica_.stopped())
+        return answer(Error{Error::Kind::Refused, replica_.whyStopped()});
+    inApply([request, now = replica_.time().clusterNow(), answer](ApplyWorker& apply) {
+        apply.ask([&](replica::State& state) -> Result<replica::StatePort::Then> {
+            const auto found = replica::findMessages(state, request, now);
+            answer(found);
+            if (!found)
+                return found.error();
+            return replica::StatePort::Then([] {});
+        });
+    });
+}
+
 void RaftDriver::removalHeard()
 {
     replica_.removalHeard();

@@ -78,6 +78,7 @@ public:
     void handle(const GetRetention&, const replica::AnswerTo<GetRetention>& answer);
     void handle(const ReadState& piece, const replica::AnswerTo<ReadState>& answer);
     void handle(const FindId& id, const replica::AnswerTo<FindId>& answer);
+    void handle(const replica::FindMessages& request, const replica::AnswerTo<replica::FindMessages>& answer);
 
     /// Called in the apply thread from now on; empty: nobody hears.
     void setProgressSink(std::function<void(const Progress&)> sink);

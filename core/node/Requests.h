@@ -17,6 +17,7 @@
 #include "core/node/RetentionStatus.h"
 #include "core/raft/Message.h"
 #include "core/replica/forwarding/LeaderRequest.h"
+#include "core/replica/queues/MessageSearch.h"
 
 namespace dsmsg::node {
 
@@ -139,6 +140,6 @@ using AnyRequest =
           replica::CompactLog, GetOrdering, replica::GetBridges, replica::FindRetained, replica::FindSessions,
           GetRetention, ReadState, FindId, replica::GetTime, replica::SyncTime, replica::ResetTimeFigures,
           replica::CorrectTime, ObserveWish, HistoryQuery, TraceQuery, GetMetrics, GetFaults, InjectFault,
-          HealFault>;
+          HealFault, replica::FindMessages>;
 
 } // namespace dsmsg::node

@@ -17,7 +17,7 @@ dsmsg_layer(replica WITHOUT_MOC HEADERS dsmsg_precompiled_gateway
           queues/EndpointChanges.cpp queues/EndpointLine.h queues/EndpointReplays.cpp queues/EndpointTakes.cpp queues/JobLookup.cpp queues/QueueFollowUps.cpp
           queues/Offering.h queues/QueueOffers.cpp queues/QueueQueries.h queues/QueueRequests.h queues/QueueRetiming.cpp queues/QueueSchedules.cpp queues/QueueTakes.cpp queues/QueueSettlements.cpp
           queues/Queues.cpp queues/Queues.h queues/RemovalGuard.cpp queues/RemovalGuard.h queues/RunningLeases.cpp queues/RunningLeases.h
-          queues/ScheduleTicks.h
+          queues/MessageSearch.cpp queues/MessageSearch.h queues/ScheduleTicks.h
           sessions/SessionRequests.h sessions/Sessions.cpp sessions/Sessions.h sessions/Uplink.cpp sessions/Uplink.h
   APART Writes.cpp # tests/torture replaces its object
   DEPENDS dsmsg_base dsmsg_raft dsmsg_messaging dsmsg_timesync)

@@ -189,6 +189,9 @@ def single_jobs(s: Session) -> None:
         s.ask(f"GET /queue/mail/jobs?state={state}")
         s.ask(f"{show}?id={state}")
     s.ask(f"{show}?seq={sent[4]['seq']}")
+    s.ask("GET /find?id=dead")
+    s.ask(f"GET /find?seqs={sent[0]['seq']},{sent[4]['seq']}")
+    s.ask("GET /find", None, 400)
     s.ask(f"{show}?id=rich", None, 404)
     s.ask(show, None, 400)
     after = s.ask("GET /queue/mail/jobs?state=dead&limit=1")["next_after"]

@@ -130,6 +130,10 @@ private:
     void setToken(const dsmsg::Result<messaging::SetToken>& order, const To<replica::ChangeToken>& answer);
     void handle(const replica::NoteBridge& note, To<replica::NoteBridge> answer);
     void handle(const replica::FindRetained&, To<replica::FindRetained> answer) { answer({}); }
+    static void handle(const replica::FindMessages&, const To<replica::FindMessages>& answer)
+    {
+        answer(replica::FoundMessages());
+    }
     static void handle(const replica::FindSessions&, const To<replica::FindSessions>& answer) { answer({}); }
     void handle(const replica::ExchangeSessions&, To<replica::ExchangeSessions> answer)
     {

@@ -117,6 +117,9 @@ private Q_SLOTS:
         row("GET", "/queue/q/jobs?state=gone", "", "state must be ready");
         row("GET", "/queue/q/jobs?state=dead&after=x", "", "after must be the next_after");
         row("GET", "/queue/q/jobs?state=dead&retrying=true", "", "retrying chooses among the delayed");
+        row("GET", "/find?id=a&seqs=1", "", "either id= or seqs=");
+        row("GET", "/find?id=", "", "id must be 1 to");
+        row("GET", "/find?seqs=1,,2", "", "seqs must be the numbers of 1 to 100");
         row("GET", "/queue/q/job?id=a&seq=1", "", "but not by both");
         row("POST", "/queue/q/job", R"({"id":"a","do":"reschedule"})", "needs either delay");
         row("POST", "/queue/q/job", R"({"id":"a","do":"run","delay":1})", "delay and at belong to");

@@ -83,6 +83,7 @@ _OBSERVING = (
 )
 _READING = (
     "GET /messages", "GET /messages/{seq}/body", "GET /events", "POST /sync", "GET /retained",
+    "GET /find",
 )
 _SENDING = (
     "POST /send", "POST /send/batch", "POST /replicate", "POST /in/{recipient}", "frame pub",

@@ -143,6 +143,8 @@ class Samples:
             "frame unsub": lambda: {"body": {"type": "unsub", "sub": 1}},
             "GET /messages": lambda: {"query": self._rng.choice(
                 (near(), {"limit": 5, **only}, {"msg_id": stored()["msg_id"]}))},
+            "GET /find": lambda: {"query": (
+                {"id": stored()["msg_id"]} if rich else {"seqs": str(stored()["seq"])})},
             "GET /events": lambda: {"query": near()},
             "POST /sync": lambda: {"body": {"since": stored()["seq"] - 1}},
             "GET /messages/{seq}/body": lambda: {"segment": stored()["seq"]},

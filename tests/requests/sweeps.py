@@ -11,7 +11,7 @@ NAMES = ("mine", "mine2", "other", "all", AUDIT)
 _NEVER_DONE = ("GET /ws", "GET /mqtt", *SIGNED)
 _ABOUT_A_NAME = (
     *DOORS, "GET /messages", "GET /messages/{seq}/body", "GET /events", "GET /trace", "POST /sync",
-    "frame sub", SCHEDULE,
+    "GET /find", "frame sub", SCHEDULE,
 )
 # What changes with time, or with the messages that the test sends as probes.
 _RESTLESS = ("oldest_age", "idle", "lag", "expires_in", "reported", "remaining_s", "ready_counted")

@@ -137,7 +137,7 @@ class IsolationTest(TeamsTest):
         team = self.cluster.team("curious", "observe", id_space="curious")
         team.ok("POST", "/queue/curious.a/take", {})
         absent = Target("curious.a", "hush-absent", 987654321, "", "hush-space")
-        lookups = ("GET /trace", "GET /messages/{seq}/body", "GET /queue/{name}/job",
+        lookups = ("GET /trace", "GET /find", "GET /messages/{seq}/body", "GET /queue/{name}/job",
                    "POST /queue/{name}/job", "POST /queue/{name}/revive")
 
         def answers(asker: Holder, to: Target) -> list[tuple[int, str]]:

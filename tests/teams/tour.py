@@ -56,6 +56,7 @@ def _samples(to: Target) -> dict[str, list[Any]]:
         "GET /messages": [before, f"before={to.seq + 1}", "order=delivery", "msg_" + by_id,
                           f"recipient={to.name}", f"msg_id={to.msg_id}", before + "&wait=0.01",
                           before + "&filter=%23", f"filter={to.name}"],
+        "GET /find": [f"id={to.msg_id}", f"id=@{to.id_space}/{to.msg_id}", f"seqs={to.seq}"],
         "GET /retained": ["", f"filter={to.name}"],
         "POST /retained": [{"messages": [{"topic": to.name, "text": "1"}]}],
         "DELETE /retained": [f"topic={to.name}"],

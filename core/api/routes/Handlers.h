@@ -16,8 +16,9 @@ void replicateMessage(const Request& request, const Caller& caller);
 void takeIn(const Request& request, const Caller& caller);
 void readBody(const Request& request, const Caller& caller);
 
-// Messages.cpp, Sync.cpp
+// Messages.cpp, Find.cpp, Sync.cpp
 void readMessages(const Request& request, const Caller& caller);
+void findMessages(const Request& request, const Caller& caller);
 void syncMessages(const Request& request, const Caller& caller);
 
 // Mqtt.cpp

@@ -114,6 +114,7 @@ constexpr const Operation& operationOf(const replica::SyncTime&) { return operat
 constexpr const Operation& operationOf(const replica::CorrectTime&) { return operations::observeNode; }
 constexpr const Operation& operationOf(const node::TraceQuery&) { return operations::observeCluster; }
 constexpr const Operation& operationOf(const replica::FindRetained&) { return operations::read; } // gives only seqs
+constexpr const Operation& operationOf(const replica::FindMessages&) { return operations::read; } // as far as its holder may
 constexpr const Operation& operationOf(const replica::FindSessions&) { return operations::listSessions; }
 constexpr const Operation& operationOf(const replica::GetBridges&) { return operations::observeCluster; }
 constexpr const Operation& operationOf(const node::GetRetention&) { return operations::showRetention; }

@@ -7,6 +7,25 @@
 
 namespace dsmsg::replica {
 
+namespace {
+
+std::string percentDecoded(const std::string& text)
+{
+    return QByteArray::fromPercentEncoding(QByteArray::fromStdString(text)).toStdString();
+}
+
+} // namespace
+
+messaging::Headers spacesNamedIn(const std::string& id)
+{
+    messaging::Headers readings;
+    for (const std::string& text : {id, percentDecoded(id)}) {
+        if (const std::size_t slash = text.find('/'); text.starts_with('@') && slash != std::string::npos)
+            readings.emplace_back(percentDecoded(text.substr(1, slash - 1)), text.substr(slash + 1));
+    }
+    return readings;
+}
+
 /// A source shows an id without the space of its hook, and a receiver of webhooks sees "@SPACE/ID",
 /// percent-encoded.
 messaging::Headers QueueInspector::readingsOf(const ShowJob& request) const
@@ -16,15 +35,11 @@ messaging::Headers QueueInspector::readingsOf(const ShowJob& request) const
     messaging::Headers readings{{space, id}};
     if (space != (request.holder ? request.holder->idSpace : "")) // the client has chosen it
         return readings;
-    const auto decoded = [](const std::string& text) {
-        return QByteArray::fromPercentEncoding(QByteArray::fromStdString(text)).toStdString();
-    };
-    const bool isEndpoint = concernsEndpoints(request.queue);
-    for (const std::string& text : {id, decoded(id)}) {
-        if (const std::size_t slash = text.find('/'); text.starts_with('@') && slash != std::string::npos)
-            readings.emplace_back(decoded(text.substr(1, slash - 1)), text.substr(slash + 1));
-        if (isEndpoint)
-            readings.emplace_back(std::string(), std::string(text));
+    for (auto& named : spacesNamedIn(id))
+        readings.push_back(std::move(named));
+    if (concernsEndpoints(request.queue)) {
+        for (std::string text : {id, percentDecoded(id)})
+            readings.emplace_back(std::string(), std::move(text));
     }
     for (const auto& [name, hook] : machine_.access()->hooks()) {
         if (queues_.ledger().takes(request.queue, hook->grants.front().names))

@@ -87,6 +87,17 @@ std::optional<Error> filterDenial(const messaging::JobLedger& ledger, const std:
     return why.empty() ? std::nullopt : std::optional(Error{Error::Kind::Forbidden, std::move(why)});
 }
 
+std::uint32_t attemptsOfDone(const messaging::QueueHead& queue, Seq seq, const messaging::JobStory& story)
+{
+    if (!story.history.empty())
+        return story.history.back().outcome == messaging::outcomes::done
+                   ? std::max(story.history.back().number, 1U)
+                   : 0;
+    return !queue.rule.isEndpoint() && queue.toldAfter && seq > std::max(*queue.toldAfter, queue.beganAfter)
+               ? 1
+               : 0;
+}
+
 Error stillReading()
 {
     return {Error::Kind::Busy, "the leader is still working through this queue; ask again"};
@@ -310,14 +321,8 @@ void QueueInspector::addStory(const std::string& queue, Seq seq, JobReport& repo
         report.story.result.clear(); // of an earlier run
         return;
     }
-    const std::vector<messaging::Attempt>& history = report.story.history;
-    const messaging::QueueHead* head = queues_.ledger().find(queue);
-    if (!history.empty())
-        report.job.attempts =
-            history.back().outcome == messaging::outcomes::done ? std::max(history.back().number, 1U) : 0;
-    else if (head != nullptr && !head->rule.isEndpoint() && head->toldAfter &&
-             seq > std::max(*head->toldAfter, head->beganAfter))
-        report.job.attempts = 1;
+    if (const messaging::QueueHead* head = queues_.ledger().find(queue))
+        report.job.attempts = attemptsOfDone(*head, seq, report.story);
 }
 
 /// Fills in everything except the message and the story.

@@ -11,6 +11,12 @@
 
 namespace dsmsg::replica {
 
+/// 0: no attempt is known to have succeeded, because the job was purged, or done under release 1.0.
+std::uint32_t attemptsOfDone(const messaging::QueueHead& queue, Seq seq, const messaging::JobStory& story);
+/// The space and the id in "@SPACE/ID", as a receiver of webhooks sees it, also percent-encoded; none for
+/// another id.
+messaging::Headers spacesNamedIn(const std::string& id);
+
 class QueueInspector
 {
 public:

@@ -82,6 +82,10 @@ ShownJob = {...Message, ...JobFacts, progress? result?: any "as its worker has r
 BriefJob = {seq: int, ...JobFacts}
 AnyJob = ShownJob|BriefJob
 FoundJob = {...Ok, job: ShownJob}
+FindQuery = {id?: text "a msg_id in the common space, that of MQTT, or that of any token or hook; @SPACE/ID names another space",
+    seqs?: text "up to 100, with commas between them"}
+FoundMessage = {seq: int, msg_id sender recipient: text, id_space?: text, more_jobs: bool "it is a job of over 50 queues",
+    jobs: {queue: text, state: JobState|'cancelled'|'done', attempts: int, retrying: bool}[] "in the queues whose jobs the token may see"}
 JobsQuery = {state: JobState|'cancelled'|'done', ...Limit, after?: text "next_after of the page before",
     reason?: text "only those whose reason contains it", brief?: bool "of each message only the seq",
     retrying?: bool "of the delayed jobs only those that await a retry, or only the others",
