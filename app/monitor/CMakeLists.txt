@@ -136,7 +136,7 @@ dsmsg_qml_module(dsmsg_model URI Dsmsg.Model
     timeline/TimelineMarkers.cpp timeline/TimelineMarkers.h
     # queues: their lists, their jobs, and why those died
     queues/AnswerFacts.cpp queues/AnswerFacts.h
-    queues/DeadJobs.cpp queues/DeadJobs.h
+    queues/FailedJobs.cpp queues/FailedJobs.h
     queues/JobBatch.cpp queues/JobBatch.h
     queues/JobList.cpp queues/JobList.h
     queues/NameList.cpp queues/NameList.h

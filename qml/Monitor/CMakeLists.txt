@@ -94,10 +94,10 @@ dsmsg_qml_module(dsmsg_pages URI Dsmsg.Monitor
     queues/BusyKeysPanel.qml
     queues/ColumnTitle.qml
     queues/ConsumeRight.qml
-    queues/DeadActions.qml
-    queues/DeadHeading.qml
-    queues/DeadPanel.qml
-    queues/DeadRow.qml
+    queues/FailedActions.qml
+    queues/FailedHeading.qml
+    queues/FailedPanel.qml
+    queues/FailedRow.qml
     queues/GrowingCursor.qml
     queues/InboxView.qml
     queues/JobActions.qml

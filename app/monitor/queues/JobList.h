@@ -27,7 +27,7 @@ class JobList : public dsmsg::monitor::PolledRows
     Q_OBJECT
     QML_ELEMENT
     Q_PROPERTY(QString queue MEMBER queue_ NOTIFY questionChanged)
-    /// "ready", "delayed", "blocked" or "leased". DeadJobs lists the dead.
+    /// "ready", "delayed", "blocked" or "leased". FailedJobs lists the dead.
     Q_PROPERTY(QString jobState MEMBER state_ NOTIFY questionChanged)
     Q_PROPERTY(int most READ most CONSTANT)                     ///< jobs that are read at most
     Q_PROPERTY(bool more MEMBER more_ NOTIFY stateChanged)      ///< there are jobs that were not read

@@ -106,7 +106,7 @@ FocusScope {
                 shown: root.usable && root.tab !== "dead" && words.states.includes(root.tab)
             }
             TabPlace {
-                file: "DeadPanel.qml"
+                file: "FailedPanel.qml"
                 queue: open
                 shown: root.usable && root.tab === "dead"
             }

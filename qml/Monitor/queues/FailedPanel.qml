@@ -16,14 +16,14 @@ ColumnLayout {
     required property OpenQueue queue
 
     /// For screenshots: the first answer has arrived.
-    readonly property bool settled: deadJobs.known || deadJobs.error !== ""
-    readonly property bool filled: deadJobs.known && deadJobs.total > 0
+    readonly property bool settled: failed.known || failed.error !== ""
+    readonly property bool filled: failed.known && failed.total > 0
 
     /// Passes the row's data along, because earlier nodes cannot be asked for a single job.
     function show(job: var): void {
         root.queue.showJob({
             seq: job.seq,
-            listed: !deadJobs.oldNodes ? undefined : {
+            listed: !failed.oldNodes ? undefined : {
                 seq: job.seq,
                 state: "dead",
                 attempts: job.attempts,
@@ -52,8 +52,8 @@ ColumnLayout {
     JobWords {
         id: words
     }
-    DeadJobs {
-        id: deadJobs
+    FailedJobs {
+        id: failed
 
         active: root.visible
         cluster: root.queue.cluster
@@ -65,21 +65,21 @@ ColumnLayout {
     }
     Connections {
         function onJobsChanged(): void {
-            deadJobs.refresh();
+            failed.refresh();
         }
 
         target: root.queue.shell
     }
-    DeadActions {
+    FailedActions {
         id: actions
 
-        jobs: deadJobs
+        jobs: failed
         queue: root.queue
-        visible: root.filled || root.queue.facts.dead > 0 || deadJobs.search !== ""
+        visible: root.filled || root.queue.facts.dead > 0 || failed.search !== ""
     }
     Notice {
         severity: "warning"
-        text: QueueText.line(actions.error || (deadJobs.error === root.queue.call.error ? "" : deadJobs.error), 500)
+        text: QueueText.line(actions.error || (failed.error === root.queue.call.error ? "" : failed.error), 500)
         visible: text !== ""
     }
     Panel {
@@ -95,10 +95,10 @@ ColumnLayout {
             Layout.fillHeight: false
             // Half a row shows that there are more.
             Layout.preferredHeight: Math.min(reasons.count, Math.max(2, Math.floor(root.height / Theme.row / 4)) + 0.5) * Theme.row
-            model: deadJobs.groups
+            model: failed.groups
 
             onChosen: row => {
-                deadJobs.group = deadJobs.group === row ? -1 : row;
+                failed.group = failed.group === row ? -1 : row;
                 list.rewind();
             }
 
@@ -107,9 +107,9 @@ ColumnLayout {
 
                 required property int index
 
-                current: group.index === deadJobs.group
+                current: group.index === failed.group
                 focused: ListView.isCurrentItem && reasons.activeFocus
-                total: deadJobs.total
+                total: failed.total
                 width: reasons.width
 
                 onChosen: reasons.choose(group.index)
@@ -123,22 +123,22 @@ ColumnLayout {
         padding: Theme.line
         spacing: 0
 
-        DeadHeading {
+        FailedHeading {
             dead: root.queue.facts.dead ?? 0
-            jobs: deadJobs
+            jobs: failed
             visible: root.filled
         }
         TableList {
             id: list
 
             Accessible.name: qsTr("Dead jobs")
-            model: deadJobs
+            model: failed
             visible: root.filled
 
-            Keys.onSpacePressed: deadJobs.toggle(list.currentIndex)
-            onChosen: row => root.show(deadJobs.get(row))
+            Keys.onSpacePressed: failed.toggle(list.currentIndex)
+            onChosen: row => root.show(failed.get(row))
 
-            delegate: DeadRow {
+            delegate: FailedRow {
                 id: job
 
                 required property int index
@@ -148,17 +148,17 @@ ColumnLayout {
                 width: list.width
 
                 onChosen: list.choose(job.index)
-                onExtended: deadJobs.extendTo(job.index)
+                onExtended: failed.extendTo(job.index)
                 onRevived: root.revive(job.seq)
-                onToggled: deadJobs.toggle(job.index)
+                onToggled: failed.toggle(job.index)
             }
         }
         EmptyState {
             busy: !root.settled
-            iconName: deadJobs.search !== "" ? "search" : "circle-check"
-            text: !deadJobs.known ? "" : deadJobs.search !== "" ? qsTr("The search tells capital letters from small ones.") : words.meaning("dead")
-            title: !deadJobs.known ? "" : deadJobs.search !== "" ? qsTr("No reason contains “%1”").arg(QueueText.isolated(deadJobs.search)) : qsTr("No dead jobs")
-            visible: !root.filled && (deadJobs.known || deadJobs.error === "")
+            iconName: failed.search !== "" ? "search" : "circle-check"
+            text: !failed.known ? "" : failed.search !== "" ? qsTr("The search tells capital letters from small ones.") : words.meaning("dead")
+            title: !failed.known ? "" : failed.search !== "" ? qsTr("No reason contains “%1”").arg(QueueText.isolated(failed.search)) : qsTr("No dead jobs")
+            visible: !root.filled && (failed.known || failed.error === "")
         }
     }
 }

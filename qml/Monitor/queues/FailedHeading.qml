@@ -9,7 +9,7 @@ import Dsmsg.Ui
 ColumnLayout {
     id: root
 
-    required property DeadJobs jobs
+    required property FailedJobs jobs
     /// The number of dead jobs in the queue.
     required property double dead
 

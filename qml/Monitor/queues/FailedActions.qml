@@ -12,7 +12,7 @@ RowLayout {
     id: root
 
     required property OpenQueue queue
-    required property DeadJobs jobs
+    required property FailedJobs jobs
 
     readonly property string error: reviveAll.error || removeAll.error
     readonly property bool all: root.jobs.selected === 0 && root.jobs.group < 0 && root.jobs.search === ""

@@ -36,7 +36,7 @@ private:
     Rows<Group> rows_;
 };
 
-class DeadJobs : public dsmsg::monitor::JobList
+class FailedJobs : public dsmsg::monitor::JobList
 {
     Q_OBJECT
     QML_ELEMENT
@@ -49,7 +49,7 @@ class DeadJobs : public dsmsg::monitor::JobList
     Q_PROPERTY(int selected READ selected NOTIFY choiceChanged)
 
 public:
-    explicit DeadJobs(QObject* parent = nullptr);
+    explicit FailedJobs(QObject* parent = nullptr);
 
     Q_INVOKABLE void toggle(int row);
     /// Selects all rows between the one that was toggled last and this one.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/monitor/queues/DeadJobs.h"
+#include "app/monitor/queues/FailedJobs.h"
 
 #include <QHash>
 
@@ -31,14 +31,14 @@ void ReasonGroups::regroup(const std::vector<ListedJob>& jobs)
     overwrite(rows_, groups);
 }
 
-DeadJobs::DeadJobs(QObject* parent)
+FailedJobs::FailedJobs(QObject* parent)
     : JobList(parent)
     , groups_(this)
 {
     connect(this, &PolledRows::questionChanged, this, [this] { setGroup(-1); });
 }
 
-JobList::Plan DeadJobs::plan() const
+JobList::Plan FailedJobs::plan() const
 {
     constexpr int perPage = 500;
     return {QStringLiteral("dead"),
@@ -47,13 +47,13 @@ JobList::Plan DeadJobs::plan() const
             most()};
 }
 
-void DeadJobs::begin()
+void FailedJobs::begin()
 {
     readStamp_ = stamp_;
     JobList::begin();
 }
 
-void DeadJobs::show(std::vector<ListedJob> jobs)
+void FailedJobs::show(std::vector<ListedJob> jobs)
 {
     if (held())
         return;
@@ -67,7 +67,7 @@ void DeadJobs::show(std::vector<ListedJob> jobs)
     narrow();
 }
 
-int DeadJobs::group() const
+int FailedJobs::group() const
 {
     const auto& all = groups_.all();
     const auto found =
@@ -75,7 +75,7 @@ int DeadJobs::group() const
     return found == all.end() ? -1 : int(found - all.begin());
 }
 
-void DeadJobs::setGroup(int group)
+void FailedJobs::setGroup(int group)
 {
     pattern_.reset();
     if (group >= 0 && group < groups_.count())
@@ -85,7 +85,7 @@ void DeadJobs::setGroup(int group)
     narrow();
 }
 
-void DeadJobs::narrow()
+void FailedJobs::narrow()
 {
     std::vector<ListedJob> shown;
     QSet<quint64> selected;
@@ -102,7 +102,7 @@ void DeadJobs::narrow()
     Q_EMIT choiceChanged();
 }
 
-void DeadJobs::toggle(int row)
+void FailedJobs::toggle(int row)
 {
     if (row < 0 || row >= count())
         return;
@@ -112,14 +112,14 @@ void DeadJobs::toggle(int row)
     narrow();
 }
 
-void DeadJobs::extendTo(int row)
+void FailedJobs::extendTo(int row)
 {
     for (int at = std::max(0, std::min(anchor_, row)); at <= std::max(anchor_, row) && at < count(); ++at)
         selected_.insert(rows()[at].seq);
     narrow();
 }
 
-void DeadJobs::toggleAll()
+void FailedJobs::toggleAll()
 {
     if (selected() == count())
         selected_.clear();
@@ -129,7 +129,7 @@ void DeadJobs::toggleAll()
     narrow();
 }
 
-QVariantList DeadJobs::chosen() const
+QVariantList FailedJobs::chosen() const
 {
     QVariantList seqs;
     for (const ListedJob& job : rows())
