@@ -105,6 +105,7 @@ dsmsg_qml_module(dsmsg_pages URI Dsmsg.Monitor
     queues/JobLine.qml
     queues/JobMessage.qml
     queues/JobTable.qml
+    queues/JobTag.qml
     queues/JobWords.qml
     queues/NameBrowser.qml
     queues/NameColumns.qml
@@ -227,12 +228,14 @@ dsmsg_qml_module(dsmsg_pages URI Dsmsg.Monitor
     messages/FilterChip.qml
     messages/LifeLineView.qml
     messages/MatchList.qml
+    messages/MessageAsJob.qml
     messages/MessageColumns.qml
     messages/MessageDrawer.qml
     messages/MessageFields.qml
     messages/MessageFilters.qml
     messages/MessageHeader.qml
     messages/MessageHeading.qml
+    messages/MessageJobs.qml
     messages/MessageLine.qml
     messages/MessageList.qml
     messages/MessagesPage.qml

@@ -133,7 +133,7 @@ QVariantList MessageTrace::stages() const
         case LifeStage::Kind::Applied:
             return tr("Applied");
         case LifeStage::Kind::Delivered:
-            return tr("Delivered");
+            return tr("Ordered");
         }
         return QString();
     };

@@ -7,12 +7,14 @@ import QtQuick
 import QtQuick.Layouts
 import QtQuick.Templates as T
 import Dsmsg.Model
+import Dsmsg.Monitor
 import Dsmsg.Ui
 
 FocusScope {
     id: root
 
     required property MessageBrowser browser
+    required property ClusterMonitor cluster
 
     readonly property LogSearch search: root.browser.logSearch
     readonly property alias currentRow: list.currentIndex
@@ -55,6 +57,16 @@ FocusScope {
         event.accepted = true;
     }
 
+    JobWords {
+        id: jobWords
+    }
+    MessageJobs {
+        id: asJobs
+
+        active: root.visible && root.browser.active
+        cluster: root.cluster
+        wanted: () => asJobs.inView(list, Theme.row)
+    }
     MessageColumns {
         id: widths
 
@@ -148,8 +160,10 @@ FocusScope {
                 columns: widths
                 current: ListView.isCurrentItem
                 focused: list.activeFocus
+                jobs: asJobs
                 stripeNumber: index + 1
                 width: list.width
+                words: jobWords
 
                 onChosen: {
                     list.currentIndex = index;

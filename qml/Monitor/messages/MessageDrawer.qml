@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// One message: what it says, how it came to be on which disks, whose clock was corrected by how much, and how
-// to ask for it, or send it again.
+// One message: its states as a job, what it says, how it came to be on which disks, whose clock was corrected by how
+// much, and how to ask for it, or send it again.
 import QtQuick
 import QtQuick.Layouts
 import Dsmsg.Model
@@ -50,9 +50,8 @@ FocusScope {
                     text: detail.seq > 0 ? "#" + Format.count(detail.seq) : qsTr("Message")
                 }
                 Tag {
-                    iconName: root.deliverySeq > 0 ? "check" : "hourglass"
-                    severity: root.deliverySeq > 0 ? "good" : "info"
-                    text: root.deliverySeq > 0 ? qsTr("Delivered") : qsTr("Waits for delivery")
+                    iconName: root.deliverySeq > 0 ? "" : "hourglass"
+                    text: root.deliverySeq > 0 ? qsTr("Stored") : qsTr("Stored, not yet ordered")
                     visible: detail.loaded
                 }
                 Tag {
@@ -86,6 +85,11 @@ FocusScope {
                     text: root.message.recipient ?? ""
                 }
             }
+            MessageAsJob {
+                cluster: root.session.cluster
+                seq: detail.seq
+                shell: root.shell
+            }
         }
         Notice {
             severity: "warning"
@@ -115,7 +119,7 @@ FocusScope {
             onClicked: root.shell.goTo("publish", detail.draft)
         }
         Section {
-            title: qsTr("Life")
+            title: qsTr("Way into the log")
             hint: trace.toldBy !== "" ? qsTr("reported by %1").arg(trace.toldBy) : ""
 
             LifeLineView {
@@ -185,6 +189,7 @@ FocusScope {
             }
             FactRow {
                 label: qsTr("Delivery seq")
+                tip: qsTr("Its place in the order by time. It does not say that anybody has read the message.")
                 value: root.deliverySeq > 0 ? Format.count(root.deliverySeq) : ""
             }
             FactRow {

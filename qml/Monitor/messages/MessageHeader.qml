@@ -28,8 +28,8 @@ Item {
             column: "delivery"
             columns: root.columns
             figures: true
-            text: qsTr("Delivery")
-            tip: qsTr("Its place in the order of delivery")
+            text: qsTr("Order")
+            tip: qsTr("Its delivery seq: its place in the order by time")
             visible: root.columns.byDelivery
             width: root.columns.delivery
         }

@@ -3,6 +3,7 @@
 // One row of the list. It is reused while one scrolls and shows ready-made text: nothing here is worked out
 // or repeated by a timer.
 import QtQuick
+import Dsmsg.Monitor
 import Dsmsg.Ui
 
 Rectangle {
@@ -19,11 +20,14 @@ Rectangle {
     required property bool clamped
 
     required property MessageColumns columns
+    required property MessageJobs jobs
+    required property JobWords words
     required property bool current
     required property bool focused
     /// A row is striped if this number is even.
     property double stripeNumber: root.seq
 
+    readonly property var found: root.jobs.found[root.seq]
     readonly property color stripe: Theme.alpha(Theme.scheme === Theme.Contrast ? Theme.hover : Theme.sunken, 0.5)
 
     signal chosen
@@ -31,7 +35,7 @@ Rectangle {
     height: Theme.row
     color: root.current ? Theme.accentSoft : hover.hovered ? Theme.hover : root.stripeNumber % 2 === 0 ? root.stripe : "transparent"
     Accessible.role: Accessible.ListItem
-    Accessible.name: qsTr("Message %1 from %2 to %3 at %4: %5").arg(root.seq.toFixed()).arg(root.sender).arg(root.recipient).arg(root.timeText).arg(root.preview)
+    Accessible.name: qsTr("Message %1 from %2 to %3 at %4: %5").arg(root.seq.toFixed()).arg(root.sender).arg(root.recipient).arg(root.timeText).arg(root.preview) + (job.visible ? ", " + job.text : "")
     Accessible.selected: root.current
 
     component Cell: Text {
@@ -89,7 +93,7 @@ Rectangle {
             elide: Text.ElideRight
             font: Theme.mono
             text: root.preview
-            width: root.columns.preview - (mark.visible ? mark.width + root.columns.gap : 0)
+            width: root.columns.preview - (mark.visible ? mark.width + root.columns.gap : 0) - (job.visible ? job.width + root.columns.gap : 0)
         }
         Cell {
             id: mark
@@ -98,6 +102,14 @@ Rectangle {
             font: Theme.smallStrong
             text: root.late ? qsTr("late") : qsTr("future")
             visible: root.late || root.clamped
+        }
+        Cell {
+            id: job
+
+            color: StateLook.ink(root.words.stateOf(root.words.jobsOf(root.found)[0]))
+            font: Theme.smallStrong
+            text: root.found ? root.words.summary(root.found) : ""
+            visible: job.text !== ""
         }
     }
     HoverHandler {

@@ -7,12 +7,14 @@ pragma ComponentBehavior: Bound
 import QtQuick
 import QtQuick.Controls.Basic
 import Dsmsg.Model
+import Dsmsg.Monitor
 import Dsmsg.Ui
 
 FocusScope {
     id: root
 
     required property MessageBrowser browser
+    required property ClusterMonitor cluster
 
     /// Enter, or a click.
     signal chosen(int row)
@@ -132,6 +134,16 @@ FocusScope {
 
         onTriggered: root.keepEnd()
     }
+    JobWords {
+        id: jobWords
+    }
+    MessageJobs {
+        id: asJobs
+
+        active: root.visible && root.browser.active
+        cluster: root.cluster
+        wanted: () => asJobs.inView(list, Theme.row)
+    }
     MessageColumns {
         id: widths
 
@@ -185,7 +197,9 @@ FocusScope {
             columns: widths
             current: ListView.isCurrentItem
             focused: list.activeFocus
+            jobs: asJobs
             width: list.width
+            words: jobWords
 
             onChosen: {
                 list.currentIndex = index;

@@ -32,7 +32,7 @@ Page {
         if (!node)
             return "";
         const rows = root.browser.rows;
-        const kept = root.browser.live || rows.count === 0 ? qsTr("%1 committed, %2 delivered on %3").arg(Format.count(node.committedSeq)).arg(Format.count(node.deliveredSeq)).arg(node.name) : qsTr("#%1 to #%2 of %3 on %4").arg(Format.count(rows.first)).arg(Format.count(rows.last)).arg(Format.count(root.browser.byDelivery ? node.deliveredSeq : node.committedSeq)).arg(node.name);
+        const kept = root.browser.live || rows.count === 0 ? qsTr("%1 committed, %2 ordered by time on %3").arg(Format.count(node.committedSeq)).arg(Format.count(node.deliveredSeq)).arg(node.name) : qsTr("#%1 to #%2 of %3 on %4").arg(Format.count(rows.first)).arg(Format.count(rows.last)).arg(Format.count(root.browser.byDelivery ? node.deliveredSeq : node.committedSeq)).arg(node.name);
         return kept + (root.busyText === "" ? "" : ". " + root.busyText) + (node.acknowledgesBeforeMajority ? ". " + qsTr("Acknowledged before majority: this node is async.") : "");
     }
     readonly property string busyText: {
@@ -150,6 +150,7 @@ Page {
             anchors.fill: parent
             anchors.margins: Theme.line
             browser: root.browser
+            cluster: root.session.cluster
             focus: true
             visible: root.browser.state === MessageBrowser.Ready && !root.searching
 
@@ -162,6 +163,7 @@ Page {
             anchors.fill: parent
             anchors.margins: Theme.line
             browser: root.browser
+            cluster: root.session.cluster
             visible: root.searching
 
             onChosen: row => root.open(row)

@@ -30,7 +30,7 @@ FilterChip {
     compact: true
     iconName: "hash"
     label: root.browser.after >= 0 ? qsTr("After") : qsTr("Order and position")
-    value: root.browser.after >= 0 ? "#" + Format.count(root.browser.after) : root.browser.byDelivery ? qsTr("Delivered") : ""
+    value: root.browser.after >= 0 ? "#" + Format.count(root.browser.after) : root.browser.byDelivery ? qsTr("By time") : ""
 
     onClicked: {
         field.text = root.browser.after >= 0 ? root.browser.after : "";
@@ -44,7 +44,7 @@ FilterChip {
 
     Segmented {
         currentIndex: root.browser.byDelivery ? 1 : 0
-        model: [qsTr("Committed"), qsTr("Delivered")]
+        model: [qsTr("As committed"), qsTr("By time")]
         name: qsTr("Order")
 
         onActivated: index => root.browser.apply({

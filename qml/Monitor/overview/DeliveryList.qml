@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The last messages that were delivered, newest first, with their corrected times.
+// The latest messages in the order by time, newest first, with their corrected times and their states as jobs.
 pragma ComponentBehavior: Bound
 
 import QtQuick
 import QtQuick.Layouts
 import Dsmsg.Model
+import Dsmsg.Monitor
 import Dsmsg.Ui
 
 ColumnLayout {
@@ -29,6 +30,16 @@ ColumnLayout {
         active: root.active && !root.hidden
     }
 
+    MessageJobs {
+        id: jobs
+
+        cluster: root.cluster
+        active: deliveries.active
+        wanted: () => Array.from({
+                length: deliveries.count
+            }, (none, row) => deliveries.get(row).seq)
+    }
+
     Label {
         Layout.fillWidth: true
         Layout.fillHeight: true
@@ -37,14 +48,14 @@ ColumnLayout {
         kind: "dim"
         text: {
             if (root.hidden)
-                return qsTr("The deliveries are hidden from this token. Reading them needs the right \"read\".");
+                return qsTr("The messages are hidden from this token. Reading them needs the right \"read\".");
             if (deliveries.error !== "")
-                return qsTr("The deliveries are unknown: %1.").arg(deliveries.error);
+                return qsTr("The messages are unknown: %1.").arg(deliveries.error);
             if (root.cluster.target === null)
-                return qsTr("The deliveries are unknown while no node answers.");
+                return qsTr("The messages are unknown while no node answers.");
             if (root.partly)
                 return qsTr("None that this token may read. Those of other recipients are hidden.");
-            return qsTr("No message has been delivered yet. Send one.");
+            return qsTr("There is no message yet. Send one.");
         }
         wrapMode: Text.WordWrap
     }
@@ -119,6 +130,10 @@ ColumnLayout {
                         severity: "warning"
                         iconName: "clock-alert"
                         text: qsTr("late")
+                    }
+
+                    JobTag {
+                        message: jobs.found[row.seq]
                     }
                 }
 

@@ -141,7 +141,7 @@ Page {
                     Layout.fillWidth: true
                     hint: deliveries.partly ? qsTr("only those that this token may read") : ""
                     padding: Theme.s3
-                    title: qsTr("Last deliveries")
+                    title: qsTr("Latest messages")
 
                     actions: ActionButton {
                         Accessible.name: qsTr("All messages")

@@ -232,6 +232,7 @@ Panel {
     }
     ReceiptCard {
         Layout.fillWidth: true
+        cluster: root.session.cluster
         receipt: root.form.receipt
         shell: root.shell
         visible: root.form.receipt.state !== Receipt.None

@@ -12,6 +12,7 @@ import Dsmsg.Monitor
 Rectangle {
     id: root
 
+    required property ClusterMonitor cluster
     required property Receipt receipt
     required property Shell shell
 
@@ -115,6 +116,11 @@ Rectangle {
             text: root.receipt.advice
             visible: text !== ""
             wrapMode: Text.WordWrap
+        }
+        MessageAsJob {
+            cluster: root.cluster
+            seq: root.done ? root.receipt.seq : 0
+            shell: root.shell
         }
         RowLayout {
             Layout.fillWidth: true

@@ -4,18 +4,40 @@
 import QtQml
 
 QtObject {
+    id: root
+
+    /// Those that a queue counts.
     readonly property var states: ["ready", "leased", "delayed", "blocked", "dead"]
     /// A queue with ready jobs lacks workers when none has asked for so long.
     readonly property int idleSeconds: 60
+
+    /// The state of a job of any answer, or "retrying" among the delayed, or "purged" among the done. "": there is no job.
+    function stateOf(job: var): string {
+        return job?.retrying ? "retrying" : job?.state === "done" && job.attempts === 0 ? "purged" : job?.state ?? "";
+    }
+
+    /// Of a message of GET /find, its jobs: the one that needs attention most comes first.
+    function jobsOf(message: var): var {
+        const order = ["dead", "retrying", "blocked", "delayed", "ready", "leased", "cancelled", "purged", "done"];
+        return Array.from(message?.jobs ?? []).sort((one, other) => order.indexOf(root.stateOf(one)) - order.indexOf(root.stateOf(other)));
+    }
+
+    /// "Dead", or "Dead +2" for a message that is a job of three queues; "" for one that is no job.
+    function summary(message: var): string {
+        const jobs = root.jobsOf(message);
+        return root.title(root.stateOf(jobs[0])) + (jobs.length > 1 ? " +" + (jobs.length - 1) : "") + (message?.more_jobs ? "…" : "");
+    }
 
     function title(state: string): string {
         return {
             ready: qsTr("Ready"),
             leased: qsTr("At work"),
             delayed: qsTr("Delayed"),
+            retrying: qsTr("Retrying"),
             blocked: qsTr("Blocked"),
             dead: qsTr("Dead"),
             done: qsTr("Done"),
+            purged: qsTr("Closed"),
             cancelled: qsTr("Cancelled")
         }[state] ?? "";
     }
@@ -26,7 +48,11 @@ QtObject {
             leased: qsTr("A job is at work while a worker has it."),
             delayed: qsTr("A delayed job was sent for later, or waits for its next attempt."),
             blocked: qsTr("A blocked job waits for an earlier job with the same key."),
-            dead: qsTr("A job is dead when all its attempts have failed, or a worker has given it up.")
+            dead: qsTr("A job is dead when all its attempts have failed, or a worker has given it up."),
+            retrying: qsTr("After a failed attempt, a job waits for the next one."),
+            done: qsTr("A done job is listed as long as its message is kept."),
+            purged: qsTr("No attempt is known to have succeeded. The job was purged, or it was done under release 1.0, which kept no attempts."),
+            cancelled: qsTr("A job is cancelled by a person, by a newer job of its unique name, or by its time to live.")
         }[state] ?? "";
     }
 

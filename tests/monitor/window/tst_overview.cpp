@@ -157,7 +157,7 @@ private Q_SLOTS:
         const QString watcher = tokenWith("watcher", "'observe'");
         const QString reader = tokenWith("reader", "'observe','read:other'");
         QVERIFY(connectWith(watcher));
-        QVERIFY(shows("The deliveries are hidden from this token."));
+        QVERIFY(shows("The messages are hidden from this token."));
         QVERIFY(shows("1 dead job"));
         QVERIFY(connectWith(reader));
         QVERIFY(shows("Those of other recipients are hidden."));
