@@ -101,7 +101,9 @@ dsmsg_qml_module(dsmsg_pages URI Dsmsg.Monitor
     queues/GrowingCursor.qml
     queues/InboxView.qml
     queues/JobActions.qml
+    queues/JobAttempt.qml
     queues/JobDrawer.qml
+    queues/JobHistory.qml
     queues/JobLine.qml
     queues/JobMessage.qml
     queues/JobTable.qml

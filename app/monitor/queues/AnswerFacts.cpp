@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/monitor/queues/AnswerFacts.h"
 
+#include "app/monitor/messages/PayloadText.h"
+#include "core/client/JsonText.h"
+
 namespace dsmsg::monitor {
 
 void AnswerFacts::setCall(ApiCall* call)
@@ -22,6 +25,17 @@ void AnswerFacts::take()
     QVariantMap facts = member_.isEmpty() ? call_->answer() : call_->answer().value(member_).toMap();
     facts.remove(QStringLiteral("payload"));
     facts.remove(QStringLiteral("messages"));
+    for (const char* name : {"result", "progress"}) {
+        if (!facts.contains(QLatin1String(name)))
+            continue;
+        const QByteArray json = call_->text().toUtf8();
+        const client::JsonValue value =
+            client::JsonObject(client::JsonObject(json)[member_.toStdString()].raw)[name];
+        constexpr qsizetype wholeBytes = 1 << 20;
+        facts.insert(QLatin1String(name), value.kind == JsonKind::String
+                                              ? client::textOf(value)
+                                              : prettyJson(client::bytesOf(value.raw), wholeBytes).text);
+    }
     if (facts == facts_)
         return;
     facts_ = facts;

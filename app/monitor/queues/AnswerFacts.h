@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The last good answer of a repeated request, without the messages in it. QML converts all of a map that it
-// reads, and a payload of a megabyte would block the window meanwhile.
+// reads, and a payload of a megabyte would block the window meanwhile. The result and the progress of a job
+// become texts, with their numbers as the worker wrote them.
 #pragma once
 
 #include <QPointer>

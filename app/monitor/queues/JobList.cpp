@@ -22,6 +22,9 @@ JobList::JobList(QObject* parent)
                     {"key", &ListedJob::key},
                     {"worker", &ListedJob::worker},
                     {"preview", &ListedJob::preview},
+                    {"msgId", &ListedJob::msgId},
+                    {"report", &ListedJob::report},
+                    {"purged", &ListedJob::purged},
                     {"reason", &ListedJob::reason},
                     {"selected", &ListedJob::selected}})
     , wanted_(jobsPerStep)
@@ -31,12 +34,15 @@ JobList::JobList(QObject* parent)
 
 JobList::Plan JobList::plan() const
 {
-    return {state_, {}, jobsPerStep, wanted_};
+    Plan plan{state_, {}, jobsPerStep, wanted_};
+    if (state_ == u"done" || state_ == u"cancelled")
+        plan.query.insert(QStringLiteral("order"), QStringLiteral("newest"));
+    return plan;
 }
 
 void JobList::readMore()
 {
-    if (!known() || !more_ || count() < wanted_ || wanted_ >= most())
+    if (!known() || !more_ || isCut())
         return;
     wanted_ += jobsPerStep;
     if (busy())
@@ -101,16 +107,21 @@ void JobList::add(const QVariantMap& job)
     ListedJob& listed = read_.emplace_back();
     listed.seq = field("seq").toULongLong();
     listed.attempts = field("attempts").toInt();
-    listed.time = field(field("died").isValid()    ? "died"
-                        : field("since").isValid() ? "since"
-                                                   : "due")
-                      .toDouble();
+    for (const char* time : {"receive_ts", "due", "since", "died"}) {
+        if (!field(time).isNull())
+            listed.time = field(time).toDouble();
+    }
     listed.line = tellingLine(reason);
     listed.pattern = reasonPattern(listed.line);
     listed.key = QueueText::line(field("key").toString());
     listed.worker = QueueText::line(field("worker").toString());
     if (const QVariant payload = field("payload"); payload.isValid())
         listed.preview = QueueText::preview(payload);
+    listed.msgId = QueueText::line(field("msg_id").toString());
+    const QString state = field("state").toString();
+    const QVariant report = field(state == u"leased" ? "progress" : "result");
+    listed.report = report.isValid() ? QueueText::preview(report) : listed.line;
+    listed.purged = state == u"done" && listed.attempts == 0;
     if (oldNodes_)
         listed.reason = reason;
 }

@@ -12,12 +12,15 @@ struct ListedJob
 {
     quint64 seq = 0;
     int attempts = 0;
-    double time = 0; ///< when it died, was leased, or is due
+    double time = 0; ///< when it died, was leased, or is due; of a done or cancelled job, when it was sent
     QString line;    ///< the line of its reason that names the failure
     QString pattern; ///< of that line
     QString key;
     QString worker;
     QString preview;
+    QString msgId;
+    QString report; ///< the beginning of its progress while it is leased, else of its result or its reason
+    bool purged = false; ///< done, but by no attempt that is known
     QString reason; ///< complete; kept only for earlier nodes, which cannot be asked for a single job
     bool selected = false;
 };
@@ -27,10 +30,10 @@ class JobList : public dsmsg::monitor::PolledRows
     Q_OBJECT
     QML_ELEMENT
     Q_PROPERTY(QString queue MEMBER queue_ NOTIFY questionChanged)
-    /// "ready", "delayed", "blocked" or "leased". FailedJobs lists the dead.
+    /// A state of the API. FailedJobs lists the dead.
     Q_PROPERTY(QString jobState MEMBER state_ NOTIFY questionChanged)
-    Q_PROPERTY(int most READ most CONSTANT)                     ///< jobs that are read at most
     Q_PROPERTY(bool more MEMBER more_ NOTIFY stateChanged)      ///< there are jobs that were not read
+    Q_PROPERTY(bool cut READ isCut NOTIFY stateChanged)         ///< and readMore() does not read them
     Q_PROPERTY(bool oldNodes READ oldNodes NOTIFY stateChanged) ///< earlier nodes list only dead jobs
 
 public:
@@ -38,7 +41,8 @@ public:
 
     Q_INVOKABLE void readMore();
 
-    virtual int most() const { return 2000; }
+    virtual int most() const { return 2000; } ///< jobs that are read
+    bool isCut() const { return more_ && (count() < wanted_ || wanted_ >= most()); }
     bool oldNodes() const { return oldNodes_; }
 
 protected:

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "app/drafts/JsonCheck.h"
+#include "app/monitor/queues/Reasons.h"
 #include "core/base/Json.h"
 
 namespace dsmsg::monitor {
@@ -63,6 +64,11 @@ QString QueueText::line(const QString& text, int charactersMax)
 QString QueueText::isolated(const QString& text)
 {
     return QChar(0x2068) + line(text, isolatedMax) + QChar(0x2069);
+}
+
+QString QueueText::failure(const QString& reason)
+{
+    return tellingLine(reason);
 }
 
 QString QueueText::preview(const QVariant& payload)

@@ -22,6 +22,8 @@ public:
     Q_INVOKABLE static QString line(const QString& text, int charactersMax = 260);
     /// A short line for use within a sentence: a name in a right-to-left script does not move its neighbours.
     Q_INVOKABLE static QString isolated(const QString& text);
+    /// See tellingLine().
+    Q_INVOKABLE static QString failure(const QString& reason);
     /// The beginning of a payload. The time that it takes does not depend on the payload's size.
     static QString preview(const QVariant& payload);
     /// The `message` of a schedule in the answer of GET /queue/{name}/schedules, byte for byte.

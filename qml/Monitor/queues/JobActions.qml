@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What can be done with one job in its state: run it now or later, cancel it, or send a changed copy.
+// What can be done with one job in its state: run it now, later or again, cancel it, or send a changed copy.
 import QtQuick
 import QtQuick.Layouts
 import Dsmsg.Model
@@ -35,6 +35,8 @@ ColumnLayout {
         };
         if (what === "reschedule")
             body.delay = root.delay;
+        if (what === "cancel" && root.jobState === "leased")
+            body.running = true;
         change.body = what === "revive" ? {
             seqs: [root.seq]
         } : body;
@@ -43,6 +45,17 @@ ColumnLayout {
     function run(): void {
         root.prepare(root.dead ? "revive" : "run", root.dead ? qsTr("Job #%1 is revived.") : qsTr("Job #%1 is due now."));
         change.run();
+    }
+
+    function askToRerun(): void {
+        root.prepare("rerun", qsTr("Job #%1 runs again."));
+        root.shell.confirmationWanted({
+            title: qsTr("Run job #%1 again?").arg(Format.count(root.seq)),
+            text: qsTr("A worker gets it again, with all its attempts."),
+            action: qsTr("Run it again"),
+            curl: change.curl,
+            accept: () => change.run()
+        });
     }
 
     function reschedule(): void {
@@ -71,7 +84,7 @@ ColumnLayout {
         root.prepare("cancel", root.dead ? qsTr("Job #%1 is removed.") : qsTr("Job #%1 is cancelled."));
         root.shell.confirmationWanted({
             title: (root.dead ? qsTr("Remove 1 dead job, #%1?") : qsTr("Cancel 1 job, #%1?")).arg(Format.count(root.seq)),
-            text: qsTr("No worker gets it any more. Its message stays in the log and in the inbox."),
+            text: root.jobState === "leased" ? qsTr("Its worker is told to stop. If it succeeds all the same, the job is done.") : qsTr("No worker gets it any more. Its message stays in the log and in the inbox."),
             action: root.dead ? qsTr("Remove for good") : qsTr("Cancel the job"),
             danger: true,
             curl: change.curl,
@@ -113,6 +126,13 @@ ColumnLayout {
             onClicked: root.run()
         }
         ActionButton {
+            iconName: "rotate-ccw"
+            text: qsTr("Run again…")
+            visible: root.jobState === "done" || root.jobState === "cancelled"
+
+            onClicked: root.askToRerun()
+        }
+        ActionButton {
             iconName: "clock"
             text: qsTr("Reschedule…")
             visible: root.changeable
@@ -126,7 +146,7 @@ ColumnLayout {
         ActionButton {
             iconName: "trash-2"
             text: root.dead ? qsTr("Remove…") : qsTr("Cancel…")
-            visible: root.changeable
+            visible: root.changeable || root.jobState === "leased"
 
             onClicked: root.askToCancel()
         }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// One job: its state, attempts, key and whole reason, what can be done with it, and then its message.
+// One job: its state, its whole reason, progress and result, what can be done with it, its attempts, and then its message.
 import QtQuick
 import QtQuick.Layouts
 import Dsmsg.Model
@@ -108,20 +108,29 @@ DrawerColumn {
                 font: Theme.display
                 text: "#" + Format.count(root.seq)
             }
-            Tag {
-                severity: root.dead ? "critical" : root.job.state === "done" ? "good" : root.job.state === "cancelled" ? "" : "info"
-                text: words.title(root.job.state ?? "")
+            JobTag {
+                message: ({
+                        jobs: [root.job]
+                    })
             }
+        }
+        Label {
+            Layout.fillWidth: true
+            kind: "small"
+            text: root.job.cancelling ? qsTr("It is cancelled, unless this attempt succeeds.") : words.stateOf(root.job) === "purged" ? words.meaning("purged") : ""
+            visible: text !== ""
+            wrapMode: Text.WordWrap
         }
         FactRow {
             label: qsTr("Attempts")
             value: Format.count(root.job.attempts ?? NaN)
-            visible: root.job.state !== "done"
+            visible: words.stateOf(root.job) !== "purged"
         }
         FactRow {
             copyable: true
             label: qsTr("Key")
             value: root.job.key ?? ""
+            visible: !!root.job.key
         }
         FactRow {
             label: qsTr("Worker")
@@ -131,7 +140,7 @@ DrawerColumn {
         FactRow {
             readonly property var time: root.job.died ?? root.job.expires ?? root.job.due
 
-            label: root.dead ? qsTr("Died") : root.job.state === "leased" ? qsTr("Lease ends") : qsTr("Due")
+            label: root.dead ? qsTr("Died") : root.job.state === "leased" ? qsTr("Lease ends") : root.job.retrying ? qsTr("Next attempt") : qsTr("Due")
             value: Format.dateTime(time ?? NaN)
             visible: typeof time === "number"
         }
@@ -139,12 +148,20 @@ DrawerColumn {
     TextBox {
         Layout.fillHeight: false
         Layout.fillWidth: true
-        label: root.dead ? qsTr("Reason") : qsTr("Why the last attempt failed")
+        label: root.dead || root.job.state === "cancelled" ? qsTr("Reason") : qsTr("Why the last attempt failed")
         // A long reason scrolls, so that the buttons stay in view.
         lines: Math.max(2, Math.min(input.lineCount + 1, Math.floor(2 * root.height / Theme.control) - 15))
         readOnly: true
         text: root.job.reason || qsTr("no reason was given")
         visible: root.dead || !!root.job.reason
+    }
+    Report {
+        label: qsTr("Result")
+        value: root.job.result
+    }
+    Report {
+        label: root.job.state === "leased" ? qsTr("Progress") : qsTr("Last progress")
+        value: root.job.progress
     }
     JobActions {
         cluster: root.cluster
@@ -156,6 +173,9 @@ DrawerColumn {
         shell: root.shell
         visible: root.known
     }
+    JobHistory {
+        job: root.job
+    }
     JobMessage {
         detail: message
         job: root.job
@@ -166,5 +186,20 @@ DrawerColumn {
     CurlLine {
         text: lookup.curl
         visible: !root.listed
+    }
+
+    /// What a worker has reported.
+    component Report: TextBox {
+        id: box
+
+        /// Undefined: nothing.
+        required property var value
+
+        Layout.fillHeight: false
+        Layout.fillWidth: true
+        lines: Math.min(8, box.input.lineCount + 1)
+        readOnly: true
+        text: box.value ?? ""
+        visible: box.value !== undefined
     }
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The jobs of a queue that are ready, leased, delayed or blocked. More are read when the end comes into view.
+// The jobs of a queue that are in one state, and have not failed. More are read when the end comes into view.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -15,6 +15,13 @@ Panel {
     required property OpenQueue queue
 
     readonly property string jobState: root.queue.tab
+    /// The title of the column for what workers have reported; "": there is none.
+    readonly property string reportTitle: ({
+            leased: qsTr("Progress"),
+            done: qsTr("Result"),
+            cancelled: qsTr("Reason")
+        })[root.jobState] ?? ""
+    readonly property bool ended: words.ended.includes(root.jobState)
     /// For screenshots: the first answer has arrived.
     readonly property bool settled: jobs.known || jobs.error !== ""
 
@@ -51,8 +58,9 @@ Panel {
     }
     JobLine {
         Layout.fillWidth: true
-        cells: [qsTr("Job"), qsTr("Payload"), root.jobState === "leased" ? qsTr("Worker") : qsTr("Key"), qsTr("Attempts"), root.jobState === "leased" ? qsTr("Taken") : qsTr("Due")]
+        cells: [qsTr("Job"), qsTr("Id"), qsTr("Payload"), root.reportTitle, root.jobState === "leased" ? qsTr("Worker") : qsTr("Key"), qsTr("Attempts"), root.jobState === "leased" ? qsTr("Taken") : root.ended ? qsTr("Sent") : qsTr("Due")]
         heading: true
+        reports: root.reportTitle !== ""
     }
     Divider {
     }
@@ -79,9 +87,13 @@ Panel {
             required property string key
             required property string worker
             required property string preview
+            required property string msgId
+            required property string report
+            required property bool purged
 
-            cells: ["#" + Format.count(row.seq), row.preview, root.jobState === "leased" ? row.worker : row.key, Format.count(row.attempts), Format.dateTime(row.time)]
+            cells: ["#" + Format.count(row.seq), row.msgId, row.preview, row.purged ? qsTr("closed without a success") : row.report, root.jobState === "leased" ? row.worker : row.key, Format.count(row.attempts), Format.dateTime(row.time)]
             current: ListView.isCurrentItem && list.activeFocus
+            reports: root.reportTitle !== ""
             width: list.width
 
             onChosen: list.choose(row.index)
@@ -90,8 +102,8 @@ Panel {
     EmptyState {
         busy: !root.settled
         iconName: jobs.error !== "" ? "triangle-alert" : "inbox"
-        text: QueueText.line(jobs.error, 500) || (!jobs.known ? "" : jobs.oldNodes ? qsTr("These nodes run an earlier version, which lists only dead jobs.") : words.meaning(root.jobState))
-        title: jobs.error !== "" || jobs.oldNodes ? qsTr("The jobs cannot be listed") : jobs.known ? qsTr("No job is in this state") : ""
+        text: QueueText.line(jobs.error, 500) || (!jobs.known ? "" : jobs.oldNodes ? qsTr("These nodes run an earlier version, which lists only dead jobs.") : jobs.more ? qsTr("Not all of this long queue was searched. Find a job by its id.") : words.meaning(root.jobState))
+        title: jobs.error !== "" || jobs.oldNodes ? qsTr("The jobs cannot be listed") : jobs.more ? qsTr("No such job was found") : jobs.known ? qsTr("No job is in this state") : ""
         visible: !list.visible
     }
     Label {
@@ -99,7 +111,7 @@ Panel {
         Layout.margins: Theme.s2
         horizontalAlignment: Text.AlignHCenter
         kind: "faint"
-        text: QueueText.line(jobs.error) || (jobs.more && jobs.count >= jobs.most ? qsTr("These are the first %1 jobs. Find any other one by its id.").arg(Format.count(jobs.count)) : "")
+        text: QueueText.line(jobs.error) || (jobs.cut ? (root.ended ? qsTr("These are the latest %1 jobs. Find any other one by its id.") : qsTr("These are the first %1 jobs. Find any other one by its id.")).arg(Format.count(jobs.count)) : "")
         visible: list.visible && text !== ""
     }
 }

@@ -8,6 +8,7 @@ QtObject {
 
     /// Those that a queue counts.
     readonly property var states: ["ready", "leased", "delayed", "blocked", "dead"]
+    readonly property var ended: ["done", "cancelled"]
     /// A queue with ready jobs lacks workers when none has asked for so long.
     readonly property int idleSeconds: 60
 

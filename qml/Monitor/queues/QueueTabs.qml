@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The parts of an open queue: "activity", each state of its jobs with their number, "schedules" and "settings".
+// The parts of an open queue: "activity", each state of its jobs, the open ones with their number, "schedules" and "settings".
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -36,7 +36,7 @@ Item {
         width: parent.width
 
         Repeater {
-            model: ["activity", ...words.states, "schedules", "settings"]
+            model: ["activity", ...words.states, ...words.ended, "schedules", "settings"]
 
             T.AbstractButton {
                 id: tab
@@ -56,7 +56,7 @@ Item {
                 implicitWidth: implicitContentWidth + leftPadding + rightPadding
                 leftPadding: Theme.s2 + 2
                 rightPadding: Theme.s2 + 2
-                text: tab.counts ? words.title(tab.modelData) : tab.modelData === "activity" ? qsTr("Activity") : tab.modelData === "schedules" ? qsTr("Schedules") : qsTr("Settings")
+                text: words.title(tab.modelData) || (tab.modelData === "activity" ? qsTr("Activity") : tab.modelData === "schedules" ? qsTr("Schedules") : qsTr("Settings"))
 
                 Keys.onReturnPressed: tab.clicked()
                 onClicked: root.chosen(tab.modelData)
@@ -90,7 +90,7 @@ Item {
                     Label {
                         Accessible.ignored: true
                         anchors.verticalCenter: parent.verticalCenter
-                        color: tab.jobs === 0 ? Theme.textDim : tab.modelData === "dead" ? Theme.critical : Theme.text
+                        color: tab.jobs === 0 ? Theme.textDim : tab.modelData === "dead" ? StateLook.ink("dead") : Theme.text
                         font: Theme.figure
                         text: Format.count(tab.jobs)
                         visible: tab.counts

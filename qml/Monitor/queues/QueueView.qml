@@ -103,7 +103,7 @@ FocusScope {
             TabPlace {
                 file: "JobTable.qml"
                 queue: open
-                shown: root.usable && root.tab !== "dead" && words.states.includes(root.tab)
+                shown: root.usable && root.tab !== "dead" && [...words.states, ...words.ended].includes(root.tab)
             }
             TabPlace {
                 file: "FailedPanel.qml"

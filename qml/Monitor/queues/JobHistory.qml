@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The attempts of a job that the cluster has kept, the latest first.
+pragma ComponentBehavior: Bound
+
+import QtQuick
+import QtQuick.Layouts
+import Dsmsg.Monitor
+import Dsmsg.Ui
+
+ColumnLayout {
+    id: root
+
+    /// As GET /queue/{name}/job shows it.
+    required property var job
+
+    readonly property int keptMax: 20
+    readonly property var ended: Array.from(root.job.history ?? []).reverse()
+    readonly property var attempts: root.job.state !== "leased" ? root.ended : [
+        {
+            attempt: root.job.attempts,
+            outcome: "leased",
+            worker: root.job.worker,
+            began: root.job.since
+        }
+    ].concat(root.ended)
+
+    Layout.fillWidth: true
+    spacing: Theme.s3
+    visible: root.attempts.length > 0 || note.text !== ""
+
+    Divider {
+    }
+    Repeater {
+        model: root.attempts.length
+
+        JobAttempt {
+            required property int index
+
+            attempt: root.attempts[index] ?? ({})
+        }
+    }
+    Label {
+        id: note
+
+        Layout.fillWidth: true
+        kind: "faint"
+        text: {
+            if (root.ended.length >= root.keptMax)
+                return qsTr("Only the first attempt and the latest %1 are kept.").arg(root.keptMax - 1);
+            const isPlain = root.ended.length === 0 && root.job.state === "done" && root.job.attempts > 0;
+            return isPlain ? qsTr("Its first attempt succeeded and reported nothing, so no details were kept.") : "";
+        }
+        visible: text !== ""
+        wrapMode: Text.WordWrap
+    }
+}
