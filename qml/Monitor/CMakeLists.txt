@@ -94,6 +94,7 @@ dsmsg_qml_module(dsmsg_pages URI Dsmsg.Monitor
     queues/BusyKeysPanel.qml
     queues/ColumnTitle.qml
     queues/ConsumeRight.qml
+    queues/DelayedPanel.qml
     queues/FailedActions.qml
     queues/FailedHeading.qml
     queues/FailedPanel.qml

@@ -9,7 +9,7 @@ namespace dsmsg::monitor {
 
 ReasonGroups::ReasonGroups(QObject* parent)
     : RowModel(parent)
-    , rows_(*this, {{"label", &Group::label}, {"jobs", &Group::jobs}, {"last", &Group::last}})
+    , rows_(*this, {{"label", &Group::label}, {"jobs", &Group::jobs}, {"time", &Group::time}})
 {
 }
 
@@ -41,10 +41,11 @@ FailedJobs::FailedJobs(QObject* parent)
 JobList::Plan FailedJobs::plan() const
 {
     constexpr int perPage = 500;
-    return {QStringLiteral("dead"),
-            {{QStringLiteral("order"), QStringLiteral("newest")}, {QStringLiteral("brief"), true}},
-            perPage,
-            most()};
+    Plan all = JobList::plan();
+    all.query.insert(QStringLiteral("brief"), true);
+    all.perPage = perPage;
+    all.wanted = most();
+    return all;
 }
 
 void FailedJobs::begin()
@@ -59,8 +60,9 @@ void FailedJobs::show(std::vector<ListedJob> jobs)
         return;
     shownStamp_ = readStamp_;
     jobs_ = std::move(jobs);
-    std::ranges::sort(jobs_, std::ranges::greater(),
-                      [](const ListedJob& job) { return std::pair(job.time, job.seq); });
+    if (!listsRetries())
+        std::ranges::sort(jobs_, std::ranges::greater(),
+                          [](const ListedJob& job) { return std::pair(job.time, job.seq); });
     groups_.regroup(jobs_);
     if (group() < 0)
         pattern_.reset();

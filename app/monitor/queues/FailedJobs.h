@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The dead jobs of a queue, the one that died last first, with their groups by reason and a selection. The
-// cluster lists them by seq, so all of them are read, up to most(), before they are sorted and shown.
+// The jobs of a queue that are dead, the one that died last first, or that await a retry, the next one first;
+// with their groups by reason and a selection. All of them are read, up to most(), before they are grouped
+// and shown.
 #pragma once
 
 #include <optional>
@@ -24,11 +25,10 @@ public:
         QString pattern;
         QString label; ///< what the reasons of its jobs have in common
         int jobs = 0;
-        double last = 0; ///< when the last of them died
+        double time = 0; ///< of the first of them
     };
 
     explicit ReasonGroups(QObject* parent = nullptr);
-    /// `jobs` are sorted, the one that died last first.
     void regroup(const std::vector<ListedJob>& jobs);
     const Rows<Group>& all() const { return rows_; }
 
@@ -40,7 +40,7 @@ class FailedJobs : public dsmsg::monitor::JobList
 {
     Q_OBJECT
     QML_ELEMENT
-    /// Any text that changes when jobs die or cease to be dead. They are read again only then.
+    /// Any text that changes when jobs enter or leave the state. They are read again only then.
     Q_PROPERTY(QString stamp MEMBER stamp_ NOTIFY stampChanged)
     Q_PROPERTY(dsmsg::monitor::ReasonGroups* groups READ groups CONSTANT)
     /// The row of the group whose jobs are shown; -1: all are. Setting it clears the selection.

@@ -11,26 +11,11 @@ JobBatch::JobBatch(QObject* parent)
     connect(&again_, &QTimer::timeout, &call_, &ApiCall::run);
 }
 
-void JobBatch::revive(const QString& queue, const QVariantList& seqs)
+void JobBatch::start(Action action, const QString& queue, const QVariantList& seqs)
 {
-    if (busy_)
+    if (busy_ || seqs.isEmpty())
         return;
-    removes_ = false;
-    start(queue, seqs);
-}
-
-void JobBatch::remove(const QString& queue, const QVariantList& seqs)
-{
-    if (busy_)
-        return;
-    removes_ = true;
-    start(queue, seqs);
-}
-
-void JobBatch::start(const QString& queue, const QVariantList& seqs)
-{
-    if (seqs.isEmpty())
-        return;
+    action_ = action;
     call_.setSubject(queue);
     seqs_ = seqs;
     next_ = 0;
@@ -42,13 +27,17 @@ void JobBatch::start(const QString& queue, const QVariantList& seqs)
 void JobBatch::proceed()
 {
     constexpr qsizetype perRevival = 1000;
+    const bool removes = action_ == Remove;
     QVariantList some;
-    for (const QVariant& seq : seqs_.mid(next_, removes_ ? 1 : perRevival))
+    for (const QVariant& seq : seqs_.mid(next_, removes ? 1 : perRevival))
         some.append(seq.toLongLong());
     next_ += some.size();
-    call_.setRoute(removes_ ? QStringLiteral("showJob") : QStringLiteral("reviveJobs"));
-    call_.setQuery(removes_ ? QVariantMap{{QStringLiteral("seq"), some.front()}} : QVariantMap());
-    call_.setBody(QVariantMap{{QStringLiteral("seqs"), some}});
+    call_.setRoute(removes ? QStringLiteral("showJob") : QStringLiteral("reviveJobs"));
+    call_.setQuery(removes ? QVariantMap{{QStringLiteral("seq"), some.front()}} : QVariantMap());
+    QVariantMap body{{QStringLiteral("seqs"), some}};
+    if (action_ == Run)
+        body.insert(QStringLiteral("which"), QStringLiteral("retrying"));
+    call_.setBody(body);
     Q_EMIT changed();
     call_.run();
 }
@@ -79,7 +68,7 @@ void JobBatch::answered()
     if (looked && job.value(QStringLiteral("state")).toString() == u"dead")
         return cancel(job.value(QStringLiteral("seq")));
     if (call_.ok() && !looked)
-        done_ += removes_ ? 1 : call_.answer().value(QStringLiteral("revived")).toInt();
+        done_ += action_ == Remove ? 1 : call_.answer().value(QStringLiteral("revived")).toInt();
     const bool gone = looked && call_.status() == 404;
     if ((call_.ok() || gone) && next_ < seqs_.size())
         return proceed();

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Revives or removes chosen dead jobs of a queue. One request revives a thousand, but removes only one, so a
-// batch may take a while and can be stopped. A removal would also hit a job that another client has revived
-// meanwhile, so each job is looked up first.
+// Revives or removes chosen dead jobs of a queue, or runs those that await a retry. One request revives or
+// runs a thousand, but removes only one, so a batch may take a while and can be stopped. A removal would also
+// hit a job that another client has revived meanwhile, so each job is looked up first.
 #pragma once
 
 #include <QTimer>
@@ -18,16 +18,24 @@ class JobBatch : public QObject
     QML_ELEMENT
     Q_PROPERTY(dsmsg::monitor::ClusterMonitor* cluster READ cluster WRITE setCluster NOTIFY changed REQUIRED)
     Q_PROPERTY(bool busy READ busy NOTIFY changed)
-    Q_PROPERTY(bool removes MEMBER removes_ NOTIFY changed) ///< false: it revives
+    Q_PROPERTY(Action action MEMBER action_ NOTIFY changed)
     Q_PROPERTY(int total READ total NOTIFY changed)
-    Q_PROPERTY(int done READ done NOTIFY changed) ///< jobs that were revived or removed
+    Q_PROPERTY(int done READ done NOTIFY changed) ///< jobs that were changed
 
 public:
+    enum Action
+    {
+        Revive,
+        Run,
+        Remove
+    };
+    Q_ENUM(Action)
+
     explicit JobBatch(QObject* parent = nullptr);
 
-    /// Both do nothing while a batch runs.
-    Q_INVOKABLE void revive(const QString& queue, const QVariantList& seqs);
-    Q_INVOKABLE void remove(const QString& queue, const QVariantList& seqs);
+    /// Does nothing while a batch runs.
+    Q_INVOKABLE void start(dsmsg::monitor::JobBatch::Action action, const QString& queue,
+                           const QVariantList& seqs);
     /// Ends the batch after the jobs in flight.
     Q_INVOKABLE void stop() { next_ = seqs_.size(); }
 
@@ -43,7 +51,6 @@ Q_SIGNALS:
     void finished(const QString& error);
 
 private:
-    void start(const QString& queue, const QVariantList& seqs);
     void proceed();
     void cancel(const QVariant& seq);
     void answered();
@@ -55,7 +62,7 @@ private:
     qsizetype next_ = 0;
     int done_ = 0;
     bool busy_ = false;
-    bool removes_ = false;
+    Action action_ = Revive;
 };
 
 } // namespace dsmsg::monitor

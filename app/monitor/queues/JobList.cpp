@@ -35,8 +35,12 @@ JobList::JobList(QObject* parent)
 JobList::Plan JobList::plan() const
 {
     Plan plan{state_, {}, jobsPerStep, wanted_};
-    if (state_ == u"done" || state_ == u"cancelled")
+    if (state_ == u"delayed" || listsRetries()) {
+        plan.state = QStringLiteral("delayed");
+        plan.query.insert(QStringLiteral("retrying"), listsRetries());
+    } else if (state_ == u"dead" || state_ == u"done" || state_ == u"cancelled") {
         plan.query.insert(QStringLiteral("order"), QStringLiteral("newest"));
+    }
     return plan;
 }
 
@@ -104,6 +108,11 @@ void JobList::add(const QVariantMap& job)
     const QString reason = field(oldNodes_ ? "dead_reason" : "reason").toString();
     if (oldNodes_ && !reason.contains(searched()))
         return;
+    const QString state = field("state").toString();
+    // Nodes of release 1.0 list both kinds of delayed jobs, and tell only the attempts.
+    if (state == u"delayed" && !field("retrying").isValid() &&
+        (field("attempts").toInt() > 0) != listsRetries())
+        return;
     ListedJob& listed = read_.emplace_back();
     listed.seq = field("seq").toULongLong();
     listed.attempts = field("attempts").toInt();
@@ -118,7 +127,6 @@ void JobList::add(const QVariantMap& job)
     if (const QVariant payload = field("payload"); payload.isValid())
         listed.preview = QueueText::preview(payload);
     listed.msgId = QueueText::line(field("msg_id").toString());
-    const QString state = field("state").toString();
     const QVariant report = field(state == u"leased" ? "progress" : "result");
     listed.report = report.isValid() ? QueueText::preview(report) : listed.line;
     listed.purged = state == u"done" && listed.attempts == 0;

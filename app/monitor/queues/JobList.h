@@ -30,7 +30,7 @@ class JobList : public dsmsg::monitor::PolledRows
     Q_OBJECT
     QML_ELEMENT
     Q_PROPERTY(QString queue MEMBER queue_ NOTIFY questionChanged)
-    /// A state of the API. FailedJobs lists the dead.
+    /// A state of the API, or "retrying"; "delayed" leaves those out.
     Q_PROPERTY(QString jobState MEMBER state_ NOTIFY questionChanged)
     Q_PROPERTY(bool more MEMBER more_ NOTIFY stateChanged)      ///< there are jobs that were not read
     Q_PROPERTY(bool cut READ isCut NOTIFY stateChanged)         ///< and readMore() does not read them
@@ -56,6 +56,7 @@ protected:
     };
     virtual Plan plan() const;
     virtual void show(std::vector<ListedJob> jobs);
+    bool listsRetries() const { return state_ == u"retrying"; }
     void begin() override;
     bool outdated() const override { return !held(); }
     Rows<ListedJob>& rows() { return rows_; }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The search among dead jobs, and the buttons that revive or remove them: the selected ones, else those that a search
+// The search among failed jobs, and the buttons that revive, run or remove them: the selected ones, else those that a search
 // or a reason shows, else all of the queue.
 import QtQuick
 import QtQuick.Layouts
@@ -15,24 +15,27 @@ RowLayout {
     required property FailedJobs jobs
 
     readonly property string error: reviveAll.error || removeAll.error
+    readonly property bool retries: root.jobs.jobState === "retrying"
     readonly property bool all: root.jobs.selected === 0 && root.jobs.group < 0 && root.jobs.search === ""
-    readonly property double count: root.all ? (root.queue.facts.dead ?? 0) : root.jobs.selected || root.jobs.count
+    readonly property double count: root.all && !root.retries ? (root.queue.facts.dead ?? 0) : root.jobs.selected || root.jobs.count
     readonly property bool usable: root.count > 0 && (root.all || root.jobs.known) && !root.queue.batch.busy && !reviveAll.busy && !removeAll.busy
 
     function revive(): void {
         const queue = root.queue.name;
         const batch = root.queue.batch;
         const seqs = root.all ? [] : root.jobs.chosen();
+        const action = root.retries ? JobBatch.Run : JobBatch.Revive;
+        const runs = root.all && root.jobs.more ? qsTr("Run all jobs that await a retry now?") : qsTr("Run %1 job(s) now?", "", root.count).arg(Format.count(root.count));
         if (seqs.length === 1)
-            batch.revive(queue, seqs);
+            batch.start(action, queue, seqs);
         else
             root.queue.shell.confirmationWanted({
-                title: qsTr("Revive %1 dead job(s)?", "", root.count).arg(Format.count(root.count)),
-                text: qsTr("Workers get them again, with all their attempts."),
+                title: root.retries ? runs : qsTr("Revive %1 dead job(s)?", "", root.count).arg(Format.count(root.count)),
+                text: root.retries ? qsTr("They get no further attempts: a job that fails its last one is dead. Jobs that were sent for later keep their times.") : qsTr("Workers get them again, with all their attempts."),
                 detail: QueueText.isolated(queue),
-                action: qsTr("Revive them"),
+                action: root.retries ? qsTr("Run them") : qsTr("Revive them"),
                 curl: root.all ? reviveAll.curl : "",
-                accept: root.all ? () => reviveAll.run() : () => batch.revive(queue, seqs)
+                accept: root.all ? () => reviveAll.run() : () => batch.start(action, queue, seqs)
             });
     }
 
@@ -65,14 +68,14 @@ RowLayout {
             action: qsTr("Remove for good"),
             danger: true,
             curl: root.all ? removeAll.curl : "",
-            accept: root.all ? () => Qt.callLater(root.removeAllOf, counted) : () => batch.remove(queue, seqs)
+            accept: root.all ? () => Qt.callLater(root.removeAllOf, counted) : () => batch.start(JobBatch.Remove, queue, seqs)
         });
     }
 
     function report(call: ApiCall, answer: var): void {
         const count = answer.revived ?? answer.settled;
         if (call.ok)
-            root.queue.shell.noticeWanted((call === reviveAll ? qsTr("%1 job(s) revived.", "", count) : qsTr("%1 job(s) removed.", "", count)).arg(Format.count(count)), "good");
+            root.queue.shell.noticeWanted((call === removeAll ? qsTr("%1 job(s) removed.", "", count) : root.retries ? qsTr("%1 job(s) due now.", "", count) : qsTr("%1 job(s) revived.", "", count)).arg(Format.count(count)), "good");
         root.queue.shell.jobsChanged();
     }
 
@@ -82,7 +85,9 @@ RowLayout {
     ApiCall {
         id: reviveAll
 
-        body: ({})
+        body: !root.retries ? ({}) : ({
+                which: "retrying"
+            })
         cluster: root.queue.cluster
         route: "reviveJobs"
         subject: root.queue.name
@@ -115,8 +120,12 @@ RowLayout {
     ActionButton {
         busy: reviveAll.busy
         enabled: root.usable
-        iconName: "rotate-ccw"
-        text: root.all ? qsTr("Revive all…") : (root.count === 1 ? qsTr("Revive %1") : qsTr("Revive %1…")).arg(Format.count(root.count))
+        iconName: root.retries ? "play" : "rotate-ccw"
+        text: {
+            if (root.all)
+                return root.retries ? qsTr("Run all now…") : qsTr("Revive all…");
+            return (root.retries ? qsTr("Run %1 now") : qsTr("Revive %1")).arg(Format.count(root.count)) + (root.count === 1 ? "" : "…");
+        }
 
         onClicked: root.revive()
     }
@@ -126,6 +135,7 @@ RowLayout {
         enabled: root.usable && (root.all || !root.jobs.oldNodes)
         iconName: "trash-2"
         text: root.all ? qsTr("Remove all…") : qsTr("Remove %1…").arg(Format.count(root.count))
+        visible: !root.retries
 
         onClicked: root.remove()
     }

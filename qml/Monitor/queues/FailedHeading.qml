@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The line above the dead jobs: it selects all of them, and says which ones are shown.
+// The line above the failed jobs: it selects all of them, and says which ones are shown.
 import QtQuick
 import QtQuick.Layouts
 import Dsmsg.Model
@@ -13,10 +13,13 @@ ColumnLayout {
     /// The number of dead jobs in the queue.
     required property double dead
 
+    readonly property bool retries: root.jobs.jobState === "retrying"
     readonly property string about: {
         if (root.jobs.selected > 0)
             return qsTr("%1 of %2 selected").arg(Format.count(root.jobs.selected)).arg(Format.count(root.jobs.count));
-        const shown = (root.jobs.group >= 0 ? qsTr("%1 job(s) with this reason", "", root.jobs.count) : qsTr("%1 job(s), the last to die first", "", root.jobs.count)).arg(Format.count(root.jobs.count));
+        const shown = (root.jobs.group >= 0 ? qsTr("%1 job(s) with this reason", "", root.jobs.count) : root.retries ? qsTr("%1 job(s), the next one first", "", root.jobs.count) : qsTr("%1 job(s), the last to die first", "", root.jobs.count)).arg(Format.count(root.jobs.count));
+        if (root.retries)
+            return root.jobs.more ? qsTr("%1. Only the %2 that are due first are read.").arg(shown).arg(Format.count(root.jobs.total)) : shown;
         if (root.jobs.steady && !root.jobs.more && root.jobs.search === "" && root.jobs.total !== root.dead)
             return qsTr("%1. The list is held while you point at it.").arg(shown);
         if (!root.jobs.more)

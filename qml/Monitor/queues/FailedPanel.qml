@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The dead jobs of a queue under their reasons, the one that died last first. The rows do not change while the pointer is on them, so that
-// a click hits the intended job.
+// The jobs of a queue that are dead or await a retry, under their reasons. The rows do not change while the pointer is on them, so that a
+// click hits the intended job.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -14,7 +14,11 @@ ColumnLayout {
     id: root
 
     required property OpenQueue queue
+    /// False: the dead jobs.
+    property bool retries: false
+    property bool active: root.visible
 
+    readonly property FailedJobs jobs: failed
     /// For screenshots: the first answer has arrived.
     readonly property bool settled: failed.known || failed.error !== ""
     readonly property bool filled: failed.known && failed.total > 0
@@ -39,7 +43,7 @@ ColumnLayout {
         if (doubleClick.running)
             return;
         doubleClick.start();
-        root.queue.batch.revive(root.queue.name, [seq]);
+        root.queue.batch.start(root.retries ? JobBatch.Run : JobBatch.Revive, root.queue.name, [seq]);
     }
 
     spacing: Theme.s3
@@ -55,13 +59,21 @@ ColumnLayout {
     FailedJobs {
         id: failed
 
-        active: root.visible
+        active: root.active
         cluster: root.queue.cluster
+        jobState: root.retries ? "retrying" : "dead"
         queue: root.queue.name
-        stamp: root.queue.facts.dead + " " + root.queue.facts.totals?.dead
+        stamp: root.retries ? root.queue.facts.delayed + " " + root.queue.facts.totals?.retried : root.queue.facts.dead + " " + root.queue.facts.totals?.dead
         steady: list.aimed || reasons.aimed
 
         onQuestionChanged: list.rewind()
+    }
+    MessageJobs {
+        id: ids
+
+        active: list.visible
+        cluster: root.queue.cluster
+        wanted: () => ids.inView(list, Theme.control)
     }
     Connections {
         function onJobsChanged(): void {
@@ -75,7 +87,7 @@ ColumnLayout {
 
         jobs: failed
         queue: root.queue
-        visible: root.filled || root.queue.facts.dead > 0 || failed.search !== ""
+        visible: root.filled || (!root.retries && root.queue.facts.dead > 0) || failed.search !== ""
     }
     Notice {
         severity: "warning"
@@ -109,6 +121,7 @@ ColumnLayout {
 
                 current: group.index === failed.group
                 focused: ListView.isCurrentItem && reasons.activeFocus
+                retries: root.retries
                 total: failed.total
                 width: reasons.width
 
@@ -131,7 +144,7 @@ ColumnLayout {
         TableList {
             id: list
 
-            Accessible.name: qsTr("Dead jobs")
+            Accessible.name: root.retries ? qsTr("Jobs that await a retry") : qsTr("Dead jobs")
             model: failed
             visible: root.filled
 
@@ -145,6 +158,8 @@ ColumnLayout {
 
                 busy: root.queue.batch.busy
                 current: job.selected || (ListView.isCurrentItem && list.activeFocus)
+                name: ids.found[job.seq]?.msg_id ?? ""
+                retries: root.retries
                 width: list.width
 
                 onChosen: list.choose(job.index)
@@ -156,8 +171,8 @@ ColumnLayout {
         EmptyState {
             busy: !root.settled
             iconName: failed.search !== "" ? "search" : "circle-check"
-            text: !failed.known ? "" : failed.search !== "" ? qsTr("The search tells capital letters from small ones.") : words.meaning("dead")
-            title: !failed.known ? "" : failed.search !== "" ? qsTr("No reason contains “%1”").arg(QueueText.isolated(failed.search)) : qsTr("No dead jobs")
+            text: !failed.known ? "" : failed.search !== "" ? qsTr("The search tells capital letters from small ones.") : words.meaning(failed.jobState)
+            title: !failed.known ? "" : failed.search !== "" ? qsTr("No reason contains “%1”").arg(QueueText.isolated(failed.search)) : root.retries ? qsTr("No job awaits a retry") : qsTr("No dead jobs")
             visible: !root.filled && (failed.known || failed.error === "")
         }
     }

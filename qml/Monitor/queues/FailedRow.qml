@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A dead job: its identity, reason and time, and a button to revive it. A click on its box selects it; with Shift, all up to it.
+// A failed job: its identity, reason and time, and a button to revive or run it. A click on its box selects it; with Shift, all up to it.
 import QtQuick
+import Dsmsg.Model
 import Dsmsg.Monitor
 import Dsmsg.Ui
 
@@ -14,6 +15,9 @@ TableRow {
     required property string line
     required property bool selected
     required property bool busy
+    required property bool retries
+    /// Its msg_id; "": not known.
+    required property string name
 
     signal toggled
     signal extended
@@ -47,13 +51,26 @@ TableRow {
         height: parent.height
         kind: "figure"
         text: "#" + Format.count(root.seq)
-        width: Math.max(implicitWidth + Theme.s2, 3.15 * Theme.control)
+        width: Math.max(implicitWidth + Theme.s2, 2.2 * Theme.control)
+    }
+    Label {
+        id: identity
+
+        Accessible.ignored: true
+        anchors.left: number.right
+        elide: Text.ElideMiddle
+        height: parent.height
+        kind: "mono"
+        rightPadding: Theme.s3
+        text: QueueText.line(root.name)
+        visible: identity.width > 0
+        width: root.width > 22 * Theme.control ? 4 * Theme.control : 0
     }
     Label {
         id: reason
 
         Accessible.ignored: true
-        anchors.left: number.right
+        anchors.left: identity.right
         anchors.right: when.left
         anchors.rightMargin: Theme.s3
         height: parent.height
@@ -68,7 +85,7 @@ TableRow {
         anchors.rightMargin: Theme.s2
         height: parent.height
         kind: "small"
-        text: qsTr("%n attempt(s)", "", root.attempts) + ", " + Format.dateTime(root.time)
+        text: qsTr("%n attempt(s)", "", root.attempts) + ", " + (root.retries ? qsTr("next on %1").arg(Format.dateTime(root.time)) : Format.dateTime(root.time))
     }
     IconButton {
         id: revive
@@ -77,9 +94,9 @@ TableRow {
         anchors.rightMargin: Theme.s2
         enabled: !root.busy
         focusPolicy: Qt.NoFocus
-        iconName: "rotate-ccw"
+        iconName: root.retries ? "play" : "rotate-ccw"
         iconSize: Theme.iconSmall + 2
-        text: qsTr("Revive %1").arg(number.text)
+        text: (root.retries ? qsTr("Run %1 now") : qsTr("Revive %1")).arg(number.text)
 
         onClicked: root.revived()
     }

@@ -13,12 +13,13 @@ Panel {
     id: root
 
     required property OpenQueue queue
+    property string jobState: root.queue.tab
 
-    readonly property string jobState: root.queue.tab
     /// The title of the column for what workers have reported; "": there is none.
     readonly property string reportTitle: ({
             leased: qsTr("Progress"),
             done: qsTr("Result"),
+            delayed: qsTr("Reason"),
             cancelled: qsTr("Reason")
         })[root.jobState] ?? ""
     readonly property bool ended: words.ended.includes(root.jobState)
@@ -102,7 +103,7 @@ Panel {
     EmptyState {
         busy: !root.settled
         iconName: jobs.error !== "" ? "triangle-alert" : "inbox"
-        text: QueueText.line(jobs.error, 500) || (!jobs.known ? "" : jobs.oldNodes ? qsTr("These nodes run an earlier version, which lists only dead jobs.") : jobs.more ? qsTr("Not all of this long queue was searched. Find a job by its id.") : words.meaning(root.jobState))
+        text: QueueText.line(jobs.error, 500) || (!jobs.known ? "" : jobs.oldNodes ? qsTr("These nodes run an earlier version, which lists only dead jobs.") : jobs.more ? qsTr("Not all of this long queue was searched. Find a job by its id.") : root.jobState === "delayed" ? qsTr("Here are the jobs that were sent for later, rescheduled, or put off by a worker.") : words.meaning(root.jobState))
         title: jobs.error !== "" || jobs.oldNodes ? qsTr("The jobs cannot be listed") : jobs.more ? qsTr("No such job was found") : jobs.known ? qsTr("No job is in this state") : ""
         visible: !list.visible
     }

@@ -103,7 +103,12 @@ FocusScope {
             TabPlace {
                 file: "JobTable.qml"
                 queue: open
-                shown: root.usable && root.tab !== "dead" && [...words.states, ...words.ended].includes(root.tab)
+                shown: root.usable && ["ready", "leased", "blocked", ...words.ended].includes(root.tab)
+            }
+            TabPlace {
+                file: "DelayedPanel.qml"
+                queue: open
+                shown: root.usable && root.tab === "delayed"
             }
             TabPlace {
                 file: "FailedPanel.qml"

@@ -60,7 +60,7 @@ Page {
         root.shell.pageArguments = {};
         root.close();
         if (given.queue !== undefined)
-            root.openQueue(given.queue, given.state ?? "activity");
+            root.openQueue(given.queue, given.state === "retrying" ? "delayed" : given.state ?? "activity");
         else if (given.inbox !== undefined)
             root.openInbox(given.inbox);
         else
@@ -68,8 +68,9 @@ Page {
     }
 
     function report(error: string): void {
-        const done = batch.removes ? qsTr("%1 job(s) removed.", "", batch.done) : qsTr("%1 job(s) revived.", "", batch.done);
-        const rest = error === "" && batch.done < batch.total ? qsTr("The others were no longer dead, or you have stopped it.") : QueueText.line(error);
+        const done = [qsTr("%1 job(s) revived.", "", batch.done), qsTr("%1 job(s) due now.", "", batch.done), qsTr("%1 job(s) removed.", "", batch.done)][batch.action];
+        const others = batch.action === JobBatch.Run ? qsTr("The others no longer awaited a retry, or you have stopped it.") : qsTr("The others were no longer dead, or you have stopped it.");
+        const rest = error === "" && batch.done < batch.total ? others : QueueText.line(error);
         root.shell.noticeWanted((done.arg(Format.count(batch.done)) + " " + rest).trim(), error === "" ? "good" : "critical");
         root.shell.jobsChanged();
     }
@@ -155,7 +156,7 @@ Page {
     }
     Notice {
         actionText: qsTr("Stop")
-        text: (batch.removes ? qsTr("%1 of %2 jobs are removed.") : qsTr("%1 of %2 jobs are revived.")).arg(Format.count(batch.done)).arg(Format.count(batch.total))
+        text: [qsTr("%1 of %2 jobs are revived."), qsTr("%1 of %2 jobs are due."), qsTr("%1 of %2 jobs are removed.")][batch.action].arg(Format.count(batch.done)).arg(Format.count(batch.total))
         visible: batch.busy && batch.done > 0
 
         onAction: batch.stop()

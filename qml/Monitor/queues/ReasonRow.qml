@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// One reason of dead jobs: how many died of it, their share of all, and when the last one died.
+// One reason of failed jobs: how many have it, their share of all, and when the last one died or the next one runs.
 import QtQuick
 import Dsmsg.Monitor
 import Dsmsg.Ui
@@ -10,7 +10,8 @@ TableRow {
 
     required property string label
     required property int jobs
-    required property double last
+    required property double time
+    required property bool retries
     required property int total
     required property bool focused
 
@@ -34,7 +35,7 @@ TableRow {
         anchors.left: number.right
         anchors.leftMargin: Theme.s2
         anchors.verticalCenter: parent.verticalCenter
-        color: Theme.critical
+        color: StateLook.ink(root.retries ? "retrying" : "dead")
         value: root.jobs / root.total
         width: 2 * Theme.control
     }
@@ -58,7 +59,7 @@ TableRow {
         anchors.rightMargin: Theme.s4
         height: parent.height
         kind: "small"
-        text: qsTr("last on %1").arg(Format.dateTime(root.last))
+        text: (root.retries ? qsTr("next on %1") : qsTr("last on %1")).arg(Format.dateTime(root.time))
     }
     FocusRing {
         gap: -Theme.focusLine
