@@ -229,6 +229,8 @@ dsmsg_qml_module(dsmsg_pages URI Dsmsg.Monitor
     # messages
     messages/ExportControl.qml
     messages/FilterChip.qml
+    messages/FoundList.qml
+    messages/IdSearch.qml
     messages/LifeLineView.qml
     messages/MatchList.qml
     messages/MessageAsJob.qml

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// In place of the log while a text is searched for: how far the search has come, and its matches, newest first.
+// In place of the log while a text is searched for: the messages that have it as their id, how far the search has come, and its
+// matches, newest first.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -23,6 +24,8 @@ FocusScope {
     signal chosen(int row)
     /// The keyboard moved to another row.
     signal moved(int row)
+    /// A message that has the text as its id was chosen.
+    signal idChosen(double seq)
 
     function step(rows: int): void {
         if (list.count === 0)
@@ -57,6 +60,19 @@ FocusScope {
         event.accepted = true;
     }
 
+    IdSearch {
+        id: byId
+
+        cluster: root.cluster
+        wanted: root.browser.searchText.trim()
+    }
+    Timer {
+        interval: 2000
+        repeat: true
+        running: found.visible && root.browser.active && root.cluster.autoRefresh && !byId.call.busy
+
+        onTriggered: byId.ask()
+    }
     JobWords {
         id: jobWords
     }
@@ -77,6 +93,25 @@ FocusScope {
         anchors.fill: parent
         spacing: 0
 
+        Label {
+            Layout.fillWidth: true
+            Layout.leftMargin: Theme.s3
+            Layout.minimumHeight: Theme.control
+            kind: "strong"
+            text: (byId.more ? qsTr("The first %1 messages with this id") : qsTr("%1 message(s) with this id", "", found.count)).arg(Format.count(found.count))
+            visible: found.visible
+        }
+        FoundList {
+            id: found
+
+            messages: byId.messages
+            visible: byId.messages.length > 0
+
+            onChosen: row => root.idChosen(byId.messages[row].seq)
+        }
+        Divider {
+            visible: found.visible
+        }
         RowLayout {
             Layout.leftMargin: Theme.s3
             Layout.margins: Theme.s1
@@ -103,7 +138,7 @@ FocusScope {
                 kind: "quiet"
                 text: qsTr("Find as an id")
                 tip: qsTr("Asks the node for the message with exactly this id, which takes no time")
-                visible: list.count === 0 && !root.search.exhausted
+                visible: byId.failed && list.count === 0 && !root.search.exhausted
 
                 onClicked: root.findId()
             }
@@ -178,7 +213,7 @@ FocusScope {
                 parent: list
                 text: qsTr("The search reads ids, names, keys, groups, headers and payloads of the messages that pass the filter.")
                 title: qsTr("No message has this text")
-                visible: root.search.found === 0 && root.search.exhausted
+                visible: root.search.found === 0 && root.search.exhausted && !found.visible
             }
         }
     }

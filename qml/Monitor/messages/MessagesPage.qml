@@ -81,7 +81,9 @@ Page {
             root.shell.select("message", {
                 seq: given.seq
             });
-        } else if (given.msgId !== undefined || given.sender !== undefined || given.recipient !== undefined) {
+        } else if (given.msgId !== undefined) {
+            root.browser.searchText = given.msgId;
+        } else if (given.sender !== undefined || given.recipient !== undefined) {
             root.browser.apply(given);
         }
         root.shell.pageArguments = {};
@@ -167,6 +169,9 @@ Page {
             visible: root.searching
 
             onChosen: row => root.open(row)
+            onIdChosen: seq => root.shell.select("message", {
+                seq: seq
+            })
             onMoved: row => root.follow(row)
         }
         MessageStates {

@@ -22,14 +22,23 @@ DrawerColumn {
     readonly property bool dead: root.job.state === "dead"
     readonly property double seq: root.job.seq ?? 0
     /// For screenshots: the first answer has arrived.
-    readonly property bool settled: lookup.error !== "" || message.loaded || message.error !== ""
+    readonly property bool settled: root.namesakes.length > 1 || lookup.error !== "" || message.loaded || message.error !== ""
+    /// The jobs of this queue that have the id, in whatever space.
+    readonly property var namesakes: byId.messages.filter(message => message.recipient === root.subject?.queue || words.jobsOf(message).some(job => job.queue === root.subject?.queue))
     /// No job has the id, which is a number: it is tried as a seq.
     property bool idIsSeq: false
 
     function lookUp(): void {
         lookup.clear();
-        if (root.subject && !root.listed)
+        if (root.subject && !root.listed && root.namesakes.length < 2)
             lookup.run();
+    }
+
+    function choose(message: var): void {
+        root.shell.select("job", {
+            queue: root.subject.queue,
+            seq: message.seq
+        });
     }
 
     onSubjectChanged: {
@@ -37,6 +46,14 @@ DrawerColumn {
         soon.restart();
     }
 
+    IdSearch {
+        id: byId
+
+        cluster: root.cluster
+        wanted: ""
+
+        onAnswered: root.namesakes.length === 1 ? root.choose(root.namesakes[0]) : root.lookUp()
+    }
     JobWords {
         id: words
     }
@@ -50,7 +67,7 @@ DrawerColumn {
                 id: root.idIsSeq ? undefined : root.subject?.id,
                 seq: root.idIsSeq ? root.subject?.id : root.subject?.seq?.toFixed(0)
             })
-        repeatMs: root.listed || root.job.state === "done" || root.job.state === "cancelled" ? 0 : Math.max(2000, 50 * lookup.elapsedMs)
+        repeatMs: root.listed || (lookup.status === 0 && lookup.error === "") || root.job.state === "done" || root.job.state === "cancelled" ? 0 : Math.max(2000, 50 * lookup.elapsedMs)
 
         onAnswered: {
             if (lookup.status === 404 && !root.idIsSeq && /^[1-9]\d{0,14}$/.test(root.subject?.id ?? "")) {
@@ -65,7 +82,13 @@ DrawerColumn {
 
         interval: 0
 
-        onTriggered: root.lookUp()
+        onTriggered: {
+            lookup.clear();
+            byId.wanted = "";
+            byId.wanted = root.subject?.id ?? "";
+            if (byId.wanted === "")
+                root.lookUp();
+        }
     }
     AnswerFacts {
         id: answer
@@ -85,7 +108,7 @@ DrawerColumn {
         function onJobsChanged(): void {
             if (root.listed)
                 root.shell.deselect();
-            else
+            else if (root.namesakes.length < 2)
                 lookup.run();
         }
 
@@ -95,6 +118,24 @@ DrawerColumn {
         severity: "warning"
         text: lookup.status === 404 ? qsTr("This queue has no job “%1”. It was not sent to this queue, or its message has been removed.").arg(QueueText.isolated(root.subject?.id ?? "#" + Format.count(root.subject?.seq ?? NaN))) : QueueText.line(lookup.error, 500)
         visible: text !== ""
+    }
+    Label {
+        Layout.fillWidth: true
+        text: qsTr("%1 jobs of this queue have the id “%2”. Choose one.").arg(Format.count(root.namesakes.length)).arg(QueueText.isolated(byId.wanted))
+        visible: choice.visible
+        wrapMode: Text.WordWrap
+    }
+    FoundList {
+        id: choice
+
+        messages: root.namesakes.map(message => Object.assign({}, message, {
+                jobs: words.jobsOf(message).filter(job => job.queue === root.subject?.queue),
+                more_jobs: false
+            }))
+        rowsMax: 12.5
+        visible: root.namesakes.length > 1
+
+        onChosen: row => root.choose(root.namesakes[row])
     }
     ColumnLayout {
         spacing: Theme.s1

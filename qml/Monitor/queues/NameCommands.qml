@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The entries of the command palette for queues and inboxes. The cluster searches them while the user types.
+// The entries of the command palette for queues, inboxes and the ids of messages. The cluster searches them while the user types.
 import QtQml
 import Dsmsg.Model
 import Dsmsg.Monitor
@@ -26,6 +26,14 @@ QtObject {
         inboxes: true
         search: root.searched
     }
+    readonly property IdSearch byId: IdSearch {
+        cluster: root.cluster
+        wanted: root.queues.active ? root.searched : ""
+
+        onAnswered: root.offer()
+    }
+    readonly property JobWords words: JobWords {
+    }
     readonly property Timer pause: Timer {
         interval: 120
 
@@ -37,6 +45,35 @@ QtObject {
 
     /// These commands replace those of the previous search.
     signal offered(var commands)
+
+    function offer(): void {
+        const messages = root.byId.messages.slice(0, root.most).map(message => root.showing(message));
+        const given = {
+            msgId: root.searched
+        };
+        if (root.byId.messages.length > root.most)
+            messages.push({
+                title: qsTr("List all messages with the id %1").arg(QueueText.line(root.searched)),
+                iconName: "search",
+                run: () => root.shell.goTo("messages", given)
+            });
+        root.offered(root.found(root.queues).concat(root.found(root.inboxes), messages));
+    }
+
+    /// The job of one queue opens with its story, and any other message as a message.
+    function showing(message: var): var {
+        const jobs = root.words.jobsOf(message);
+        return {
+            title: QueueText.line(root.searched),
+            hint: ["#" + Format.count(message.seq), Format.route(message.sender, message.recipient), root.words.summary(message)].filter(part => part !== "").join(", "),
+            group: jobs.length === 1 ? qsTr("Job") : qsTr("Message"),
+            iconName: "tag",
+            run: () => root.shell.select(jobs.length === 1 ? "job" : "message", {
+                    queue: jobs[0]?.queue,
+                    seq: message.seq
+                })
+        };
+    }
 
     /// As Commands.all(): the exact name, the worst of the others, and a way to the rest.
     function found(names: NameList): var {
@@ -82,7 +119,7 @@ QtObject {
 
     onAnswersChanged: {
         if (root.answers > root.answersBefore)
-            root.offered(root.found(root.queues).concat(root.found(root.inboxes)));
+            root.offer();
         root.answersBefore = root.answers;
     }
     onQueryChanged: {

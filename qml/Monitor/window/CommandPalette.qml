@@ -103,7 +103,7 @@ Popover {
                 color: Theme.text
                 selectionColor: Theme.accent
                 selectedTextColor: Theme.onAccent
-                placeholderText: qsTr("Go to a page, a queue or a node, or run a command")
+                placeholderText: qsTr("Go to a page, a queue, a node or an id, or run a command")
                 placeholderTextColor: Theme.textFaint
                 maximumLength: 200
                 Accessible.role: Accessible.EditableText
@@ -159,7 +159,7 @@ Popover {
             Layout.margins: Theme.s5
             visible: list.count === 0
             horizontalAlignment: Text.AlignHCenter
-            text: qsTr("No page, queue, inbox, node or command has this name.")
+            text: qsTr("No page, queue, inbox, message, node or command has this name.")
             font: Theme.body
             color: Theme.textDim
         }
