@@ -77,8 +77,8 @@ ViewTitle {
             root.queue.shell.jobsChanged();
         }
     }
-    Tag {
-        severity: root.paused ? "info" : "warning"
+    StateTag {
+        stateName: root.paused ? "paused" : "unserved"
         text: root.paused ? qsTr("Paused") : qsTr("No worker")
         visible: root.usable && (root.paused || words.lacksWorkers(root.queue.facts, root.queue.facts.exists === false ? 0 : words.idleSeconds))
     }

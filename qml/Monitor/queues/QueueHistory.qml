@@ -19,41 +19,42 @@ QtObject {
     property var totals: undefined
 
     readonly property ChartSeries ready: ChartSeries {
+        color: StateLook.ink("ready")
         fill: 0.12
         name: root.words.title("ready")
-        tone: 0
     }
     readonly property ChartSeries leased: ChartSeries {
+        color: StateLook.ink("leased")
         name: root.words.title("leased")
-        tone: 2
     }
     readonly property ChartSeries delayed: ChartSeries {
+        color: StateLook.ink("delayed")
         name: root.words.title("delayed")
-        tone: 1
     }
     readonly property ChartSeries blocked: ChartSeries {
+        color: StateLook.ink("blocked")
+        dashed: true
         name: root.words.title("blocked")
-        tone: 7
     }
     readonly property ChartSeries dead: ChartSeries {
-        color: Theme.critical
+        color: StateLook.ink("dead")
         name: root.words.title("dead")
     }
     readonly property ChartSeries sent: ChartSeries {
+        color: StateLook.ink("ready")
         name: qsTr("Sent")
-        tone: 0
     }
     readonly property ChartSeries done: ChartSeries {
+        color: StateLook.ink("done")
         fill: 0.12
         name: root.words.title("done")
-        tone: 2
     }
     readonly property ChartSeries retried: ChartSeries {
+        color: StateLook.ink("retrying")
         name: qsTr("Retried")
-        tone: 1
     }
     readonly property ChartSeries died: ChartSeries {
-        color: Theme.critical
+        color: StateLook.ink("dead")
         name: qsTr("Died")
     }
 

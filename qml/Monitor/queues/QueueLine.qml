@@ -27,7 +27,7 @@ TableRow {
             return qsTr("Inbox");
         return root.entry.paused ? qsTr("Paused") : root.unserved ? qsTr("No worker") : "";
     }
-    readonly property string severity: root.unserved ? "warning" : root.entry.paused ? "info" : ""
+    readonly property string severity: StateLook.severity(root.unserved ? "unserved" : root.entry.paused ? "paused" : "")
     readonly property var figures: root.columns.map(column => root.textOf(column.field))
 
     function textOf(field: string): string {
@@ -113,7 +113,7 @@ TableRow {
                 required property int index
                 readonly property var column: root.columns[cell.index]
 
-                color: cell.text === "0" ? Theme.textDim : cell.column?.field === "dead" ? Theme.critical : Theme.text
+                color: cell.text === "0" ? Theme.textDim : cell.column?.field === "dead" ? StateLook.ink("dead") : Theme.text
                 font: Theme.figure
                 height: Theme.control
                 horizontalAlignment: Text.AlignRight
