@@ -19,6 +19,7 @@
 #include "app/cli/OneRequest.h"
 #include "app/cli/ReaderWatch.h"
 #include "app/cli/Texts.h"
+#include "core/client/Route.h"
 
 namespace dsmsg::cli {
 
@@ -120,7 +121,7 @@ private:
         const bool isLast = !query_.msgId.isEmpty(); // an id names one message
         if (!shown_ && !query_.msgId.isEmpty() && !query_.idSpace)
             return findOtherSpaces();
-        if (!shown_ && !otherIds_.isEmpty())
+        if (!otherIds_.isEmpty())
             return readOtherId();
         if (!isLast && (moveOn(page) || mayStillWait()))
             read();
@@ -143,8 +144,21 @@ private:
         QCoreApplication::exit(ExitCode::Ok);
     }
 
-    /// A source shows an id without the space of its hook, and a receiver of webhooks sees "@SPACE/ID".
     void findOtherSpaces()
+    {
+        const auto find = client::Route("findMessages").request({}, u"id="_s + client::inUrl(query_.msgId));
+        client_.request(find, client::Client::To::AnyNode, [this](const Result<QByteArray>& answer) {
+            if (!answer) // release 1.0 lacks the route
+                return findSpacesOfHooks();
+            for (const auto& one : arrayAt(QJsonDocument::fromJson(*answer).object(), "messages"))
+                otherIds_.append(client::inUrl(textAt(one.toObject(), "id_space")) + u'/' +
+                                 textAt(one.toObject(), "msg_id"));
+            otherIds_.isEmpty() ? QCoreApplication::exit(ExitCode::Ok) : readOtherId();
+        });
+    }
+
+    /// A source shows an id without the space of its hook, and a receiver of webhooks sees "@SPACE/ID".
+    void findSpacesOfHooks()
     {
         if (const QString id = QUrl::fromPercentEncoding(query_.msgId.toUtf8());
             id.startsWith(u'@') && !id.section(u'/', 1).isEmpty())

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """GET /find finds an id in every space, with the states of its jobs, as far as the token may see them."""
 
+import json
 from urllib.parse import quote
 
 from cluster import await_that
@@ -17,8 +18,9 @@ class FindTest(TeamsTest):
     def test_an_id_is_found_in_every_space_that_the_token_may_read(self) -> None:
         msg_id = "a/b%2F #+\u00fc"
         red, blue = (self.cluster.team(name, id_space=name) for name in ("red", "blue"))
-        red.send("red.a", msg_id)
-        blue.send("blue.a", msg_id)
+        for one in (msg_id, "only-theirs"):
+            red.send("red.a", one)
+            blue.send("blue.a", one)
         self.root.send("red.b", msg_id)
         self.root.send("blue.b", msg_id, id_space="unknown")
         self.cluster.await_everywhere()
@@ -31,6 +33,9 @@ class FindTest(TeamsTest):
         self.assertEqual(places(red), [("red", "red.a"), ("", "red.b")])
         self.assertEqual(places(blue, "@unknown/" + msg_id), [("unknown", "blue.b")])
         self.assertEqual(places(red, "@unknown/" + msg_id), [])
+        printed = self.dsmsg("messages", "--id", "only-theirs", "--json")
+        self.assertEqual([json.loads(line)["id_space"] for line in printed.splitlines()],
+                         ["red", "blue"])
 
     def test_every_node_tells_the_states_of_the_jobs(self) -> None:
         names = ("done", "dead", "purged", "retry", "leased", "cancelled", "ready")
