@@ -171,8 +171,8 @@ ColumnLayout {
         EmptyState {
             busy: !root.settled
             iconName: failed.search !== "" ? "search" : "circle-check"
-            text: !failed.known ? "" : failed.search !== "" ? qsTr("The search tells capital letters from small ones.") : words.meaning(failed.jobState)
-            title: !failed.known ? "" : failed.search !== "" ? qsTr("No reason contains “%1”").arg(QueueText.isolated(failed.search)) : root.retries ? qsTr("No job awaits a retry") : qsTr("No dead jobs")
+            text: !failed.known ? "" : failed.more ? qsTr("Not all of this long queue was searched. Find a job by its id.") : failed.search !== "" ? qsTr("The search tells capital letters from small ones.") : words.meaning(failed.jobState)
+            title: !failed.known ? "" : failed.more ? qsTr("No such job was found") : failed.search !== "" ? qsTr("No reason contains “%1”").arg(QueueText.isolated(failed.search)) : root.retries ? qsTr("No job awaits a retry") : qsTr("No dead jobs")
             visible: !root.filled && (failed.known || failed.error === "")
         }
     }
