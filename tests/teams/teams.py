@@ -2,12 +2,14 @@
 """A closed cluster that the tests of a class share, and the holders of its tokens."""
 
 import contextlib
+import os
 import shutil
+import subprocess
 import unittest
 from typing import Any, TypeVar
 from urllib.parse import urlencode
 
-from cluster import Cluster, await_that
+from cluster import PROGRAMS, Cluster, await_that
 from links import Answer, Json, Link, WebSocket
 
 AUDIT = "dsmsg.audit"
@@ -176,6 +178,14 @@ class TeamsTest(unittest.TestCase):
         link = self.held(holder.link())
         self.assert_status(link.ask("GET", path), 200)
         return link
+
+    def dsmsg(self, *arguments: str) -> str:
+        environment = os.environ | {"DSMSG_TOKEN": self.root.secret,
+                                    "DSMSG_NODES": self.cluster.addresses}
+        done = subprocess.run([PROGRAMS / "dsmsg", *arguments], env=environment, text=True,
+                              capture_output=True, timeout=60, check=False)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return done.stdout
 
     def assert_status(self, answer: Answer, status: int) -> None:
         self.assertEqual(answer.status, status, answer.text)

@@ -2,10 +2,9 @@
 """Forgotten ids, dropped jobs and the room on the disk, on real nodes with tokens."""
 
 import json
-import os
 import subprocess
 
-from cluster import PROGRAMS, await_that
+from cluster import await_that
 from links import Json
 from teams import Holder, TeamsTest
 
@@ -14,14 +13,6 @@ MEGABYTE = 1 << 20
 
 
 class SpaceTest(TeamsTest):
-    def dsmsg(self, *arguments: str) -> str:
-        environment = os.environ | {"DSMSG_TOKEN": self.root.secret,
-                                    "DSMSG_NODES": self.cluster.addresses}
-        done = subprocess.run([PROGRAMS / "dsmsg", *arguments], env=environment, text=True,
-                              capture_output=True, timeout=60, check=False)
-        self.assertEqual(done.returncode, 0, done.stderr)
-        return done.stdout
-
     def rule_of(self, recipient: str | None) -> Json:
         rules = self.root.ok("GET", RULES)["rules"]
         return next((rule for rule in rules if rule["recipient"] == recipient), {})
