@@ -28,7 +28,7 @@ TableList {
 
         readonly property var message: root.messages[row.index] ?? ({})
 
-        Accessible.name: [number.text, way.text, space.text, job.text].join(", ")
+        Accessible.name: `${number.text}, ${way.text}, ${space.text}, ${job.text}`
         current: ListView.isCurrentItem && root.activeFocus
         width: root.width
 
@@ -52,7 +52,7 @@ TableList {
 
                 Accessible.ignored: true
                 Layout.fillWidth: !way.visible
-                Layout.maximumWidth: way.visible ? row.width / 3 : row.width
+                Layout.preferredWidth: 6 * Theme.control
                 kind: "small"
                 text: row.message.id_space ? qsTr("id space %1").arg(QueueText.isolated(row.message.id_space)) : qsTr("common id space")
             }

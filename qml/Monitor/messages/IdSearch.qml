@@ -11,9 +11,10 @@ QtObject {
     /// "" asks for nothing.
     required property string wanted
 
+    property var answer: ({})
     /// As GET /find shows them.
-    readonly property var messages: Array.from(root.call.answer.messages ?? [])
-    readonly property bool more: root.call.answer.more ?? false
+    readonly property var messages: Array.from(root.answer.messages ?? [])
+    readonly property bool more: root.answer.more ?? false
     /// The node cannot be asked: it runs release 1.0, the token may read nothing, or it does not answer.
     readonly property bool failed: root.call.error !== ""
     readonly property ApiCall call: ApiCall {
@@ -21,6 +22,7 @@ QtObject {
         route: "findMessages"
 
         onAnswered: {
+            root.answer = root.call.answer;
             if (root.call.ok || root.call.error !== "")
                 root.answered();
         }

@@ -81,7 +81,8 @@ FocusScope {
 
         active: root.visible && root.browser.active
         cluster: root.cluster
-        wanted: () => asJobs.inView(list, Theme.row)
+
+        onDue: asJobs.lookAt(list, Theme.row)
     }
     MessageColumns {
         id: widths

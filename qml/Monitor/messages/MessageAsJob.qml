@@ -32,7 +32,8 @@ ColumnLayout {
 
         active: root.parent?.visible ?? false
         cluster: root.cluster
-        wanted: () => [root.seq]
+
+        onDue: jobs.look([root.seq])
     }
     Repeater {
         // By count, so that a button keeps the focus when the states are read again.

@@ -9,8 +9,6 @@ QtObject {
 
     required property ClusterMonitor cluster
     required property bool active
-    /// A function that gives the seqs in view.
-    required property var wanted
 
     /// By seq: the message as GET /find shows it.
     property var found: ({})
@@ -20,12 +18,7 @@ QtObject {
         cluster: root.cluster
         route: "findMessages"
 
-        onAnswered: {
-            const found = {};
-            for (const message of root.call.answer.messages ?? [])
-                found[message.seq] = message;
-            root.found = found;
-        }
+        onAnswered: root.take(root.call.answer)
     }
     readonly property Timer looks: Timer {
         interval: 250
@@ -33,19 +26,29 @@ QtObject {
         running: root.active
         triggeredOnStart: true
 
-        onTriggered: root.look()
+        onTriggered: root.due()
     }
 
-    /// For `wanted`: the seqs of the rows that a ListView shows, which are `step` high.
-    function inView(list: var, step: real): var {
+    /// The owner answers with look() or lookAt().
+    signal due
+
+    function take(answer: var): void {
+        const found = {};
+        for (const message of answer.messages ?? [])
+            found[message.seq] = message;
+        root.found = found;
+    }
+
+    /// The rows that a ListView shows, which are `step` high and have a `seq`.
+    function lookAt(list: var, step: real): void {
         const seqs = [];
         for (let y = list.contentY; y < list.contentY + list.height + step; y += step)
             seqs.push(list.itemAt(1, y)?.seq);
-        return seqs;
+        root.look(seqs);
     }
 
-    function look(): void {
-        const seqs = root.wanted().filter(seq => seq > 0).slice(0, 100).join(",");
+    function look(inView: var): void {
+        const seqs = inView.filter(seq => seq > 0).slice(0, 100).join(",");
         const waitedMs = Date.now() - root.askedMs;
         // Nodes of release 1.0 lack the route, and a token may lack the right.
         const isRefused = root.call.status >= 400 && root.call.status < 500;

@@ -35,9 +35,7 @@ ColumnLayout {
 
         cluster: root.cluster
         active: deliveries.active
-        wanted: () => Array.from({
-                length: deliveries.count
-            }, (none, row) => deliveries.get(row).seq)
+        onDue: jobs.look([...Array(deliveries.count).keys()].map(row => deliveries.get(row).seq))
     }
 
     Label {

@@ -13,9 +13,9 @@ RowLayout {
 
     required property OpenQueue queue
     required property FailedJobs jobs
+    required property bool retries
 
     readonly property string error: reviveAll.error || removeAll.error
-    readonly property bool retries: root.jobs.jobState === "retrying"
     readonly property bool all: root.jobs.selected === 0 && root.jobs.group < 0 && root.jobs.search === ""
     readonly property double count: root.all && !root.retries ? (root.queue.facts.dead ?? 0) : root.jobs.selected || root.jobs.count
     readonly property bool usable: root.count > 0 && (root.all || root.jobs.known) && !root.queue.batch.busy && !reviveAll.busy && !removeAll.busy

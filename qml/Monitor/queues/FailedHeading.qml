@@ -10,10 +10,10 @@ ColumnLayout {
     id: root
 
     required property FailedJobs jobs
+    required property bool retries
     /// The number of dead jobs in the queue.
     required property double dead
 
-    readonly property bool retries: root.jobs.jobState === "retrying"
     readonly property string about: {
         if (root.jobs.selected > 0)
             return qsTr("%1 of %2 selected").arg(Format.count(root.jobs.selected)).arg(Format.count(root.jobs.count));

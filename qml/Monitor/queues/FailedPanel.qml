@@ -73,7 +73,8 @@ ColumnLayout {
 
         active: list.visible
         cluster: root.queue.cluster
-        wanted: () => ids.inView(list, Theme.control)
+
+        onDue: ids.lookAt(list, Theme.control)
     }
     Connections {
         function onJobsChanged(): void {
@@ -87,6 +88,7 @@ ColumnLayout {
 
         jobs: failed
         queue: root.queue
+        retries: root.retries
         visible: root.filled || (!root.retries && root.queue.facts.dead > 0) || failed.search !== ""
     }
     Notice {
@@ -139,6 +141,7 @@ ColumnLayout {
         FailedHeading {
             dead: root.queue.facts.dead ?? 0
             jobs: failed
+            retries: root.retries
             visible: root.filled
         }
         TableList {

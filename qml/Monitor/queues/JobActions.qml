@@ -81,7 +81,7 @@ ColumnLayout {
 
     function askToCancel(): void {
         const wasDead = root.dead;
-        root.prepare("cancel", root.dead ? qsTr("Job #%1 is removed.") : qsTr("Job #%1 is cancelled."));
+        root.prepare("cancel", root.dead ? qsTr("Job #%1 is removed.") : root.jobState === "leased" ? qsTr("The worker of job #%1 is told to stop.") : qsTr("Job #%1 is cancelled."));
         root.shell.confirmationWanted({
             title: (root.dead ? qsTr("Remove 1 dead job, #%1?") : qsTr("Cancel 1 job, #%1?")).arg(Format.count(root.seq)),
             text: root.jobState === "leased" ? qsTr("Its worker is told to stop. If it succeeds all the same, the job is done.") : qsTr("No worker gets it any more. Its message stays in the log and in the inbox."),
