@@ -5,10 +5,12 @@
 pragma Singleton
 
 import QtQuick
-import Dsmsg.Ui
 
 QtObject {
     id: root
+
+    /// Theme, which sets this itself: Qt reports a cycle if two singletons import their own module.
+    property var theme
 
     /// State, as the API spells it: its severity (see Theme.severity) and its icon.
     readonly property var table: ({
@@ -47,11 +49,11 @@ QtObject {
 
     /// For a word, a figure, an icon, or a line of a chart.
     function ink(state: string): color {
-        return Theme.severity(root.severity(state));
+        return root.theme?.severity(root.severity(state)) ?? "transparent";
     }
 
     /// For what lies behind the ink.
     function paper(state: string): color {
-        return Theme.severitySoft(root.severity(state));
+        return root.theme?.severitySoft(root.severity(state)) ?? "transparent";
     }
 }

@@ -276,6 +276,12 @@ QtObject {
         value: root.tones.criticalInk
     }
 
+    readonly property Binding stateLook: Binding {
+        property: "theme"
+        target: StateLook
+        value: root
+    }
+
     // What Qt draws itself (tool tips, file dialogs, selections) follows.
     readonly property ApplicationPalette applied: ApplicationPalette {
         window: root.window
