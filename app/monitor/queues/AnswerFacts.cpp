@@ -29,8 +29,7 @@ void AnswerFacts::take()
         if (!facts.contains(QLatin1String(name)))
             continue;
         const QByteArray json = call_->text().toUtf8();
-        const client::JsonValue value =
-            client::JsonObject(client::JsonObject(json)[member_.toStdString()].raw)[name];
+        const JsonValue value = client::JsonObject(client::JsonObject(json)[member_.toStdString()].raw)[name];
         constexpr qsizetype wholeBytes = 1 << 20;
         facts.insert(QLatin1String(name), value.kind == JsonKind::String
                                               ? client::textOf(value)
