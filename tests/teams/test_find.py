@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""GET /find finds an id in every space, with the states of its jobs, as far as the token may see them."""
+"""GET /find finds an id in every space, and the states of jobs, as far as the token may see."""
 
 import json
 from urllib.parse import quote
@@ -74,4 +74,5 @@ class FindTest(TeamsTest):
         seqs = [self.root.send("big", f"big-{number}", payload="x" * 1_000_000)["seq"]
                 for number in range(10)]
         found = self.root.ok("GET", "/find?seqs=" + ",".join(map(str, seqs)))
-        self.assertEqual(([one["seq"] for one in found["messages"]], found["more"]), (seqs[:9], True))
+        self.assertEqual([one["seq"] for one in found["messages"]], seqs[:9])
+        self.assertTrue(found["more"])
