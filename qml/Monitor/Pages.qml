@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The table of pages: their names, icons, keys and files, in the order of the rail.
+// The table of pages: their names, icons, keys and files, in the order of the rail. The keys count down the rail: ten with Ctrl, the others
+// with Alt, because Shift turns a digit into another sign in each keyboard layout.
 import QtQml
 
 QtObject {
@@ -24,7 +25,7 @@ QtObject {
             about: qsTr("Queues and inboxes, and what waits in them")
             title: qsTr("Queues")
             iconName: "inbox"
-            keys: "Ctrl+0"
+            keys: "Ctrl+2"
             file: "queues/QueuesPage.qml"
             group: "work"
         },
@@ -42,7 +43,7 @@ QtObject {
             about: qsTr("The last value of each topic, and the connected clients")
             title: qsTr("Topics")
             iconName: "radio"
-            keys: "Ctrl+M"
+            keys: "Ctrl+4"
             file: "topics/TopicsPage.qml"
             group: "work"
         },
@@ -51,7 +52,7 @@ QtObject {
             about: qsTr("Send, templates, import, load")
             title: qsTr("Publish")
             iconName: "send"
-            keys: "Ctrl+4"
+            keys: "Ctrl+5"
             file: "publish/PublishPage.qml"
             group: "work"
         },
@@ -60,7 +61,7 @@ QtObject {
             about: qsTr("Every figure of every node")
             title: qsTr("Nodes")
             iconName: "server"
-            keys: "Ctrl+9"
+            keys: "Ctrl+6"
             file: "nodes/NodesPage.qml"
             group: "cluster"
         },
@@ -69,7 +70,7 @@ QtObject {
             about: qsTr("Leader, votes and logs, live and replayed")
             title: qsTr("Raft")
             iconName: "radar"
-            keys: "Ctrl+2"
+            keys: "Ctrl+7"
             file: "scope/RaftPage.qml"
             group: "cluster"
         },
@@ -78,7 +79,7 @@ QtObject {
             about: qsTr("Throughput, latency, lag and clocks over time")
             title: qsTr("Timeline")
             iconName: "activity"
-            keys: "Ctrl+5"
+            keys: "Ctrl+8"
             file: "timeline/TimelinePage.qml"
             group: "cluster"
         },
@@ -87,7 +88,7 @@ QtObject {
             about: qsTr("How well the clocks of the nodes agree")
             title: qsTr("Clocks")
             iconName: "clock"
-            keys: "Ctrl+6"
+            keys: "Ctrl+9"
             file: "clocks/ClocksPage.qml"
             group: "cluster"
         },
@@ -96,7 +97,7 @@ QtObject {
             about: qsTr("Messages that wait for delivery")
             title: qsTr("Ordering")
             iconName: "list-ordered"
-            keys: "Ctrl+7"
+            keys: "Ctrl+0"
             file: "ordering/OrderingPage.qml"
             group: "cluster"
         },
@@ -105,7 +106,7 @@ QtObject {
             about: qsTr("Inject faults and check the result")
             title: qsTr("Faults")
             iconName: "zap"
-            keys: "Ctrl+8"
+            keys: "Alt+1"
             file: "faults/FaultsPage.qml"
             group: "lab"
         },
@@ -114,7 +115,7 @@ QtObject {
             about: qsTr("Tokens, and what each of them allows")
             title: qsTr("Access")
             iconName: "shield-check"
-            keys: "Ctrl+T"
+            keys: "Alt+2"
             file: "access/AccessPage.qml"
         },
         PageEntry {
@@ -122,7 +123,7 @@ QtObject {
             about: qsTr("Retention, backup and disk space")
             title: qsTr("Storage")
             iconName: "hard-drive"
-            keys: "Ctrl+D"
+            keys: "Alt+3"
             file: "storage/StoragePage.qml"
         },
         PageEntry {

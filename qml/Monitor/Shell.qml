@@ -6,7 +6,7 @@ import QtQml
 QtObject {
     id: root
 
-    /// "overview", "raft", "messages", "publish", "timeline", "clocks", "ordering", "faults", "nodes", "queues", "access", "storage", "topics", "settings"
+    /// A name from Pages.qml.
     property string page: "overview"
     /// What the drawer on the right shows: "", "node", "peer", "event", "bridge", "message", "job", and the thing itself.
     property string selectedKind: ""

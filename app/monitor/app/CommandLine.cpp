@@ -39,8 +39,8 @@ void describe(QCommandLineParser& parser)
         "file");
     add("embedded", words("Start a cluster of 1, 3 or 5 nodes inside this program and connect to it."), "n");
     add("page",
-        words("Open this page: overview, raft, messages, publish, timeline, clocks, ordering, faults, nodes, "
-              "queues, access, storage, topics, settings."),
+        words(
+            "Open this page: overview, queues, messages, topics, publish, nodes, raft, timeline, clocks, ordering, faults, access, storage, settings."),
         "name");
     add("theme", words("light, dark, contrast or system, for this run."), "name");
     add("language", words("en or de, for this run."), "code");
@@ -62,11 +62,11 @@ void describe(QCommandLineParser& parser)
 const QStringList& pageNames()
 {
     static const QStringList names{
-        QStringLiteral("overview"), QStringLiteral("raft"),     QStringLiteral("messages"),
-        QStringLiteral("publish"),  QStringLiteral("timeline"), QStringLiteral("clocks"),
-        QStringLiteral("ordering"), QStringLiteral("faults"),   QStringLiteral("nodes"),
-        QStringLiteral("queues"),   QStringLiteral("access"),   QStringLiteral("storage"),
-        QStringLiteral("topics"),   QStringLiteral("settings")};
+        QStringLiteral("overview"), QStringLiteral("queues"),   QStringLiteral("messages"),
+        QStringLiteral("topics"),   QStringLiteral("publish"),  QStringLiteral("nodes"),
+        QStringLiteral("raft"),     QStringLiteral("timeline"), QStringLiteral("clocks"),
+        QStringLiteral("ordering"), QStringLiteral("faults"),   QStringLiteral("access"),
+        QStringLiteral("storage"),  QStringLiteral("settings")};
     return names;
 }
 

@@ -31,11 +31,11 @@ void collect(QtMsgType type, const QMessageLogContext& context, const QString& t
         complaints().append(text);
 }
 
-const QStringList pages{QStringLiteral("overview"), QStringLiteral("raft"),     QStringLiteral("messages"),
-                        QStringLiteral("publish"),  QStringLiteral("timeline"), QStringLiteral("clocks"),
-                        QStringLiteral("ordering"), QStringLiteral("faults"),   QStringLiteral("nodes"),
-                        QStringLiteral("queues"),   QStringLiteral("access"),   QStringLiteral("storage"),
-                        QStringLiteral("topics"),   QStringLiteral("settings")};
+const QStringList pages{QStringLiteral("overview"), QStringLiteral("queues"),   QStringLiteral("messages"),
+                        QStringLiteral("topics"),   QStringLiteral("publish"),  QStringLiteral("nodes"),
+                        QStringLiteral("raft"),     QStringLiteral("timeline"), QStringLiteral("clocks"),
+                        QStringLiteral("ordering"), QStringLiteral("faults"),   QStringLiteral("access"),
+                        QStringLiteral("storage"),  QStringLiteral("settings")};
 
 bool inFlickable(const QQuickItem* item)
 {
@@ -220,18 +220,19 @@ private Q_SLOTS:
 
     void keysOpenPages_data()
     {
-        QTest::addColumn<int>("key");
+        QTest::addColumn<QString>("keys");
         QTest::addColumn<QString>("page");
-        const QByteArray keys("1234567890TDM,");
-        for (int row = 0; row < pages.size(); ++row)
-            QTest::newRow(qPrintable(pages[row])) << int(keys[row]) << pages[row];
+        for (int row = 0; row < pages.size() - 1; ++row)
+            QTest::newRow(qPrintable(pages[row]))
+                << QString::asprintf("%s+%d", row < 10 ? "Ctrl" : "Alt", (row + 1) % 10) << pages[row];
+        QTest::newRow("settings") << QStringLiteral("Ctrl+,") << pages.last();
     }
     void keysOpenPages()
     {
-        QFETCH(int, key);
+        QFETCH(QString, keys);
         QFETCH(QString, page);
         const qsizetype before = complaints().size();
-        QTest::keyClick(window_, static_cast<Qt::Key>(key), Qt::ControlModifier);
+        QTest::keySequence(window_, QKeySequence(keys));
         QCOMPARE(this->page(), page);
         QTRY_VERIFY(shown() != nullptr);
         QTRY_VERIFY(shown()->isVisible());

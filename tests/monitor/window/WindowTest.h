@@ -27,7 +27,7 @@ int runWindowTest(int argc, char** argv)
     return runWindowTest(argc, argv, [] { return std::make_unique<Test>(); });
 }
 
-/// Every page, by its name in Pages.qml.
+/// Every page, by its name in Pages.qml, in the order of the rail.
 const QStringList& pageNames();
 /// Starts the embedded cluster of the window and waits until it has a leader.
 bool startEmbedded(MonitorWindow& window, int nodes);
