@@ -197,7 +197,7 @@ constexpr Route routes[] = {
     {Method::Post, "/tokens/{name}/rotate", op::administerCluster, rotateToken, "Give a token a new secret",
      "body?: Rotation, 200: NewToken, 404 409: Refusal", rules::rotation},
     {Method::Get, "/cluster/hooks", op::observeCluster, listHooks, "List the hooks, with this node's counts",
-     "200: {...Ok, node_id: text, hooks: {...Hook, ...HookCounts}[]}"},
+     "query: HooksQuery, 200: {...Ok, node_id: text, hooks: {...Hook, ...HookCounts}[]}"},
     {Method::Post, "/cluster/hooks", op::administerCluster, createHook, "Set up an address for a source of webhooks",
      "body: HookWish, 200: {...Ok, ...Hook}, 409: Refusal", rules::hookCreation},
     {Method::Put, "/cluster/hooks/{name}", op::administerCluster, changeHook, "Change a hook, or rotate its secret",

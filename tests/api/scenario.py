@@ -279,6 +279,7 @@ def hooks(s: Session) -> None:
     s.ask("POST /hooks/desk", b"{}", 403)
     s.ask("POST /hooks/none", b"{}", 404)
     s.ask("GET /cluster/hooks")
+    s.ask("GET /cluster/hooks?name=desk")
     s.ask("DELETE /cluster/hooks/desk")
     s.ask("DELETE /cluster/hooks/desk", None, 404)
 

@@ -49,6 +49,26 @@ class HooksTest(HookTest):
             self.root.at_follower.ask("GET", "/metrics").text,
         )
 
+    def test_the_last_refusals_are_listed(self):
+        def refusals():
+            (hook,) = self.root.at_follower.ok("GET", "/cluster/hooks?name=refusing")["hooks"]
+            return [(one["times"], one["reason"]) for one in hook["refusals"]]
+
+        create_hook(self.root, "refusing", "stripe")
+        create_hook(self.root, "refusing-too", "stripe")
+        for _ in range(3):
+            deliver(self.source, "refusing", "stripe", "e", secret=OTHER_SECRET)
+            self.source.once("POST", "/hooks/refusing", {})
+        unsigned, forged = refusals()
+        self.assertEqual((unsigned[0], forged[0]), (3, 3))
+        self.assertIn("has no signature", unsigned[1])
+        self.assertIn("does not match", forged[1])
+        for days in range(1, 26):
+            headers = headers_of("stripe", "e", b"{}", age=86400 * days)
+            self.source.once("POST", "/hooks/refusing", b"{}", headers=headers)
+        self.assertEqual([times for times, _ in refusals()], [1] * 20)
+        self.assertNotIn("refusals", self.counts("refusing"))
+
     def test_no_byte_of_a_body_can_be_changed(self):
         for kind in KINDS:
             name, body = f"byte-{kind}", body_of(kind, "e")

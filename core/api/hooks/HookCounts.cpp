@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/api/hooks/HookCounts.h"
 
+#include <algorithm>
+
 #include "core/base/Cbor.h"
 #include "core/base/Hash.h"
 
@@ -36,9 +38,28 @@ void decodeHookCount(CborReader& reader, HookCount& count)
     if (!reader.skipNull())
         count.lastRefusal = {UnixTime(Duration(reader.integer())), std::string(reader.bytes()),
                              std::string(reader.bytes())};
+    if (count.lastRefusal)
+        count.recent = {*count.lastRefusal};
 }
 
 } // namespace
+
+/// Equal refusals share an entry, so that one source that retries does not push out the others.
+void HookCount::noteRefusal(Refused refusal)
+{
+    ++refused;
+    const auto same = std::ranges::find_if(recent, [&](const Refused& earlier) {
+        return earlier.address == refusal.address && earlier.reason == refusal.reason;
+    });
+    if (same != recent.end()) {
+        refusal.times += same->times;
+        recent.erase(same);
+    } else if (recent.size() == recentMax) {
+        recent.pop_back();
+    }
+    recent.insert(recent.begin(), refusal);
+    lastRefusal = std::move(refusal);
+}
 
 std::string HookCounts::encoded() const
 {

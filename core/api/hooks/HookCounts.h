@@ -7,6 +7,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "core/messaging/Access.h"
 
@@ -19,7 +20,11 @@ struct HookCount
         UnixTime at{};
         std::string address;
         std::string reason;
+        std::uint64_t times = 1; ///< from this address and for this reason; `at` is the last of them
     };
+    static constexpr std::size_t recentMax = 20;
+
+    void noteRefusal(Refused refusal);
 
     /// The refusals since the last request that was taken. It is not stored.
     struct Streak
@@ -38,6 +43,7 @@ struct HookCount
     std::optional<UnixTime> lastStored;
     std::optional<Refused> lastRefusal;
     Streak streak;
+    std::vector<Refused> recent; ///< the newest first; only lastRefusal outlasts a restart
 };
 
 class HookCounts

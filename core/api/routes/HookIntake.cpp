@@ -22,9 +22,8 @@ struct HookCall
 
     void noteRefusal(std::string reason) const
     {
-        HookCount& count = caller.services.countOf(*token);
-        ++count.refused;
-        count.lastRefusal = {caller.services.clock.wall(), caller.client.address(), std::move(reason)};
+        caller.services.countOf(*token).noteRefusal(
+            {caller.services.clock.wall(), caller.client.address(), std::move(reason)});
     }
 
     void refuse(const Refusal& refusal) const

@@ -40,6 +40,14 @@ void writeHookSettings(JsonWriter& json, const messaging::Token& token, UnixTime
         .field("overlap_ends", hook.previousEnds > now ? std::optional(hook.previousEnds) : std::nullopt);
 }
 
+JsonWriter& beginHookRefusal(JsonWriter& json, const HookCount::Refused& refusal)
+{
+    return json.beginObject()
+        .field("at", refusal.at)
+        .field("address", refusal.address)
+        .field("reason", refusal.reason);
+}
+
 void writeHookCount(JsonWriter& json, const HookCount& count)
 {
     json.field("stored", count.stored)
@@ -50,11 +58,7 @@ void writeHookCount(JsonWriter& json, const HookCount& count)
         .field("last_stored", count.lastStored)
         .key("last_refusal");
     if (const auto& last = count.lastRefusal)
-        json.beginObject()
-            .field("at", last->at)
-            .field("address", last->address)
-            .field("reason", last->reason)
-            .endObject();
+        beginHookRefusal(json, *last).endObject();
     else
         json.null();
 }
@@ -75,8 +79,12 @@ void orderHook(const Request& request, const Caller& caller, ChangeHook change)
 
 } // namespace
 
-void listHooks(const Request&, const Caller& caller)
+void listHooks(const Request& request, const Caller& caller)
 {
+    const auto query = Query::parse(request.query, caller.limits().queryPairsMax);
+    if (!query)
+        return caller.refuse({400, query.error().text});
+    const auto only = query->find("name");
     Response response;
     JsonWriter json(response.body);
     json.beginObject()
@@ -85,8 +93,17 @@ void listHooks(const Request&, const Caller& caller)
         .key("hooks")
         .beginArray();
     for (const auto& [name, token] : caller.services.front.authenticator().access().hooks()) {
+        if (only && *only != token->hookName())
+            continue;
+        const HookCount& count = caller.services.countOf(*token);
         writeHookSettings(json.beginObject(), *token, caller.services.clock.wall());
-        writeHookCount(json, caller.services.countOf(*token));
+        writeHookCount(json, count);
+        if (only) {
+            json.key("refusals").beginArray();
+            for (const HookCount::Refused& refusal : count.recent)
+                beginHookRefusal(json, refusal).field("times", refusal.times).endObject();
+            json.endArray();
+        }
         json.endObject();
     }
     json.endArray().endObject();

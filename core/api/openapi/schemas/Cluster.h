@@ -33,7 +33,9 @@ HookChange = exactly{...HookChangeOptions, ...GivenHook?}
 Hook = {name path to id_space: text, ...ShownHook, created: num, overlap_ends: num|null}
 HookCounts = {stored repeated refused: int "on this node", last_stored: num|null,
     without_id without_key: int "deliveries with nothing at id_from, or at key_from",
-    last_refusal: {at: num, address reason: text}|null}
+    last_refusal: {at: num, address reason: text}|null,
+    refusals?: {at: num, address reason: text, times: int}[] "with name: the last 20 that differ in address or reason, the newest first"}
+HooksQuery = {name?: text "only this hook, and with its refusals"}
 RevokeQuery = {open?: bool "revoke even the last token, which opens the cluster to everybody"}
 Identity = {open: bool, name: text|null, ...Terms, cluster_id: text}
 
