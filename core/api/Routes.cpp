@@ -75,7 +75,7 @@ constexpr Route routes[] = {
     {Method::Get, "/queues", op::listQueues, listQueues, "List the queues with their counts",
      "query: QueuesQuery, 200: Queues, 409: Refusal", rules::queues},
     {Method::Get, "/endpoints", op::inspectEndpoint, listEndpoints, "The receivers of webhooks, by name",
-     "query: {...Limit, prefix? after?: text}, 200: {...Ok, endpoints: EndpointStatus[], count: int, next: text|null}, 409: Refusal"},
+     "query: EndpointsQuery, 200: {...Ok, endpoints: EndpointStatus[], count: int, next: text|null}, 409: Refusal"},
     {Method::Post, "/endpoints", op::manageEndpoint, createEndpoint, "Create a receiver of webhooks",
      "body: NewEndpoint, 200: EndpointWithSecret, 409: Refusal"},
     {Method::Get, "/endpoints/{name}", op::inspectEndpoint, showEndpoint, "Show the settings, counts and health of an endpoint",

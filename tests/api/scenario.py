@@ -243,6 +243,7 @@ def endpoints(s: Session) -> None:
     result = {"lease": lease, "do": "done", "answer": {"status": 200, "duration": 1, "body": "ok"}}
     s.ask("POST /queue/$endpoints/settle", {"results": [result]})
     s.ask("GET /endpoints?prefix=sh")
+    s.ask("GET /endpoints?search=ho&sort=worst&offset=0")
     s.ask("GET /endpoints?limit=0", None, 400)
     s.ask("POST /endpoints/shop/replay", {}, 400)
     for status in (200, 404):

@@ -61,6 +61,26 @@ class Customers(PoolTest):
                         ("DELETE", f"/queue/$endpoint%2F{self.name}")):
             self.assert_status(old.ask(*request), 403)
 
+    def test_a_list_is_searched_and_has_the_worst_first(self):
+        def names(query):
+            page = self.root.at_follower.ok("GET", "/endpoints?" + query)
+            return [one["name"] for one in page["endpoints"]]
+
+        for name, status in (("a.well", 200), ("b.failing", 500), ("c.gone", 410)):
+            self.create(name=name, filters=[f"{self.name}/{name}"])
+            self.send(name, name)
+            self.answer(self.take(), status)
+        self.assert_nothing_is_due()
+        await_that(lambda: names("sort=worst") == ["c.gone", "b.failing", "a.well"])
+        self.assertEqual(names("sort=worst&offset=1&limit=1"), ["b.failing"])
+        self.assertEqual(names("search=in"), ["b.failing"])  # not the "in" of $endpoint/
+        self.assertEqual(names("prefix=well"), [])
+        self.assert_status(self.root.ask("GET", "/endpoints?prefix=a&search=b"), 400)
+        watcher = self.cluster.token("watcher", "observe").at_follower
+        queues = watcher.ok("GET", "/queues?search=$endpoint/&sort=worst")["queues"]
+        self.assertEqual([one["endpoint"]["last_status"] for one in queues], [410, 500, 200])
+        self.assertNotIn("url", queues[0] | queues[0]["endpoint"])
+
     def test_a_revoked_token_gets_nothing_more(self):
         self.customer()
         self.root.ok("DELETE", "/tokens/" + self.name)

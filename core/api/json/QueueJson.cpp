@@ -58,6 +58,15 @@ void writeCounts(JsonWriter& json, const replica::QueueSummary& queue)
         .field("idle", queue.idle);
 }
 
+void writeHealth(JsonWriter& json, const replica::QueueSummary& queue)
+{
+    if (queue.rule.paused)
+        json.field("state", queue.rule.disabled.empty() ? "paused" : "disabled");
+    else
+        json.field("state", queue.health.failures > 0 ? "failing" : "active");
+    writeMembers(json, queue.health);
+}
+
 void writeAttempt(JsonWriter& json, const messaging::Attempt& attempt)
 {
     writeMembers(json, attempt);

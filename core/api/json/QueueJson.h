@@ -22,6 +22,8 @@ std::optional<Refusal> readJobName(const JsonValue& id, const JsonValue& idSpace
 
 // These write members into an object that is open.
 void writeCounts(JsonWriter& json, const replica::QueueSummary& queue);
+/// Only for the queue of an endpoint.
+void writeHealth(JsonWriter& json, const replica::QueueSummary& queue);
 void writeAttempt(JsonWriter& json, const messaging::Attempt& attempt);
 /// What a deliverer needs to post the job of an endpoint.
 void writeDestination(JsonWriter& json, const replica::LeasedMessage& leased, UnixTime now);

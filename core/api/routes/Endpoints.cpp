@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The routes that list, create, change and remove endpoints (ENDPOINTS.md). Each is a request about a queue.
+#include <functional>
+
 #include "core/api/json/QueueJson.h"
 #include "core/api/json/RecordJson.h"
 #include "core/api/json/RequestTables.h"
@@ -31,12 +33,8 @@ void writeEndpoint(JsonWriter& json, const std::string& queue, const messaging::
 void writeEndpointStatus(JsonWriter& json, const replica::QueueSummary& queue, UnixTime now)
 {
     writeEndpoint(json, queue.queue, queue.rule, now);
-    if (queue.rule.paused)
-        json.field("state", queue.rule.disabled.empty() ? "paused" : "disabled");
-    else
-        json.field("state", queue.health.failures > 0 ? "failing" : "active");
     writeCounts(json, queue);
-    writeMembers(json, queue.health);
+    writeHealth(json, queue);
 }
 
 std::optional<Refusal> readFixedHeaders(const JsonValue& json, std::vector<std::string>& headers)
@@ -93,7 +91,7 @@ void setEndpoint(const Request& request, const Caller& caller, replica::ChangeQu
 
 /// `write` adds the members of the answer.
 void inspectEndpoints(const Request& request, const Caller& caller, replica::ShowQueues asked,
-                      void (*write)(JsonWriter&, const replica::QueueReport&))
+                      const std::function<void(JsonWriter&, const replica::QueueReport&)>& write)
 {
     asked.onlyEndpoints = true;
     caller.administer(request, std::move(asked), [write](const replica::QueueReport& report) {
@@ -113,21 +111,27 @@ void listEndpoints(const Request& request, const Caller& caller)
     if (!query)
         return caller.refuse({400, query.error().text});
     replica::ShowQueues asked;
-    asked.search = queueOfEndpoint(query->find("prefix").value_or(""));
-    asked.after = queueOfEndpoint(query->find("after").value_or(""));
-    if (const auto refusal = readLimit(*query, caller.limits(), asked.limit))
+    if (const auto refusal = readListing(request, caller.limits(), asked))
         return caller.refuse(*refusal);
-    inspectEndpoints(
-        request, caller, std::move(asked), [](JsonWriter& json, const replica::QueueReport& report) {
-            std::optional<std::string_view> last;
-            json.key("endpoints").beginArray();
-            for (const replica::QueueSummary& queue : report.queues) {
-                writeEndpointStatus(json.beginObject(), queue, report.at);
-                json.endObject();
-                last = messaging::endpointNameOf(queue.queue);
-            }
-            json.endArray().field("count", report.matching).field("next", report.more ? last : std::nullopt);
-        });
+    if (!asked.search.empty() && query->find("prefix"))
+        return caller.refuse({400, "give prefix or search, but not both"});
+    if (asked.search.empty())
+        asked.search = queueOfEndpoint(query->find("prefix").value_or(""));
+    asked.after = queueOfEndpoint(asked.after);
+    const bool isByName = asked.sort == replica::ShowQueues::Sort::Name;
+    inspectEndpoints(request, caller, std::move(asked),
+                     [isByName](JsonWriter& json, const replica::QueueReport& report) {
+                         std::optional<std::string_view> last;
+                         json.key("endpoints").beginArray();
+                         for (const replica::QueueSummary& queue : report.queues) {
+                             writeEndpointStatus(json.beginObject(), queue, report.at);
+                             json.endObject();
+                             last = messaging::endpointNameOf(queue.queue);
+                         }
+                         json.endArray()
+                             .field("count", report.matching)
+                             .field("next", report.more && isByName ? last : std::nullopt);
+                     });
 }
 
 void showEndpoint(const Request& request, const Caller& caller)

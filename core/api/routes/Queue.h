@@ -70,6 +70,10 @@ inline std::optional<Refusal> readLimit(const Query& query, const HttpLimits& li
     return std::nullopt;
 }
 
+/// Reads how a list of queues or of endpoints is searched, sorted and paged.
+std::optional<Refusal> readListing(const Request& request, const HttpLimits& limits,
+                                   replica::ShowQueues& asked);
+
 /// The value of an enumeration whose name `text` is. `names` are in the order of its values.
 template <class Enum>
 std::optional<Enum> named(std::span<const std::string_view> names, std::string_view text)

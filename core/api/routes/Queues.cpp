@@ -27,6 +27,10 @@ void writeSummary(JsonWriter& json, const replica::QueueSummary& queue)
 {
     writeCounts(json.field("queue", queue.queue), queue);
     json.field("paused", queue.rule.paused);
+    if (!queue.rule.isEndpoint())
+        return;
+    writeHealth(json.key("endpoint").beginObject(), queue);
+    json.endObject();
 }
 
 void writeSums(JsonWriter& json, const replica::QueueReport& report)
@@ -86,6 +90,8 @@ std::optional<Refusal> readChange(const Request& request, const Caller& caller, 
     return refusal;
 }
 
+} // namespace
+
 std::optional<Refusal> readListing(const Request& request, const HttpLimits& limits,
                                    replica::ShowQueues& asked)
 {
@@ -113,8 +119,6 @@ std::optional<Refusal> readListing(const Request& request, const HttpLimits& lim
     asked.search = query->find("search").value_or("");
     return readLimit(*query, limits, asked.limit);
 }
-
-} // namespace
 
 void showQueue(const Request& request, const Caller& caller)
 {

@@ -29,6 +29,31 @@ std::pair<std::int64_t, std::int64_t> rankOf(const TrackedQueue& queue, ShowQueu
     return {};
 }
 
+/// No name of an endpoint contains endpointPrefix. So a `search` that has it is a prefix, and any other is a
+/// part of the name.
+bool isEndpointFound(std::string_view queue, std::string_view search)
+{
+    const std::string_view name = messaging::endpointNameOf(queue);
+    return !name.empty() &&
+           (search.starts_with(messaging::endpointPrefix) ? queue.starts_with(search)
+                                                          : name.find(search) != std::string_view::npos);
+}
+
+/// The age of a failing endpoint's jobs tells little, because they are delayed.
+void putAilingEndpointsFirst(std::vector<const TrackedQueue*>& queues, const messaging::JobLedger& ledger)
+{
+    const auto isDisabled = [&](const TrackedQueue* queue) {
+        return !ledger.find(queue->name)->rule.disabled.empty();
+    };
+    const auto isAiling = [&](const TrackedQueue* queue) {
+        const messaging::QueueHead* head = ledger.find(queue->name);
+        return head != nullptr && (!head->rule.disabled.empty() || head->health.failures > 0 ||
+                                   queue->count(JobStatus::Dead) > 0);
+    };
+    std::stable_partition(queues.begin(), std::stable_partition(queues.begin(), queues.end(), isAiling),
+                          isDisabled);
+}
+
 /// A message needs an id to travel between nodes.
 messaging::StoredMessage withOnly(Seq seq)
 {
@@ -248,7 +273,7 @@ Result<std::vector<const std::string*>> QueueInspector::listed(const ShowQueues&
     const auto isAsked = [&request](const std::string& name) {
         const Holder& holder = request.holder;
         if (request.onlyEndpoints)
-            return name.starts_with(request.search) &&
+            return isEndpointFound(name, request.search) &&
                    (!holder || holder->may(messaging::Act::Endpoint, messaging::endpointNameOf(name)));
         return name.find(request.search) != std::string::npos && (!holder || holder->mayList(name));
     };
@@ -299,6 +324,9 @@ Result<QueueInspector::Shown<ShowQueues>> QueueInspector::list(const ShowQueues&
     }
     std::ranges::stable_sort(found, {},
                              [&](const TrackedQueue* queue) { return rankOf(*queue, request.sort); });
+    if (request.sort == ShowQueues::Sort::Worst &&
+        (request.onlyEndpoints || request.search.starts_with(messaging::endpointPrefix)))
+        putAilingEndpointsFirst(found, queues_.ledger());
     std::size_t next = request.offset;
     for (; next < found.size() && report.queues.size() < request.limit; ++next) {
         auto one = summary(*found[next], request.detail);

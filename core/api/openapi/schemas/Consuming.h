@@ -48,7 +48,7 @@ Settled = {status: 'ok'|'partial', queue: text,
     messages?: Job[] "when the request has take", ...Release}
 LeaseLost = {status: 'lost', code reason message queue: text, results: SettledJob[], messages?: Job[], ...Release}
 
-QueueSummary = {queue: text, paused: bool, ...QueueCounts}
+QueueSummary = {queue: text, paused: bool, ...QueueCounts, endpoint?: EndpointState}
 QueueCounts = {ready leased delayed dead blocked: int,
     ready_counted: bool "false: the leader still reads a backlog, and the numbers are too low",
     oldest_age: num|null "seconds since the oldest ready, blocked or leased job became due",

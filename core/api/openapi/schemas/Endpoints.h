@@ -13,7 +13,11 @@ NewEndpoint = exactly{...EndpointCreationOptions, ...GivenEndpoint, ...FixedHead
 EndpointChange = exactly{...GivenEndpoint?, ...FixedHeaders, ...GivenEndpointRule?, ...EndpointChangeOptions}
 Endpoint = {name queue: text, ...ShownEndpoint, header_names: text[], overlap_ends: num|null, ...ShownEndpointRule}
 EndpointWithSecret = {...Ok, ...Endpoint, secret: text}
-EndpointStatus = {...Endpoint, state: 'active'|'failing'|'paused'|'disabled', ...QueueCounts, ...EndpointHealth}
+EndpointState = {state: 'active'|'failing'|'paused'|'disabled', ...EndpointHealth}
+EndpointStatus = {...Endpoint, ...QueueCounts, ...EndpointState}
+EndpointsQuery = {...Limit, prefix? after?: text, search?: text "a part of the name, instead of prefix",
+    sort?: 'name'|'worst'|'ready'|'dead' "worst: the disabled first, then those that fail or have dead events",
+    offset?: int "only the sort by name has a next"}
 Destination = {name url sign: text, secrets: text[] "the current one first", headers: map<text>, pass_headers: text[]}
 AttemptsQuery = {...Limit, after?: text "next of the page before", failed?: bool, ...JobName}
 EndpointAttempt = {seq: int, msg_id topic: text, id_space: text|null, state: JobState|'cancelled'|'done' "of the event, now",
