@@ -140,6 +140,7 @@ dsmsg_qml_module(dsmsg_pages URI Dsmsg.Monitor
     access/NewToken.qml
     access/RequestRow.qml
     access/RightRow.qml
+    access/SecretOnce.qml
     access/TokenChange.qml
     access/TokenLine.qml
     access/TokenList.qml

@@ -153,7 +153,7 @@ void Session::showToken(const QString& token)
 QString Session::saveToken(const QUrl& file, const QString& token) const
 {
     QSaveFile target(file.toLocalFile());
-    const QByteArray line = token.toLatin1() + '\n';
+    const QByteArray line = token.toUtf8() + '\n';
     if (target.open(QIODevice::WriteOnly) &&
         target.setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner) &&
         target.write(line) == line.size() && target.commit())
