@@ -133,6 +133,11 @@ void ClusterMonitor::setTarget()
         if (!target && answers(*node) && node->mayBeRead())
             target = node;
     }
+    // A node that refuses its status to a customer's token still answers about the customer's endpoints.
+    for (NodeState* node : nodes_.nodes()) {
+        if (!target && node->link() == NodeState::Link::Unauthorised && !requests_.access().token.isEmpty())
+            target = node;
+    }
     if (target == target_)
         return;
     target_ = target;
