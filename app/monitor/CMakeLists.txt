@@ -144,6 +144,10 @@ dsmsg_qml_module(dsmsg_model URI Dsmsg.Model
     queues/PolledRows.cpp queues/PolledRows.h
     queues/QueueText.cpp queues/QueueText.h
     queues/Reasons.cpp queues/Reasons.h
+    # webhooks: hooks, endpoints and their attempts
+    webhooks/HookRows.cpp webhooks/HookRows.h
+    webhooks/HookSources.cpp webhooks/HookSources.h
+    webhooks/PageRows.cpp webhooks/PageRows.h
     # outages, and whether the work is being done
     cluster/Outages.cpp cluster/Outages.h
     work/WorkConcerns.cpp work/WorkConcerns.h

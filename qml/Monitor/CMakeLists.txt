@@ -163,6 +163,32 @@ dsmsg_qml_module(dsmsg_pages URI Dsmsg.Monitor
     topics/TopicTree.qml
     topics/TopicsPage.qml
     topics/TopicsPanel.qml
+    # webhooks
+    webhooks/AttemptDrawer.qml
+    webhooks/AttemptEvent.qml
+    webhooks/AttemptTable.qml
+    webhooks/CellLine.qml
+    webhooks/CellTable.qml
+    webhooks/EndpointForm.qml
+    webhooks/EndpointHeader.qml
+    webhooks/EndpointTable.qml
+    webhooks/EndpointTerms.qml
+    webhooks/EndpointView.qml
+    webhooks/FormField.qml
+    webhooks/HookForm.qml
+    webhooks/HookHeader.qml
+    webhooks/HookQueue.qml
+    webhooks/HookTable.qml
+    webhooks/HookView.qml
+    webhooks/RefusalList.qml
+    webhooks/ReplayForm.qml
+    webhooks/RequestForm.qml
+    webhooks/RotationForm.qml
+    webhooks/TestForm.qml
+    webhooks/WebhookDesk.qml
+    webhooks/WebhookLists.qml
+    webhooks/WebhookWords.qml
+    webhooks/WebhooksPage.qml
     # settings
     settings/AboutPanel.qml
     settings/BehaviourPanel.qml

@@ -18,7 +18,9 @@ FocusScope {
     readonly property ClusterMonitor cluster: root.session.cluster
     readonly property bool needsCluster: root.pages.entry(root.shell.page).needsCluster
     readonly property bool welcoming: root.needsCluster && root.cluster.state === ClusterMonitor.NotConnected
-    readonly property bool inTrouble: root.needsCluster && !root.welcoming && !root.cluster.connected && !root.mends
+    readonly property bool inTrouble: root.needsCluster && !root.welcoming && !root.cluster.connected && !root.mends && !(root.customer && root.shell.page === "webhooks")
+    /// The nodes refuse their status to the token, but show it its endpoints.
+    readonly property bool customer: root.cluster.state === ClusterMonitor.Unauthorised && root.cluster.identity.customer
     /// Who has killed every node of the local cluster starts them again where that was done.
     readonly property bool mends: root.session.embedded.running && root.shell.page === "faults"
     readonly property bool pageShown: !root.welcoming && !root.inTrouble
@@ -32,6 +34,11 @@ FocusScope {
                 return place.page;
         }
         return null;
+    }
+
+    onCustomerChanged: {
+        if (root.customer)
+            root.shell.goTo("webhooks", {});
     }
 
     Repeater {

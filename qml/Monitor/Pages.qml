@@ -30,11 +30,20 @@ QtObject {
             group: "work"
         },
         PageEntry {
+            name: "webhooks"
+            about: qsTr("Hooks and endpoints: refusals, attempts, replay")
+            title: qsTr("Webhooks")
+            iconName: "webhook"
+            keys: "Ctrl+3"
+            file: "webhooks/WebhooksPage.qml"
+            group: "work"
+        },
+        PageEntry {
             name: "messages"
             about: qsTr("Read, search and export the log")
             title: qsTr("Messages")
             iconName: "messages-square"
-            keys: "Ctrl+3"
+            keys: "Ctrl+4"
             file: "messages/MessagesPage.qml"
             group: "work"
         },
@@ -43,7 +52,7 @@ QtObject {
             about: qsTr("The last value of each topic, and the connected clients")
             title: qsTr("Topics")
             iconName: "radio"
-            keys: "Ctrl+4"
+            keys: "Ctrl+5"
             file: "topics/TopicsPage.qml"
             group: "work"
         },
@@ -52,7 +61,7 @@ QtObject {
             about: qsTr("Send, templates, import, load")
             title: qsTr("Publish")
             iconName: "send"
-            keys: "Ctrl+5"
+            keys: "Ctrl+6"
             file: "publish/PublishPage.qml"
             group: "work"
         },
@@ -61,7 +70,7 @@ QtObject {
             about: qsTr("Every figure of every node")
             title: qsTr("Nodes")
             iconName: "server"
-            keys: "Ctrl+6"
+            keys: "Ctrl+7"
             file: "nodes/NodesPage.qml"
             group: "cluster"
         },
@@ -70,7 +79,7 @@ QtObject {
             about: qsTr("Leader, votes and logs, live and replayed")
             title: qsTr("Raft")
             iconName: "radar"
-            keys: "Ctrl+7"
+            keys: "Ctrl+8"
             file: "scope/RaftPage.qml"
             group: "cluster"
         },
@@ -79,7 +88,7 @@ QtObject {
             about: qsTr("Throughput, latency, lag and clocks over time")
             title: qsTr("Timeline")
             iconName: "activity"
-            keys: "Ctrl+8"
+            keys: "Ctrl+9"
             file: "timeline/TimelinePage.qml"
             group: "cluster"
         },
@@ -88,7 +97,7 @@ QtObject {
             about: qsTr("How well the clocks of the nodes agree")
             title: qsTr("Clocks")
             iconName: "clock"
-            keys: "Ctrl+9"
+            keys: "Ctrl+0"
             file: "clocks/ClocksPage.qml"
             group: "cluster"
         },
@@ -97,7 +106,7 @@ QtObject {
             about: qsTr("Messages that wait for delivery")
             title: qsTr("Ordering")
             iconName: "list-ordered"
-            keys: "Ctrl+0"
+            keys: "Alt+1"
             file: "ordering/OrderingPage.qml"
             group: "cluster"
         },
@@ -106,7 +115,7 @@ QtObject {
             about: qsTr("Inject faults and check the result")
             title: qsTr("Faults")
             iconName: "zap"
-            keys: "Alt+1"
+            keys: "Alt+2"
             file: "faults/FaultsPage.qml"
             group: "lab"
         },
@@ -115,7 +124,7 @@ QtObject {
             about: qsTr("Tokens, and what each of them allows")
             title: qsTr("Access")
             iconName: "shield-check"
-            keys: "Alt+2"
+            keys: "Alt+3"
             file: "access/AccessPage.qml"
         },
         PageEntry {
@@ -123,7 +132,7 @@ QtObject {
             about: qsTr("Retention, backup and disk space")
             title: qsTr("Storage")
             iconName: "hard-drive"
-            keys: "Alt+3"
+            keys: "Alt+4"
             file: "storage/StoragePage.qml"
         },
         PageEntry {

@@ -22,7 +22,7 @@ Item {
 
         height: parent.height
         // The overview says it larger, the welcome better.
-        visible: root.shell.page !== "overview" && root.session.cluster.state !== ClusterMonitor.NotConnected
+        visible: root.shell.page !== "overview" && root.session.cluster.state !== ClusterMonitor.NotConnected && !root.session.cluster.identity.customer
         width: Math.min(root.width, row.implicitWidth)
 
         KeepClear {

@@ -19,10 +19,12 @@ T.AbstractButton {
     readonly property NodeState source: root.cluster.leader ?? root.cluster.target
     readonly property bool paused: !root.cluster.autoRefresh && root.cluster.connected
     readonly property bool refused: root.cluster.state === ClusterMonitor.Unauthorised
-    readonly property string age: root.source ? root.source.ageText : ""
+    readonly property string age: root.source && !root.refused ? root.source.ageText : ""
     readonly property var look: {
         if (root.paused)
             return [qsTr("Paused"), "pause", Theme.textDim];
+        if (root.refused && root.cluster.identity.customer)
+            return [qsTr("Only endpoints"), "lock", Theme.textDim];
         switch (root.cluster.state) {
         case ClusterMonitor.NotConnected:
             return ["", "unplug", Theme.textDim];

@@ -18,6 +18,7 @@ FocusScope {
     readonly property bool open: root.shell.selectedKind !== ""
     readonly property var files: ({
             job: "../queues/JobDrawer.qml",
+            attempt: "../webhooks/AttemptDrawer.qml",
             node: "../nodes/NodeDrawer.qml",
             peer: "../nodes/PeerDrawer.qml",
             event: "../nodes/EventDrawer.qml",
@@ -26,6 +27,7 @@ FocusScope {
         })
     readonly property var titles: ({
             job: qsTr("Job"),
+            attempt: qsTr("Attempt"),
             node: qsTr("Node"),
             peer: qsTr("Peer"),
             event: qsTr("Event"),

@@ -31,11 +31,11 @@ void collect(QtMsgType type, const QMessageLogContext& context, const QString& t
         complaints().append(text);
 }
 
-const QStringList pages{QStringLiteral("overview"), QStringLiteral("queues"),   QStringLiteral("messages"),
-                        QStringLiteral("topics"),   QStringLiteral("publish"),  QStringLiteral("nodes"),
-                        QStringLiteral("raft"),     QStringLiteral("timeline"), QStringLiteral("clocks"),
-                        QStringLiteral("ordering"), QStringLiteral("faults"),   QStringLiteral("access"),
-                        QStringLiteral("storage"),  QStringLiteral("settings")};
+const QStringList pages{QStringLiteral("overview"), QStringLiteral("queues"),   QStringLiteral("webhooks"),
+                        QStringLiteral("messages"), QStringLiteral("topics"),   QStringLiteral("publish"),
+                        QStringLiteral("nodes"),    QStringLiteral("raft"),     QStringLiteral("timeline"),
+                        QStringLiteral("clocks"),   QStringLiteral("ordering"), QStringLiteral("faults"),
+                        QStringLiteral("access"),   QStringLiteral("storage"),  QStringLiteral("settings")};
 
 bool inFlickable(const QQuickItem* item)
 {

@@ -5,6 +5,7 @@ dsmsg_test_support(dsmsg_window_test
   SOURCES GuiThreadMeter.cpp GuiThreadMeter.h
           QueuesWindow.cpp QueuesWindow.h
           Screen.cpp Screen.h
+          WebhooksWindow.cpp WebhooksWindow.h
           WindowTest.cpp WindowTest.h
   DEPENDS dsmsg_pictures dsmsg_modelplugin dsmsg_ui dsmsg_uiplugin dsmsg_pages dsmsg_pagesplugin dsmsg_process_cluster Qt6::Test)
 
@@ -25,6 +26,9 @@ dsmsg_test(monitor_queue_view SOURCES tst_queue_view.cpp DEPENDS dsmsg_window_te
 dsmsg_test(monitor_job_story SOURCES tst_job_story.cpp DEPENDS dsmsg_window_test LABELS monitor)
 dsmsg_test(monitor_queues_protected SOURCES tst_queues_protected.cpp DEPENDS dsmsg_window_test TIMEOUT 1200 LABELS monitor)
 set_tests_properties(monitor_queues_protected PROPERTIES RUN_SERIAL TRUE) # it bounds the time of a frame
+# webhooks
+dsmsg_test(monitor_hooks_page SOURCES tst_hooks_page.cpp DEPENDS dsmsg_window_test LABELS monitor)
+dsmsg_test(monitor_endpoints_page SOURCES tst_endpoints_page.cpp DEPENDS dsmsg_window_test NEEDS dsmsg-bridge TIMEOUT 600 LABELS monitor)
 # topics
 dsmsg_test(monitor_topics_page SOURCES tst_topics_page.cpp DEPENDS dsmsg_window_test LABELS monitor)
 # TLS and tokens

@@ -36,11 +36,11 @@ int runWindowTest(int argc, char** argv, const std::function<std::unique_ptr<QOb
 const QStringList& pageNames()
 {
     static const QStringList names{
-        QStringLiteral("overview"), QStringLiteral("queues"),   QStringLiteral("messages"),
-        QStringLiteral("topics"),   QStringLiteral("publish"),  QStringLiteral("nodes"),
-        QStringLiteral("raft"),     QStringLiteral("timeline"), QStringLiteral("clocks"),
-        QStringLiteral("ordering"), QStringLiteral("faults"),   QStringLiteral("access"),
-        QStringLiteral("storage"),  QStringLiteral("settings")};
+        QStringLiteral("overview"), QStringLiteral("queues"),   QStringLiteral("webhooks"),
+        QStringLiteral("messages"), QStringLiteral("topics"),   QStringLiteral("publish"),
+        QStringLiteral("nodes"),    QStringLiteral("raft"),     QStringLiteral("timeline"),
+        QStringLiteral("clocks"),   QStringLiteral("ordering"), QStringLiteral("faults"),
+        QStringLiteral("access"),   QStringLiteral("storage"),  QStringLiteral("settings")};
     return names;
 }
 

@@ -158,7 +158,7 @@ private Q_SLOTS:
     void thePaletteFindsQueuesAndInboxes()
     {
         for (const auto& [typed, hint, opened] :
-             {std::tuple(u"webh"_s, u"81 ready, 9 dead"_s, u"Resume"_s),
+             {std::tuple(u"tenant.319"_s, u"0 ready, 0 dead"_s, u"Activity"_s),
               std::tuple(u"zoe"_s, u"77 unread"_s, u"Skip all unread"_s)}) {
             page_->open(u"{'show':'worst'}"_s);
             page_->screen().press(Qt::Key_K, Qt::ControlModifier);
