@@ -12,6 +12,7 @@ add_library(dsmsg_pictures STATIC
   Scenes.cpp Scenes.h
   Screenshots.cpp Screenshots.h
   ShopQueues.cpp ShopQueues.h
+  ShopWebhooks.cpp ShopWebhooks.h
   Strangers.cpp Strangers.h
   Traffic.cpp Traffic.h
   WarningCatcher.cpp WarningCatcher.h)

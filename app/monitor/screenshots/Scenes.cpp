@@ -83,6 +83,21 @@ const QList<QueueScene>& queueScenes()
     return scenes;
 }
 
+const QList<QueueScene>& webhookScenes()
+{
+    const auto view = [](const char* name, const char* caption, const char* what, const char* which) {
+        Scene scene = page("webhooks", caption, fewRows);
+        scene.name = QLatin1String(name);
+        return QueueScene{scene, {{QLatin1String(what), QLatin1String(which)}}};
+    };
+    static const QList<QueueScene> scenes{
+        view("webhooks-hooks", "Hooks, those that refuse first", "show", "hooks"),
+        view("webhooks-hook", "One hook: its address, counts and refusals", "hook", "bounces"),
+        view("webhooks-endpoints", "Endpoints, the worst first", "show", "endpoints"),
+        view("webhooks-endpoint", "One endpoint: each attempt with its answer", "endpoint", "bakery")};
+    return scenes;
+}
+
 const QList<Scene>& emptyScenes()
 {
     static const QList<Scene> scenes{empty("overview", "Overview of a cluster without a message"),

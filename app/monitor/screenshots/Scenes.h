@@ -22,7 +22,7 @@ struct Scene
     double blankMax = 0.5;   ///< part of the page that may be one empty area
 };
 
-/// A view of the page of queues, and the arguments that open it.
+/// A view of the page of queues or of webhooks, and the arguments that open it.
 struct QueueScene
 {
     Scene scene;
@@ -48,6 +48,8 @@ const QList<Look>& allLooks();
 const QList<Scene>& pageScenes();
 /// Those of ShopQueues.
 const QList<QueueScene>& queueScenes();
+/// Those of ShopWebhooks.
+const QList<QueueScene>& webhookScenes();
 /// Those of a cluster that has no message yet.
 const QList<Scene>& emptyScenes();
 

@@ -16,6 +16,7 @@
 #include "app/monitor/screenshots/PictureCheck.h"
 #include "app/monitor/screenshots/Scenes.h"
 #include "app/monitor/screenshots/ShopQueues.h"
+#include "app/monitor/screenshots/ShopWebhooks.h"
 #include "app/monitor/screenshots/Strangers.h"
 #include "app/monitor/screenshots/Traffic.h"
 #include "app/monitor/screenshots/WarningCatcher.h"
@@ -58,6 +59,7 @@ private:
     void showLastMinute(); ///< of the timeline; there is no more yet
     void drawers();
     void queues();
+    void webhooks();
     void partly();
     void silence();
     void down();
@@ -98,6 +100,7 @@ int Photographer::run()
     pages();
     drawers();
     queues();
+    webhooks();
     partly();
     silence();
     down();
@@ -268,6 +271,22 @@ void Photographer::queues()
         take(scene);
     }
     window_.deselect();
+    if (shop && !shop->error().isEmpty())
+        problems_.append(shop->error());
+}
+
+void Photographer::webhooks()
+{
+    std::optional<ShopWebhooks> shop;
+    for (const auto& [scene, arguments] : webhookScenes()) {
+        if (!wantsAny({scene}))
+            continue;
+        if (!shop)
+            shop.emplace(cluster());
+        window_.goTo(scene.page, arguments);
+        window_.settle(pagePatience);
+        take(scene);
+    }
     if (shop && !shop->error().isEmpty())
         problems_.append(shop->error());
 }
