@@ -15,7 +15,8 @@ Item {
 
     /// The path of the request, which tells two buttons apart.
     readonly property string path: {
-        const found = root.text.slice(-2000).match(/(?:https?:\/\/[^\/'"\s,]+|\$node)(\/[^'"\s?;]+)/);
+        // The last address of the line: a body before it may have one too.
+        const found = root.text.slice(-2000).match(/^[\s\S]*(?:https?:\/\/[^\/'"\s,]+|\$node)(\/[^'"\s?;]+)/);
         return found ? found[1] : "";
     }
     readonly property string words: root.text.includes("curl") ? qsTr("Copy as curl %1").arg(root.path) : qsTr("Copy as a command")
