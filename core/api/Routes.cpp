@@ -118,6 +118,8 @@ constexpr Route routes[] = {
      "body: exactly{id: text}, 200: {...Ok, closed: bool}"},
     {Method::Get, "/mqtt/closed", op::listClients, listClosedClients, "Why this node has last closed or refused MQTT clients",
      "query: {...Limit, id?: text}, 200: {...Ok, node_id: text, clients: Incident[], matching: int}"},
+    {Method::Post, "/mqtt/publish", op::publish, publishMqtt, "Publish up to 1000 messages with a QoS, without retaining them",
+     "body: exactly{messages: RetainedDraft[]}, 200: {...Ok, stored: int}, 409: Refusal"},
     {Method::Get, "/retained", op::read, listRetained, "The retained messages of MQTT, by topic",
      "query: RetainedQuery, 200: {...Ok, messages: Message[], next: text|null}"},
     {Method::Post, "/retained", op::publish, setRetained, "Publish up to 1000 retained messages",

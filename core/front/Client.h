@@ -134,9 +134,14 @@ public:
     Outcome<std::unique_ptr<Session>> openSession(messaging::steps::Connect connect,
                                                   std::optional<replica::Draft> will,
                                                   const std::shared_ptr<SessionListener>& listener) const;
-    /// For a protocol without sessions: opens a clean session, publishes the messages as retained, and closes
-    /// it. That ends another session of the same id (sessions/BriefSession.cpp).
-    void withBriefSession(const std::string& clientId, std::vector<replica::Draft> retained,
+    enum class Retain
+    {
+        No,
+        Yes
+    };
+    /// For a protocol without sessions: opens a clean session, publishes the messages, and closes it. That
+    /// ends another session of the same id (sessions/BriefSession.cpp).
+    void withBriefSession(const std::string& clientId, std::vector<replica::Draft> drafts, Retain retain,
                           Then<Done> then) const;
     /// Why the client may not subscribe to the filter; none: it may. With `all` it must be allowed to read
     /// every match; without, it gets the matches that it may read.

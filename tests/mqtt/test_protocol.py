@@ -69,6 +69,18 @@ class ProtocolTest(MqttTest):
         rest = self.root.ok("GET", f"/retained?filter=kept/%23&from={first['next']}")
         self.assertEqual([one["payload"] for one in first["messages"] + rest["messages"]], [6, 4])
 
+    def test_http_publishes_with_a_qos_and_leaves_the_retained_value(self):
+        self.root.ok("POST", "/retained", {"messages": [{"topic": "told/a", "text": "kept"}]})
+        reader = self.device(1)
+        reader.subscribe("told/a", options=2)
+        self.assertEqual(reader.message()[:4], ("told/a", b"kept", 1, True))
+        for qos, text in enumerate(("on", "", "21.50")):
+            message = {"topic": "told/a", "text": text, "qos": qos}
+            self.root.at(qos).ok("POST", "/mqtt/publish", {"messages": [message]})
+            self.assertEqual(reader.message()[:4], ("told/a", text.encode(), qos, False))
+        (kept,) = self.root.ok("GET", "/retained?filter=told/a")["messages"]
+        self.assertEqual(kept["payload"]["text"], "kept")
+
     def test_many_retained_values_and_many_filters(self):
         writer = self.device(0, version=4)
         topics = [f"many/{n:04}/state" for n in range(3000)]

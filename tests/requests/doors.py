@@ -52,7 +52,7 @@ def is_allowed(request):
         return False
     if request.operation.name == "GET /retained":
         return caller.may_read_all(_name_in(request.query, "filter", "#") or "#")
-    if request.operation.path == "/retained":
+    if request.operation.path in ("/retained", "/mqtt/publish"):
         listed = request.body.get("messages") if isinstance(request.body, dict) else [request.query]
         return all(caller.may_send(_name_in(one, "topic", ""), "unknown")
                    for one in (listed if isinstance(listed, list) else []) if isinstance(one, dict))

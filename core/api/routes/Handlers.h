@@ -37,6 +37,7 @@ void listUsers(const Request& request, const Caller& caller);
 void changeUsers(const Request& request, const Caller& caller);
 
 // Retaining.cpp
+void publishMqtt(const Request& request, const Caller& caller);
 void setRetained(const Request& request, const Caller& caller);
 void clearRetained(const Request& request, const Caller& caller);
 

@@ -99,9 +99,9 @@ void deleteSession(const Request& request, const Caller& caller)
         if (page.sessions.empty())
             return caller.refuse({404, "there is no session of this client id; see dsmsg mqtt sessions"});
         caller.services.broker.dismiss(client);
-        caller.client.withBriefSession(client, {}, caller.then([caller](front::Done) {
-            caller.answer({.body = R"({"status":"ok"})"});
-        }));
+        caller.client.withBriefSession(
+            client, {}, front::Client::Retain::No,
+            caller.then([caller](front::Done) { caller.answer({.body = R"({"status":"ok"})"}); }));
     };
     caller.client.catchUp(caller.then(
         [caller, id, end](front::Done) { caller.client.ask(replica::FindSessions{id}, caller.then(end)); }));

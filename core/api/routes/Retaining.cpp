@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The routes that set and clear retained messages (MQTT.md).
+// The routes that publish as an MQTT client does, and that set and clear retained messages (MQTT.md).
 #include "core/api/json/DraftReader.h"
 #include "core/api/json/RecordJson.h"
 #include "core/api/routes/Handlers.h"
@@ -13,20 +13,23 @@ namespace dsmsg::api {
 
 namespace {
 
-constexpr std::size_t retainedPerRequest = 1000;
+using Retain = front::Client::Retain;
 
-std::optional<Refusal> makeRetained(const mqtt::Publish& publish, replica::Draft& draft,
-                                    std::string_view client = {})
+constexpr std::size_t publishedPerRequest = 1000;
+
+std::optional<Refusal> makePublished(const mqtt::Publish& publish, replica::Draft& draft,
+                                     std::string_view client = {})
 {
     const std::string_view topic = publish.topic;
     if (!mqtt::isTopicName(topic) || topic == messaging::everybody ||
-        (topic.starts_with(mqtt::systemPrefix) && !publish.payload.empty()))
+        (topic.starts_with(mqtt::systemPrefix) && !(publish.retain && publish.payload.empty())))
         return Refusal{400, "topic must be one to which an MQTT client can publish, without + or #"};
     draft = mqtt::draftOf(publish, topic, client.empty() ? "(http)" : client);
     return std::nullopt;
 }
 
-std::optional<Refusal> readRetained(std::string_view object, const HttpLimits& limits, replica::Draft& draft)
+std::optional<Refusal> readPublished(std::string_view object, const HttpLimits& limits, Retain retain,
+                                     replica::Draft& draft)
 {
     constexpr std::array<std::string_view, 6> names{"topic", "text", "base64", "qos", "ttl", "headers"};
     std::array<JsonValue, names.size()> values;
@@ -63,13 +66,14 @@ std::optional<Refusal> readRetained(std::string_view object, const HttpLimits& l
         client = header.first == "mqtt-client" ? header.second : client;
         return header.first == "mqtt-client" || header.first == "mqtt-qos" || header.first == "mqtt-retain";
     });
-    refusal = makeRetained({topic, payload, 0, std::uint8_t(qos), true}, draft, client);
+    refusal = makePublished({topic, payload, 0, std::uint8_t(qos), retain == Retain::Yes}, draft, client);
     draft.ttl = further.ttl;
     std::ranges::move(further.headers, std::back_inserter(draft.headers));
     return refusal;
 }
 
-void retain(const Caller& caller, const std::optional<Refusal>& refusal, std::vector<replica::Draft> drafts)
+void publishDrafts(const Caller& caller, const std::optional<Refusal>& refusal,
+                   std::vector<replica::Draft> drafts, Retain retain)
 {
     if (refusal)
         return caller.refuse(*refusal);
@@ -78,20 +82,31 @@ void retain(const Caller& caller, const std::optional<Refusal>& refusal, std::ve
         JsonWriter(response.body).beginObject().field("status", "ok").field("stored", count).endObject();
         return response;
     };
-    caller.client.withBriefSession("http-" + newUuid(), std::move(drafts), caller.answerWith(render));
+    caller.client.withBriefSession("http-" + newUuid(), std::move(drafts), retain, caller.answerWith(render));
 }
 
-} // namespace
-
-void setRetained(const Request& request, const Caller& caller)
+void publishList(const Request& request, const Caller& caller, Retain retain)
 {
     std::vector<replica::Draft> drafts;
     auto refusal = changeRefusal(request, caller);
     if (!refusal)
-        refusal = readList(
-            request.body, caller.limits(), "messages", retainedPerRequest,
-            [&](std::string_view one) { return readRetained(one, caller.limits(), drafts.emplace_back()); });
-    retain(caller, refusal, std::move(drafts));
+        refusal = readList(request.body, caller.limits(), "messages", publishedPerRequest,
+                           [&](std::string_view one) {
+                               return readPublished(one, caller.limits(), retain, drafts.emplace_back());
+                           });
+    publishDrafts(caller, refusal, std::move(drafts), retain);
+}
+
+} // namespace
+
+void publishMqtt(const Request& request, const Caller& caller)
+{
+    publishList(request, caller, Retain::No);
+}
+
+void setRetained(const Request& request, const Caller& caller)
+{
+    publishList(request, caller, Retain::Yes);
 }
 
 void clearRetained(const Request& request, const Caller& caller)
@@ -100,8 +115,8 @@ void clearRetained(const Request& request, const Caller& caller)
     std::vector<replica::Draft> drafts(1);
     auto refusal = changeRefusal(request, caller, parameters);
     if (const auto query = Query::parse(request.query, caller.limits().queryPairsMax); !refusal)
-        refusal = makeRetained({query->find("topic").value_or(""), {}, 0, 1, true}, drafts.front());
-    retain(caller, refusal, std::move(drafts));
+        refusal = makePublished({query->find("topic").value_or(""), {}, 0, 1, true}, drafts.front());
+    publishDrafts(caller, refusal, std::move(drafts), Retain::Yes);
 }
 
 } // namespace dsmsg::api

@@ -40,10 +40,10 @@ struct BriefSession final : SessionListener
 
 } // namespace
 
-void Client::withBriefSession(const std::string& clientId, std::vector<replica::Draft> retained,
+void Client::withBriefSession(const std::string& clientId, std::vector<replica::Draft> drafts, Retain retain,
                               Then<Done> then) const
 {
-    for (replica::Draft& draft : retained) {
+    for (replica::Draft& draft : drafts) {
         draft.sender = messaging::unnamedSender;
         if (auto failure = noted(admitDraft(front_.limits_, *principal_, draft)))
             return then(std::move(*failure));
@@ -58,9 +58,9 @@ void Client::withBriefSession(const std::string& clientId, std::vector<replica::
         return then(std::move(*failure));
     brief->session = std::get<0>(std::move(opened));
     brief->then = std::move(then);
-    brief->awaited += retained.size();
-    for (replica::Draft& draft : retained) {
-        const auto step = brief->session->publish(std::move(draft), {true});
+    brief->awaited += drafts.size();
+    for (replica::Draft& draft : drafts) {
+        const auto step = brief->session->publish(std::move(draft), {retain == Retain::Yes});
         if (const auto* failure = std::get_if<Failure>(&step)) {
             brief->end(*failure);
             break;

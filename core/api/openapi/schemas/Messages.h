@@ -82,7 +82,7 @@ Messages = {messages: Message[], next_after?: int|null "for the next page; absen
     ...Notices?}
 Synced = {messages: Message[], has_more: bool, next_since: int}
 RetainedQuery = {filter?: text "without it: #", from?: text "the next of the page before", ...Limit}
-RetainedDraft = exactly{topic: text, text? base64?: text "the payload; an empty one clears the topic",
+RetainedDraft = exactly{topic: text, text? base64?: text "the payload; an empty one clears a retained topic",
     qos?: int "default: 1", ttl?: num, headers?: map<text>}
 Session = {id user: text, connected: bool, offline_since expires: num|null, filters: text[] "of a lasting session",
     backlog: int "messages of QoS 1 and 2 that await it", backlog_complete: bool "false: there may be more"}
