@@ -100,6 +100,12 @@ std::optional<ClientView> Broker::view(front::ConnectionId connection) const
     return found && found->hasJoined() ? std::optional(found->view()) : std::nullopt;
 }
 
+std::vector<std::string> Broker::subscriptionsOf(front::ConnectionId connection, std::size_t most) const
+{
+    const ConnectionPtr found = find(connection);
+    return found ? found->subscriptions(most) : std::vector<std::string>();
+}
+
 void Broker::warn(const std::string& kind, const std::string& text)
 {
     if (warnings_.met(kind, front_.clock().now()))

@@ -65,6 +65,8 @@ public:
     BrokerCounts counts() const;
     /// None: that connection has no MQTT session.
     std::optional<ClientView> view(front::ConnectionId connection) const;
+    /// The first `most` of that client's subscriptions.
+    std::vector<std::string> subscriptionsOf(front::ConnectionId connection, std::size_t most) const;
 
 private:
     friend class Connection;

@@ -43,6 +43,16 @@ ClientView Connection::view() const
             inflow_.cursor(broker_.tail())};
 }
 
+std::vector<std::string> Connection::subscriptions(std::size_t most) const
+{
+    std::vector<std::string> names = shares_.names();
+    names.resize(std::min(names.size(), most));
+    for (auto one = inflow_.interests().begin(); one != inflow_.interests().end() && names.size() < most;
+         ++one)
+        names.push_back(one->first);
+    return names;
+}
+
 std::string Connection::name() const
 {
     return (clientId_.empty() ? "An MQTT client" : "The MQTT client \"" + clientId_ + '"') +

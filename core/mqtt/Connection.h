@@ -27,6 +27,7 @@ public:
     bool hasJoined() const { return state_ == State::Joining || state_ == State::Connected; }
     bool isPausing() const { return isPausing_; }
     ClientView view() const;
+    std::vector<std::string> subscriptions(std::size_t most) const;
 
     // --- from the wire (Connection.cpp) ---
     std::string_view protocol() const override { return "mqtt"; }

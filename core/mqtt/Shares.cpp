@@ -12,6 +12,15 @@ constexpr std::chrono::seconds takeWait{30};
 
 } // namespace
 
+std::vector<std::string> Shares::names() const
+{
+    std::vector<std::string> names;
+    names.reserve(shares_.size());
+    for (const auto& [name, share] : shares_)
+        names.push_back(name);
+    return names;
+}
+
 void Shares::subscribe(const messaging::Subscription& subscription)
 {
     shares_[subscription.name].subscription = subscription;

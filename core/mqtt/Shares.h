@@ -16,6 +16,7 @@ class Shares
 {
 public:
     std::size_t size() const { return shares_.size(); }
+    std::vector<std::string> names() const;
     void subscribe(const messaging::Subscription& subscription);
     /// Called when the subscription's queue exists.
     void confirm(const std::string& name);

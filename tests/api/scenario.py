@@ -89,6 +89,7 @@ def streams(s: Session) -> None:
     s.ask("GET /clients?search=http&limit=1")
     s.ask("POST /retained", {"messages": [{"topic": "lamp", "text": "on"}]})
     s.ask("DELETE /retained?topic=lamp")
+    s.ask("POST /mqtt/publish", {"messages": [{"topic": "lamp", "text": "off", "qos": 0}]})
     with open_session(s.node.port, "lamp", s.cluster.token):
         s.ask("POST /mqtt/close", {"id": "nobody"})
         s.ask("GET /mqtt/sessions")

@@ -22,7 +22,7 @@ _NOT_AUDITED = {
     *RAFT, "POST /send", "POST /send/batch", "POST /replicate", "POST /in/{recipient}",
     "POST /queue/{name}/take", "POST /queue/{name}/settle", "POST /inbox/{recipient}/ack",
     "PUT /bridges/{name}", "POST /sync", "POST /ticket", "POST /time/sync", "POST /time/correct",
-    "POST /cluster/retention/preview", "POST /retained",
+    "POST /cluster/retention/preview", "POST /retained", "POST /mqtt/publish",
 }
 _REFUSALS_AT_ONCE = 10  # per token; the audit records further refusals later
 

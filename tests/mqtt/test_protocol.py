@@ -235,3 +235,16 @@ class ProtocolTest(MqttTest):
             [("mqtt", "5", 2, True)],
         )
         self.assertGreater(listed["counts"]["http"], 0)
+        self.assertEqual(listed["clients"][0]["subscriptions"], ["a", "b"])
+
+    def test_clients_and_their_incidents_come_in_pages(self):
+        names = [f"paged-{number}" for number in range(3)]
+        for name in names:
+            self.device(1, name, version=4).publish("all", "")
+        node = self.root.at(1)
+        first = node.ok("GET", "/clients?search=paged&limit=2")
+        rest = node.ok("GET", f"/clients?search=paged&limit=2&after={first['next']}")
+        self.assertEqual([one["client_id"] for one in first["clients"] + rest["clients"]], names)
+        self.assertEqual((rest["next"], rest["matching"]), (None, 3))
+        incidents = node.ok("GET", "/mqtt/closed?limit=3")["clients"]
+        self.assertEqual(node.ok("GET", "/mqtt/closed?limit=2&offset=1")["clients"], incidents[1:])

@@ -87,7 +87,7 @@ _READING = (
 )
 _SENDING = (
     "POST /send", "POST /send/batch", "POST /replicate", "POST /in/{recipient}", "frame pub",
-    "POST /retained", "DELETE /retained",
+    "POST /retained", "DELETE /retained", "POST /mqtt/publish",
 )
 
 

@@ -17,7 +17,8 @@ from tour import Call, Target, calls, own_target, routes
 FLOW_OF_MESSAGES = {
     "POST /send", "POST /send/batch", "POST /replicate", "POST /in/{recipient}",
     "POST /queue/{name}/take", "POST /queue/{name}/settle", "POST /inbox/{recipient}/ack",
-    "PUT /bridges/{name}", "POST /request_vote", "POST /append_entries", "POST /retained"}
+    "PUT /bridges/{name}", "POST /request_vote", "POST /append_entries", "POST /retained",
+    "POST /mqtt/publish"}
 READS = {"POST /sync", "POST /ticket", "POST /time/correct", "POST /time/sync",
          "POST /cluster/retention/preview"}
 REFUSALS_AT_ONCE = 10

@@ -59,6 +59,7 @@ def _samples(to: Target) -> dict[str, list[Any]]:
         "GET /find": [f"id={to.msg_id}", f"id=@{to.id_space}/{to.msg_id}", f"seqs={to.seq}"],
         "GET /retained": ["", f"filter={to.name}"],
         "POST /retained": [{"messages": [{"topic": to.name, "text": "1"}]}],
+        "POST /mqtt/publish": [{"messages": [{"topic": to.name, "text": "1"}]}],
         "DELETE /retained": [f"topic={to.name}"],
         "POST /mqtt/users": [{"users": [{"name": to.name, "login": "certificate"}]}],
         "POST /mqtt/close": [{"id": to.name}],

@@ -41,8 +41,9 @@ Response retainedResponse(const Caller& caller, const messaging::RetainedPage& p
 }
 
 void writeClient(JsonWriter& json, const front::ConnectionView& connection,
-                 const std::optional<mqtt::ClientView>& session)
+                 const std::optional<mqtt::ClientView>& session, const mqtt::Broker& broker)
 {
+    constexpr std::size_t subscriptionsMax = 20;
     json.beginObject()
         .field("protocol", connection.protocol)
         .field("address", connection.address)
@@ -57,6 +58,10 @@ void writeClient(JsonWriter& json, const front::ConnectionView& connection,
             .field("lasting", session->lasts)
             .field("filters", session->filters)
             .field("cursor", session->cursor);
+        json.key("subscriptions").beginArray();
+        for (const std::string& name : broker.subscriptionsOf(connection.id, subscriptionsMax))
+            json.value(name);
+        json.endArray();
     }
     json.endObject();
 }
@@ -103,6 +108,9 @@ void listClients(const Request& request, const Caller& caller)
     if (!query)
         return;
     const std::string_view search = query->find("search").value_or("");
+    const auto after = decodeCounter(query->find("after").value_or("0"));
+    if (!after)
+        return caller.refuse({400, "after must be the next of the page before"});
     Response response;
     JsonWriter json(response.body);
     json.beginObject()
@@ -113,6 +121,8 @@ void listClients(const Request& request, const Caller& caller)
     std::map<std::string_view, std::uint64_t> counts{
         {"http", 0}, {"events", 0}, {"websocket", 0}, {"mqtt", 0}};
     std::size_t matching = 0;
+    std::size_t following = 0;
+    front::ConnectionId last = 0;
     std::vector<front::ConnectionView> connections = caller.services.server->connections();
     std::ranges::move(caller.services.mqttServer.connections(), std::back_inserter(connections));
     std::ranges::sort(connections, {}, &front::ConnectionView::id); // the oldest first
@@ -122,10 +132,14 @@ void listClients(const Request& request, const Caller& caller)
         const bool matches = connection.address.find(search) != std::string::npos ||
                              connection.protocol == search ||
                              (session && session->id.find(search) != std::string::npos);
-        if (matches && matching++ < limit)
-            writeClient(json, connection, session);
+        matching += matches ? 1 : 0;
+        if (!matches || connection.id <= *after || following++ >= limit)
+            continue;
+        writeClient(json, connection, session, caller.services.broker);
+        last = connection.id;
     }
-    json.endArray().field("matching", matching).key("counts").beginObject();
+    json.endArray().field("next", following > limit ? std::optional(std::to_string(last)) : std::nullopt);
+    json.field("matching", matching).key("counts").beginObject();
     for (const auto& [protocol, count] : counts)
         json.field(protocol, count);
     json.endObject().endObject();

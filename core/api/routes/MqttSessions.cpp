@@ -134,6 +134,9 @@ void listClosedClients(const Request& request, const Caller& caller)
     if (!query)
         return;
     const auto id = query->find("id");
+    const auto offset = decodeCounter(query->find("offset").value_or("0"));
+    if (!offset)
+        return caller.refuse({400, "offset must be a whole number, 0 or more"});
     std::size_t matching = 0;
     Response response;
     JsonWriter json(response.body);
@@ -143,7 +146,7 @@ void listClosedClients(const Request& request, const Caller& caller)
         .key("clients")
         .beginArray();
     for (const mqtt::Incident& one : caller.services.broker.incidents().all()) {
-        if (one.client != id.value_or(one.client) || matching++ >= limit)
+        if (one.client != id.value_or(one.client) || matching++ < *offset || matching - *offset > limit)
             continue;
         json.beginObject().field("id", one.client).field("user", one.user).field("address", one.address);
         json.field("at", one.at).field("what", one.kind).field("reason", one.reason);

@@ -87,9 +87,10 @@ RetainedDraft = exactly{topic: text, text? base64?: text "the payload; an empty 
 Session = {id user: text, connected: bool, offline_since expires: num|null, filters: text[] "of a lasting session",
     backlog: int "messages of QoS 1 and 2 that await it", backlog_complete: bool "false: there may be more"}
 Incident = {id user address reason: text, at: num, what: 'refused'|'closed'|'left'|'dropped', count: int}
-Clients = {...Ok, node_id: text, matching: int, counts: map<int>,
+Clients = {...Ok, node_id: text, matching: int, counts: map<int>, next: text|null,
     clients: {protocol: 'http'|'events'|'websocket'|'mqtt', address: text, tls: bool, client_id? version?: text,
-        token?: text|null, websocket? lasting?: bool, filters? cursor?: int}[]}
+        token?: text|null, websocket? lasting?: bool, filters? cursor?: int,
+        subscriptions?: text[] "the first 20"}[]}
 Removed = {...Ok, seq: int, already_removed: bool}
 
 Subscription = {after?: int|text "a seq, s:SEQ or d:DELIVERY_SEQ; without it: from now on", ...Filter}
