@@ -38,7 +38,9 @@ QByteArray jsonOf(const QVariant& body)
     return QJsonDocument(QJsonObject::fromVariantMap(body.toMap())).toJson(QJsonDocument::Compact);
 }
 
-QString errorOf(const client::HttpReply& reply)
+} // namespace
+
+QString ApiCall::errorOf(const client::HttpReply& reply)
 {
     const QString where = reply.url.authority();
     if (reply.status == 0)
@@ -48,8 +50,6 @@ QString errorOf(const client::HttpReply& reply)
         return ApiCall::tr("%1 says: %2 (HTTP %3)").arg(where, reason).arg(reply.status);
     return ApiCall::tr("%1 answered with HTTP %2.").arg(where).arg(reply.status);
 }
-
-} // namespace
 
 ApiCall::ApiCall(QObject* parent)
     : QObject(parent)

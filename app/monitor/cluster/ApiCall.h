@@ -56,6 +56,9 @@ public:
     explicit ApiCall(QObject* parent = nullptr);
     ~ApiCall() override;
 
+    /// What happened to a request that has failed, in words; any thread.
+    static QString errorOf(const client::HttpReply& reply);
+
     Q_INVOKABLE void run();
     Q_INVOKABLE void cancel();
     Q_INVOKABLE void clear(); ///< forgets the answer
