@@ -156,6 +156,16 @@ dsmsg_qml_module(dsmsg_model URI Dsmsg.Model
     work/WorkVerdict.cpp work/WorkVerdict.h
     work/WorkView.cpp work/WorkView.h
     work/WorkWatch.cpp work/WorkWatch.h
+    # topics: their last values and histories, and the devices
+    topics/DeviceRows.cpp topics/DeviceRows.h
+    topics/Devices.cpp topics/Devices.h
+    topics/FollowedRows.cpp topics/FollowedRows.h
+    topics/RetainedBranch.cpp topics/RetainedBranch.h
+    topics/TopicHistory.cpp topics/TopicHistory.h
+    topics/TopicRows.cpp topics/TopicRows.h topics/TopicReading.cpp
+    topics/TopicTree.cpp topics/TopicTree.h
+    topics/TopicValue.cpp topics/TopicValue.h
+    topics/ValueText.cpp topics/ValueText.h
   IMPORTS Dsmsg.Ui
   DEPENDS dsmsg_ui dsmsg_client dsmsg_drafts dsmsg_server dsmsg_soak Qt6::DBus Qt6::QuickControls2 Qt6::Widgets)
 # messages read JSON without changing it

@@ -157,12 +157,18 @@ dsmsg_qml_module(dsmsg_pages URI Dsmsg.Monitor
     storage/RuleLine.qml
     storage/RulesPanel.qml
     storage/StoragePage.qml
-    topics/ClientsPanel.qml
-    topics/NodeClients.qml
+    topics/DeviceDetail.qml
+    topics/DeviceLine.qml
+    topics/DevicesView.qml
+    topics/HistoryLine.qml
+    topics/PublishPopover.qml
+    topics/TopicPanel.qml
+    topics/TopicPlot.qml
     topics/TopicRow.qml
-    topics/TopicTree.qml
+    topics/TopicWords.qml
     topics/TopicsPage.qml
     topics/TopicsPanel.qml
+    topics/ValueView.qml
     # webhooks
     webhooks/AttemptDrawer.qml
     webhooks/AttemptEvent.qml

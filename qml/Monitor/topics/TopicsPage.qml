@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The tree of topics with their last values, beside the clients that are connected.
+// The tree of topics beside the one that is open, or the table of devices.
 import QtQuick
 import QtQuick.Layouts
 import Dsmsg.Model
@@ -13,32 +13,164 @@ Page {
     required property Session session
     required property Shell shell
 
-    /// For screenshots: the first answer has arrived.
-    readonly property bool settled: topics.settled
+    readonly property ClusterMonitor cluster: root.session.cluster
+    readonly property bool showsDevices: tabs.currentIndex === 1
+    /// Whether a level of the tree is open. Its topic may be "".
+    property bool opened: false
+    property string topic: ""
+    /// For screenshots: the arguments are applied.
+    readonly property bool settled: !soon.running
 
-    subtitle: qsTr("The last value of each topic, and the connected clients.")
+    function open(topic: string): void {
+        root.topic = topic;
+        root.opened = true;
+    }
+
+    /// From another page: {topic}, {show: "devices"} or {show: "devices", device}.
+    function takeArguments(): void {
+        const given = root.shell.pageArguments;
+        if (root.shell.page !== "topics" || (given?.topic ?? given?.show) === undefined)
+            return;
+        root.shell.pageArguments = {};
+        tabs.currentIndex = given.show === "devices" ? 1 : 0;
+        if (given.topic !== undefined) {
+            tree.find(given.topic);
+            root.open(given.topic);
+        } else if (root.showsDevices) {
+            (devices.item as DevicesView).show(given.device);
+        }
+    }
+
+    function askToDelete(branch: string, count: int, error: string): void {
+        if (error !== "" || count === 0) {
+            root.shell.noticeWanted(error || qsTr("This branch has no retained value."), error === "" ? "" : "critical");
+            return;
+        }
+        root.shell.confirmationWanted({
+            title: qsTr("Delete %1 retained value(s)?", "", count).arg(Format.count(count)),
+            text: qsTr("They belong to \"%1\" and the topics below it. Subscribers get an empty message for each.").arg(Format.isolated(branch)),
+            action: qsTr("Delete"),
+            danger: true,
+            accept: () => retained.remove()
+        });
+    }
+
+    subtitle: root.showsDevices ? qsTr("The MQTT clients of all nodes, also those that are away or refused.") : qsTr("The last value of each topic, and its history.")
     title: qsTr("Topics")
 
+    actions: [
+        Segmented {
+            id: tabs
+
+            model: [qsTr("Topics"), qsTr("Devices")]
+            name: qsTr("Topics or devices")
+
+            onCurrentIndexChanged: {
+                if (devices.status === Loader.Null)
+                    devices.setSource(Qt.resolvedUrl("DevicesView.qml"), {
+                        cluster: root.cluster
+                    });
+            }
+        },
+        ActionButton {
+            id: publish
+
+            enabled: root.cluster.identity.sendRefusal === ""
+            iconName: "send"
+            kind: "primary"
+            text: qsTr("Publish…")
+            tip: root.cluster.identity.sendRefusal
+
+            onClicked: form.begin(root.opened ? root.topic : "", detail.shown, detail.shownText())
+        }
+    ]
+
+    Component.onCompleted: soon.restart()
+    Keys.onPressed: event => {
+        event.accepted = event.key === Qt.Key_Slash || event.matches(StandardKey.Find);
+        if (event.accepted && root.showsDevices)
+            (devices.item as DevicesView).focusSearch();
+        else if (event.accepted)
+            tree.focusSearch();
+    }
+
+    Connections {
+        function onConnectedAnew(): void {
+            root.opened = false;
+            root.topic = "";
+        }
+
+        target: root.cluster
+    }
+    Connections {
+        function onPageArgumentsChanged(): void {
+            soon.restart();
+        }
+
+        target: root.shell
+    }
+    // The shell sets the arguments first, and then the page that they are for.
+    Timer {
+        id: soon
+
+        interval: 0
+
+        onTriggered: root.takeArguments()
+    }
+    RetainedBranch {
+        id: retained
+
+        cluster: root.cluster
+
+        onCounted: (branch, count, error) => root.askToDelete(branch, count, error)
+        onRemoved: (count, error) => root.shell.noticeWanted((qsTr("%1 retained value(s) deleted.", "", count).arg(Format.count(count)) + " " + error).trim(), error === "" ? "good" : "critical")
+    }
+    PublishPopover {
+        id: form
+
+        cluster: root.cluster
+        parent: publish
+        x: publish.width - form.width
+        y: publish.height + Theme.s2
+    }
     RowLayout {
         Layout.fillHeight: true
         Layout.fillWidth: true
         spacing: Theme.s4
+        visible: !root.showsDevices
 
         TopicsPanel {
-            id: topics
+            id: tree
 
             Layout.fillHeight: true
             Layout.fillWidth: true
-            Layout.preferredWidth: 60
-            active: root.visible
-            cluster: root.session.cluster
+            Layout.preferredWidth: 52
+            cluster: root.cluster
+            opened: root.opened
+            topic: root.topic
+
+            onChosen: topic => root.open(topic)
         }
-        ClientsPanel {
+        TopicPanel {
+            id: detail
+
             Layout.fillHeight: true
             Layout.fillWidth: true
-            Layout.preferredWidth: 40
-            active: root.visible
-            cluster: root.session.cluster
+            Layout.preferredWidth: 48
+            cluster: root.cluster
+            deleting: retained.busy
+            topic: root.topic
+            visible: root.opened
+
+            onClosed: root.opened = false
+            onDeletionWanted: retained.count(root.topic)
         }
+    }
+    Loader {
+        id: devices
+
+        Layout.fillHeight: true
+        Layout.fillWidth: true
+        visible: root.showsDevices
     }
 }

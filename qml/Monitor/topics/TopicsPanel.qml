@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The topics that match a filter: those with a retained message, and those of the newest messages.
+// The tree of topics with their last values, its search, and what the tree leaves out.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -13,89 +13,159 @@ Panel {
     id: root
 
     required property ClusterMonitor cluster
-    property bool active: true
+    required property bool opened
+    /// The open one.
+    required property string topic
 
-    readonly property bool reads: root.active && root.cluster.identity.readRefusal === ""
-    readonly property bool settled: newest.status !== 0 || newest.error !== "" || !root.reads
-    readonly property var kept: retained.answer
-    readonly property var latest: newest.answer
-    property string filter: "#"
+    readonly property bool reads: root.visible && root.cluster.identity.readRefusal === ""
+    readonly property bool settled: rows.known || rows.error !== "" || !root.reads
+    readonly property var retention: rules.answer
+    readonly property var unstored: (root.retention.filter_rules ?? []).filter(rule => rule.unstored).map(rule => rule.filter)
+    readonly property string summary: {
+        const count = rows.found === rows.topics ? qsTr("%1 topic(s)", "", rows.topics).arg(Format.count(rows.topics)) : qsTr("%1 of %2 topics").arg(Format.count(rows.found)).arg(Format.count(rows.topics));
+        return !rows.known ? qsTr("%1, still reading…").arg(count) : rows.behind ? qsTr("%1, catching up with newer values…").arg(count) : count;
+    }
 
-    curl: retained.curl
-    iconName: "git-branch"
-    title: qsTr("Last values")
+    signal chosen(string topic)
 
-    onKeptChanged: tree.take(root.kept.messages ?? [], true)
-    onLatestChanged: tree.take(root.latest.messages ?? [], false)
+    function focusSearch(): void {
+        search.focusInput();
+    }
 
-    TopicTree {
-        id: tree
+    function find(text: string): void {
+        search.text = text;
+        rows.search = text;
+    }
+
+    Accessible.name: qsTr("Last values")
+    padding: Theme.s3
+
+    TopicRows {
+        id: rows
+
+        active: root.reads
+        cluster: root.cluster
+        firstSeen: Math.floor((list.contentY - list.originY) / Theme.row)
+        rowsSeen: Math.ceil(list.height / Theme.row) + 1
+        unstored: root.unstored
     }
     ApiCall {
-        id: retained
+        id: rules
 
         cluster: root.cluster
-        route: "listRetained"
-        query: ({
-                filter: root.filter,
-                limit: 1000
-            })
         repeatMs: root.reads ? 10000 : 0
+        route: "showRetention"
     }
-    ApiCall {
-        id: newest
+    TopicWords {
+        id: topicWords
+    }
+    RowLayout {
+        spacing: Theme.s1
 
-        cluster: root.cluster
-        route: "readMessages"
-        query: ({
-                filter: root.filter,
-                before: String(2 ** 53),
-                limit: 100
-            })
-        repeatMs: root.reads ? 1000 : 0
+        SearchField {
+            id: search
+
+            Layout.fillWidth: true
+            maximumLength: 256
+            name: qsTr("Search topics")
+            placeholder: qsTr("Part of a name, or a filter such as home/+/lamp")
+
+            onSearched: text => rows.search = text
+        }
+        IconButton {
+            iconName: "chevrons-down"
+            text: qsTr("Unfold all")
+
+            onClicked: rows.setAllFolded(false)
+        }
+        IconButton {
+            iconName: "chevrons-up"
+            text: qsTr("Fold all")
+
+            onClicked: rows.setAllFolded(true)
+        }
     }
     MissingRight {
         text: root.cluster.identity.readRefusal
-    }
-    SearchField {
-        Layout.fillWidth: true
-        error: newest.error
-        maximumLength: 256
-        placeholder: qsTr("Filter, such as home/+/lamp or home/#")
-
-        onSearched: text => {
-            root.filter = text || "#";
-            tree.clear();
-            retained.run();
-            newest.run();
-        }
     }
     TableList {
         id: list
 
         Accessible.name: qsTr("Topics")
-        model: tree.rows.length
-        visible: list.count > 0
+        model: rows
+        // A screen reader would still find a deleted value in a row that is kept for reuse.
+        reuseItems: false
+        visible: rows.count > 0
 
         delegate: TopicRow {
+            id: line
+
             required property int index
 
-            current: ListView.isCurrentItem && list.activeFocus
-            entry: tree.rows[index] ?? ({})
+            current: root.opened && line.topic === root.topic
+            keyed: ListView.isCurrentItem && list.activeFocus
             width: list.width
+            words: topicWords
 
-            onChosen: list.choose(index)
+            onChosen: list.choose(line.index)
+            onToggled: rows.setFolded(line.index, !line.folded)
         }
 
-        onChosen: row => tree.toggle(tree.rows[row].topic)
+        Keys.onLeftPressed: rows.setFolded(list.currentIndex, true)
+        Keys.onRightPressed: rows.setFolded(list.currentIndex, false)
+        onChosen: row => {
+            const level = rows.get(row);
+            root.chosen(level.topic);
+            if (!level.hasValue)
+                rows.setFolded(row, !level.folded);
+        }
+    }
+    EmptyState {
+        busy: root.reads && !rows.known
+        iconName: "radio"
+        text: !rows.known || rows.found > 0 ? "" : rows.search === "" ? qsTr("A topic appears here when something is published to it.") : qsTr("Search for a shorter part of the name.")
+        title: !rows.known || rows.found > 0 ? "" : rows.search === "" ? qsTr("No topics yet") : qsTr("No topic matches")
+        visible: rows.count === 0
+    }
+    // These are below the tree, so that it stays in place when they appear.
+    Notice {
+        severity: "critical"
+        text: qsTr("The values may be outdated. %1").arg(rows.error)
+        visible: rows.error !== ""
+    }
+    Notice {
+        severity: "warning"
+        text: qsTr("There are more topics than the tree can hold. Search with a filter, such as home/#.")
+        visible: rows.full
+    }
+    MissingRight {
+        text: rows.retainedRefusal === "" ? "" : qsTr("Old retained values may be missing, because the token reads only some topics. Search with a filter that it may read, such as home/#.")
     }
     Label {
-        Layout.fillHeight: list.count === 0
         Layout.fillWidth: true
-        kind: "dim"
-        text: list.count === 0 ? qsTr("No message matches. Topics appear here when something is published to them.") : tree.full || root.kept.next ? qsTr("There are more topics. A narrower filter shows them.") : retained.error
-        verticalAlignment: Text.AlignTop
-        visible: text !== ""
+        kind: "small"
+        maximumLineCount: 3
+        text: qsTr("Messages of QoS 0 without retain are not stored for %1, and do not show here.").arg(Format.isolated(root.unstored.join(", ")))
+        visible: root.unstored.length > 0
         wrapMode: Text.Wrap
+    }
+    RowLayout {
+        Label {
+            Layout.fillWidth: true
+            kind: "small"
+            text: further.visible ? qsTr("%1: the retained ones, and all since %2").arg(root.summary).arg(topicWords.moment(rows.readSince)) : root.summary
+            visible: root.reads
+            wrapMode: Text.Wrap
+        }
+        ActionButton {
+            id: further
+
+            implicitHeight: Theme.row
+            kind: "quiet"
+            text: qsTr("Read further back")
+            visible: rows.known && rows.readSince > 0
+
+            onClicked: rows.readFurther()
+        }
     }
 }
