@@ -6,6 +6,7 @@ dsmsg_test_support(dsmsg_window_test
           QueuesWindow.cpp QueuesWindow.h
           Screen.cpp Screen.h
           WebhooksWindow.cpp WebhooksWindow.h
+          TopicsWindow.cpp TopicsWindow.h
           WindowTest.cpp WindowTest.h
   DEPENDS dsmsg_pictures dsmsg_modelplugin dsmsg_ui dsmsg_uiplugin dsmsg_pages dsmsg_pagesplugin dsmsg_process_cluster Qt6::Test)
 
@@ -31,6 +32,11 @@ dsmsg_test(monitor_hooks_page SOURCES tst_hooks_page.cpp DEPENDS dsmsg_window_te
 dsmsg_test(monitor_endpoints_page SOURCES tst_endpoints_page.cpp DEPENDS dsmsg_window_test NEEDS dsmsg-bridge TIMEOUT 600 LABELS monitor)
 # topics
 dsmsg_test(monitor_topics_page SOURCES tst_topics_page.cpp DEPENDS dsmsg_window_test LABELS monitor)
+dsmsg_test(monitor_topics_truth SOURCES tst_topics_truth.cpp DEPENDS dsmsg_window_test LABELS monitor)
+dsmsg_test(monitor_topic_values SOURCES tst_topic_values.cpp DEPENDS dsmsg_window_test LABELS monitor)
+dsmsg_test(monitor_devices SOURCES tst_devices.cpp DEPENDS dsmsg_window_test LABELS monitor)
+dsmsg_test(monitor_topics_load SOURCES tst_topics_load.cpp DEPENDS dsmsg_window_test LABELS monitor)
+set_tests_properties(monitor_topics_load PROPERTIES RUN_SERIAL TRUE) # it bounds the time of an event
 # TLS and tokens
 dsmsg_test(monitor_protected SOURCES tst_protected.cpp DEPENDS dsmsg_window_test LABELS monitor)
 dsmsg_test(monitor_embedded_owner SOURCES tst_embedded_owner.cpp DEPENDS dsmsg_window_test LABELS monitor)
