@@ -60,6 +60,7 @@ void DeviceRows::forget()
     all_.clear();
     silentNodes_.clear();
     cut_ = false;
+    oldNodes_ = false;
     show();
 }
 
@@ -97,6 +98,8 @@ client::Call::Request DeviceRows::requestOf(const Source& source)
 
 DeviceRows::Page DeviceRows::readPage(const client::HttpReply& reply, const Source& source, Devices& devices)
 {
+    if (reply.status == 404)
+        return {{}, 0, {}, true};
     if (reply.status != 200)
         return {{}, 0, ApiCall::errorOf(reply)};
     const QJsonObject answer = QJsonDocument::fromJson(reply.body).object();
@@ -131,6 +134,7 @@ void DeviceRows::readNext(const std::shared_ptr<Reading>& reading)
         }
         if (!page.error.isEmpty() && !reading->silentNodes.contains(source.node))
             reading->silentNodes.append(source.node);
+        reading->oldNodes = reading->oldNodes || page.isMissing;
         source.next = page.next;
         source.entries = page.entries;
         const bool isCut = !page.next.isEmpty() && page.entries >= entriesMax;
@@ -148,6 +152,7 @@ void DeviceRows::finish(const std::shared_ptr<Reading>& reading)
         [this, reading](std::vector<DevicePtr> all) {
             all_.swap(all);
             cut_ = reading->cut;
+            oldNodes_ = reading->oldNodes;
             silentNodes_ = reading->silentNodes.join(QStringLiteral(", "));
             show();
             setError({});

@@ -24,6 +24,8 @@ class DeviceRows : public dsmsg::monitor::FollowedRows
         QVariantMap counts READ counts NOTIFY stateChanged) ///< by state, of those that the search finds
     Q_PROPERTY(bool cut READ cut NOTIFY stateChanged)       ///< a list has more than entriesMax entries
     Q_PROPERTY(QString silentNodes READ silentNodes NOTIFY stateChanged) ///< their clients are missing
+    /// A node lacks the lists of sessions and incidents.
+    Q_PROPERTY(bool oldNodes READ oldNodes NOTIFY stateChanged)
 
 public:
     static constexpr int entriesMax = 20'000;
@@ -35,6 +37,7 @@ public:
 
     QVariantMap counts() const { return counts_; }
     bool cut() const { return cut_; }
+    bool oldNodes() const { return oldNodes_; }
     QString silentNodes() const { return silentNodes_; }
 
 Q_SIGNALS:
@@ -62,6 +65,7 @@ private:
         Devices devices; ///< belongs to the thread of the requests while one is in flight
         QStringList silentNodes;
         bool cut = false;
+        bool oldNodes = false;
         QElapsedTimer time;
     };
     struct Page
@@ -69,6 +73,7 @@ private:
         QString next;
         int entries = 0;
         QString error;
+        bool isMissing = false; ///< the node has no such route
     };
 
     void begin() override;
@@ -86,6 +91,7 @@ private:
     QVariantMap counts_;
     QString silentNodes_;
     bool cut_ = false;
+    bool oldNodes_ = false;
 };
 
 } // namespace dsmsg::monitor

@@ -144,6 +144,10 @@ ColumnLayout {
         text: qsTr("Only the first 20 000 sessions, and as many clients of each node, are listed. Search for a whole client id to find another.")
         visible: rows.cut
     }
+    Notice {
+        text: qsTr("Nodes of version 1.0 list only their first 1000 connected clients. Upgrade them to see sessions and refusals.")
+        visible: rows.oldNodes
+    }
     DeviceDetail {
         Layout.fillWidth: true
         Layout.preferredHeight: 6 * Theme.row

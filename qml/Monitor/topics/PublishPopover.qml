@@ -86,7 +86,7 @@ Popover {
         }
         Notice {
             severity: "critical"
-            text: call.status === 404 ? qsTr("These nodes can publish only retained messages over HTTP. Upgrade them, or choose Retain.") : call.error
+            text: call.status === 404 || call.status === 405 ? qsTr("These nodes are too old to publish for the monitor. Upgrade them.") : call.error
             visible: text !== ""
         }
         RowLayout {
