@@ -84,6 +84,38 @@ private Q_SLOTS:
         QCOMPARE(watched.monitor.nodes()->count(), 3);
     }
 
+    void aRemovedMemberThatNeverRanIsForgotten()
+    {
+        QVERIFY(startCluster());
+        const int leader = cluster().awaitLeader();
+        const auto change = [&](const QByteArray& body) {
+            return cluster().client(leader).http().post("/cluster/members", body, test::sendPatience).status;
+        };
+        Watched watched(cluster().url(0));
+        const QByteArray url = cluster().url(cluster().reserve()).toUtf8();
+        QCOMPARE(change(QByteArray(R"({"id":"new","role":"learner","url":"URL"})").replace("URL", url)), 200);
+        QTRY_COMPARE(watched.monitor.nodes()->count(), 4);
+        QTRY_COMPARE(watched.monitor.state(), ClusterMonitor::Partly);
+        QCOMPARE(change(R"({"id":"new","action":"remove"})"), 200);
+        QTRY_COMPARE(watched.monitor.nodes()->count(), 3);
+        QTRY_VERIFY(live(watched.monitor));
+        QTRY_COMPARE(watched.monitor.severity(), ClusterMonitor::Good);
+    }
+
+    /// As in a profile from before the removal. While a member is missing, the address may be its own.
+    void aGivenAddressOfNoMemberIsForgottenWhenAllAnswer()
+    {
+        QVERIFY(startCluster());
+        const int leader = cluster().awaitLeader();
+        const int missing = cluster().othersThan(leader).front();
+        cluster().kill(missing);
+        Watched watched(cluster().url(leader) + u',' + cluster().url(cluster().reserve()));
+        QTRY_VERIFY(watched.monitor.leader() && watched.monitor.nodes()->count() == 4);
+        QVERIFY(cluster().restart(missing));
+        QTRY_COMPARE(watched.monitor.nodes()->count(), 3);
+        QTRY_VERIFY(live(watched.monitor));
+    }
+
     void aKilledLeaderIsMissedAndReplaced()
     {
         QVERIFY(startCluster());

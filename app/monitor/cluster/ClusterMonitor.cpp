@@ -51,8 +51,11 @@ void ClusterMonitor::connectWith(client::Access access, const QList<QUrl>& nodes
     secure_ = std::any_of(nodes.begin(), nodes.end(), isSecure);
     access.alwaysEncrypted = secure_;
     requests_.setAccess(access);
-    for (const QUrl& url : nodes)
+    given_.clear();
+    for (const QUrl& url : nodes) {
+        given_.append(url.authority());
         add(url);
+    }
     tick_.start();
     Q_EMIT connectedAnew();
     lookNow();

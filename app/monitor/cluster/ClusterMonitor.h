@@ -221,7 +221,7 @@ private:
     void drop(NodeState* node);
     void changeToTls(NodeState* node);
     void takeStatus(NodeClient& client, const QJsonObject& status);
-    void followPeers(const QJsonObject& status);
+    void followPeers(const NodeState& node, const QJsonObject& status);
     void dropFormerMembers(const NodeState& leader, const QJsonObject& status);
     bool isTwin(const NodeState& node, const QJsonObject& status) const;
     bool wasRestored(const NodeState& node, const QString& cluster) const;
@@ -246,6 +246,7 @@ private:
     NodeModel nodes_;
     EventModel events_;
     std::vector<std::unique_ptr<NodeClient>> clients_;
+    QStringList given_;             ///< hosts and ports of connectWith(); the others were named by nodes
     QList<QUrl> others_;            ///< see tryAlso()
     QHash<QString, QString> twins_; ///< addresses that lead to a node we have by another: to its id
     ClusterVerdict judged_;

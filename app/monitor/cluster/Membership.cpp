@@ -115,7 +115,7 @@ void ClusterMonitor::takeStatus(NodeClient& client, const QJsonObject& status)
     if (clusterId_.isEmpty() && !cluster.isEmpty())
         clusterId_ = cluster;
     node.takeStatus(status);
-    followPeers(status);
+    followPeers(node, status);
     // The picture may be older than this answer, and a node that has stopped names no peers.
     if (&node == picture_.leader && status[u"consensus"][u"role"].toString() == u"Leader")
         dropFormerMembers(node, status);
@@ -143,10 +143,12 @@ bool ClusterMonitor::isTwin(const NodeState& node, const QJsonObject& status) co
     });
 }
 
-void ClusterMonitor::followPeers(const QJsonObject& status)
+void ClusterMonitor::followPeers(const NodeState& node, const QJsonObject& status)
 {
     const QJsonObject links = status[u"peer_status"].toObject();
-    const QJsonArray peers = status[u"peers"].toArray();
+    // A follower that is behind may still name a member that has been removed.
+    const bool knowsBest = picture_.leader == nullptr || picture_.leader == &node;
+    const QJsonArray peers = knowsBest ? status[u"peers"].toArray() : QJsonArray();
     for (const QJsonValue& peer : peers) {
         // Known under another address, such as "localhost".
         if (!nodes_.byId(links[peer.toString()][u"id"].toString()))
@@ -156,20 +158,30 @@ void ClusterMonitor::followPeers(const QJsonObject& status)
         add(addressOf(status[u"consensus"][u"leader_url"].toString()));
 }
 
+/// A node that has never answered has no id, so only its address tells whether it is a member. An address
+/// that the user gave may also be the only way to a member. It stays until all members answer at other
+/// addresses.
 void ClusterMonitor::dropFormerMembers(const NodeState& leader, const QJsonObject& status)
 {
     QStringList members{leader.id()};
+    bool allAnswer = true;
     const QJsonObject links = status[u"peer_status"].toObject();
     for (auto link = links.begin(); link != links.end(); ++link) {
+        const NodeState* member = nodes_.byId(link.value()[u"id"].toString());
+        allAnswer = allAnswer && member != nullptr && member->answers();
         members.append(link.value()[u"id"].toString());
         members.append(QUrl(link.key()).authority());
     }
     const auto shown = nodes_.nodes();
     for (NodeState* node : shown) {
-        const bool judged = node->link() != NodeState::Link::WrongCluster &&
-                            node->link() != NodeState::Link::NotDsmsg && !node->id().isEmpty();
-        if (judged && node != &leader && !members.contains(node->id()) &&
-            !members.contains(node->url().authority()))
+        const bool hasId = !node->id().isEmpty();
+        if (node == &leader || (hasId && members.contains(node->id())) ||
+            members.contains(node->url().authority()))
+            continue;
+        const bool isStranger =
+            node->link() == NodeState::Link::WrongCluster || node->link() == NodeState::Link::NotDsmsg;
+        if (!given_.contains(node->url().authority()) || (hasId && !isStranger) ||
+            (allAnswer && node->link() == NodeState::Link::Down))
             drop(node);
     }
 }
