@@ -9,6 +9,7 @@ dsmsg_qml_module(dsmsg_ui URI Dsmsg.Ui
     Format.cpp Format.h
     Hatch.cpp Hatch.h
     Icon.cpp Icon.h
+    LayoutRepair.cpp LayoutRepair.h
     TextExcerpt.cpp TextExcerpt.h
     Typefaces.cpp Typefaces.h
     chart/ChartCursor.cpp chart/ChartCursor.h

@@ -103,6 +103,20 @@ bool scrollsSideways(const QQuickItem* item)
     return false;
 }
 
+QRectF rectInParent(const QQuickItem* item)
+{
+    return {item->position(), item->size()};
+}
+
+/// Its type, and the first text in it.
+QString describedItem(QQuickItem* item)
+{
+    for (const QQuickItem* part : visibleItems(item))
+        if (const QString text = part->property("text").toString(); isText(part) && !text.isEmpty())
+            return QStringLiteral("%1 '%2'").arg(nameOf(item), text);
+    return nameOf(item);
+}
+
 /// An opaque rectangle hides what was drawn before it.
 bool hides(const QQuickItem* item, const QRectF& rect)
 {
@@ -191,6 +205,32 @@ QStringList collidingTexts(QQuickItem* root)
                     QStringLiteral("'%1' and '%2' are drawn over each other")
                         .arg((*lower)->property("text").toString(), (*upper)->property("text").toString()));
         }
+    return found;
+}
+
+QStringList misplacedItems(QQuickItem* root)
+{
+    constexpr double over = 4;
+    QStringList found;
+    for (QQuickItem* layout : visibleItems(root)) {
+        if (!layout->inherits("QQuickLayout"))
+            continue;
+        const QQuickItem* box = layout->parentItem();
+        if (box->inherits("QQuickRectangle") && rectInParent(layout).bottom() > box->height() + 1)
+            found.append(QStringLiteral("%1 runs out of its box").arg(describedItem(layout)));
+        QList<QQuickItem*> items = layout->childItems();
+        items.removeIf([](const QQuickItem* item) { return !item->isVisible() || item->size().isEmpty(); });
+        for (qsizetype i = 0; i < items.size(); ++i) {
+            if (rectInParent(items[i]).bottom() > layout->height() + over)
+                found.append(QStringLiteral("%1 runs out of its layout").arg(describedItem(items[i])));
+            for (qsizetype j = 0; j < i; ++j) {
+                const QRectF both = rectInParent(items[i]).intersected(rectInParent(items[j]));
+                if (both.width() > over && both.height() > over)
+                    found.append(QStringLiteral("%1 lies on %2")
+                                     .arg(describedItem(items[i]), describedItem(items[j])));
+            }
+        }
+    }
     return found;
 }
 

@@ -22,6 +22,9 @@ QStringList elidedTitles(QQuickItem* root, double textScale = 1);
 /// Texts below `root` that are drawn over each other, with nothing opaque between them.
 QStringList collidingTexts(QQuickItem* root);
 
+/// Items of a layout below `root` that lie on each other, or reach below the layout or the box around it.
+QStringList misplacedItems(QQuickItem* root);
+
 /// Texts below `root` that reach over the edge of the Panel that they stand in.
 QStringList textsOutOfPanels(QQuickItem* root);
 

@@ -385,8 +385,8 @@ QStringList Photographer::faultsOf(const QImage& image, const Scene& scene)
     QQuickItem* everything = window_.window().contentItem();
     QStringList found = blankRegions(image, window_.shownRect(), scene.blankMax) +
                         elidedTitles(everything, window_.session().settings()->textScale()) +
-                        collidingTexts(everything) + textsOutOfPanels(everything) + clippedTexts(everything) +
-                        warnings_.take();
+                        collidingTexts(everything) + misplacedItems(everything) +
+                        textsOutOfPanels(everything) + clippedTexts(everything) + warnings_.take();
     if (!scene.mayBeBlank)
         found += blankDrawings(image, everything);
     return found;

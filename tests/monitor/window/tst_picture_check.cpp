@@ -36,6 +36,8 @@ private Q_SLOTS:
     void cutOffTitles();
     void collidingTexts_data();
     void collidingTexts();
+    void misplacedItems_data();
+    void misplacedItems();
     void clippedTexts_data();
     void clippedTexts();
     void hiddenItemsDoNotCount();
@@ -52,8 +54,10 @@ private:
 QQuickWindow* TestPictureCheck::show(const QByteArray& content)
 {
     QQmlComponent component(&engine_);
-    component.setData("import QtQuick\nWindow { width: 400; height: 200; visible: true\n" + content + "\n}",
-                      {});
+    component.setData(
+        "import QtQuick\nimport QtQuick.Layouts\nWindow { width: 400; height: 200; visible: true\n" +
+            content + "\n}",
+        {});
     window_.reset(component.create());
     auto* window = qobject_cast<QQuickWindow*>(window_.get());
     if (window != nullptr)
@@ -127,6 +131,27 @@ void TestPictureCheck::collidingTexts()
     const QQuickWindow* window = show(content);
     QVERIFY(window != nullptr);
     QCOMPARE(monitor::collidingTexts(window->contentItem()).size(), found);
+}
+
+void TestPictureCheck::misplacedItems_data()
+{
+    QTest::addColumn<QByteArray>("content");
+    QTest::addColumn<int>("found");
+    const QByteArray two = "Text { text: 'one' } Text { text: 'two' } }";
+    QTest::newRow("side by side") << "RowLayout { " + two << 0;
+    QTest::newRow("on each other") << "RowLayout { spacing: -15; " + two << 1;
+    QTest::newRow("below the layout") << "ColumnLayout { height: 20; " + two << 1;
+    QTest::newRow("in the box") << "Rectangle { width: 99; height: 99; ColumnLayout { " + two + '}' << 0;
+    QTest::newRow("out of the box") << "Rectangle { width: 99; height: 20; ColumnLayout { " + two + '}' << 1;
+}
+
+void TestPictureCheck::misplacedItems()
+{
+    QFETCH(QByteArray, content);
+    QFETCH(int, found);
+    const QQuickWindow* window = show(content);
+    QVERIFY(window != nullptr);
+    QCOMPARE(monitor::misplacedItems(window->contentItem()).size(), found);
 }
 
 void TestPictureCheck::clippedTexts_data()
