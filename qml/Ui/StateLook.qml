@@ -36,6 +36,9 @@ QtObject {
             // Devices and nodes
             online: ["good", "radio"],
             away: ["", "wifi-off"],
+            leader: ["accent", "crown"],
+            candidate: ["warning", "vote"],
+            silent: ["warning", "unplug"],
             down: ["critical", "power-off"]
         })
 

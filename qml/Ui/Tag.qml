@@ -9,7 +9,7 @@ Rectangle {
     id: root
 
     property string text
-    /// "good", "warning", "critical", "info", "busy" or "".
+    /// See Theme.severity.
     property string severity
     property string iconName
     property color ink: root.severity === "" ? Theme.textDim : Theme.severity(root.severity)

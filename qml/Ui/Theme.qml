@@ -108,7 +108,7 @@ QtObject {
         return colours[((index % colours.length) + colours.length) % colours.length];
     }
 
-    /// "good", "warning", "critical", "info", "busy"; anything else is neutral.
+    /// "good", "warning", "critical", "info", "busy", "accent"; anything else is neutral.
     function severity(name: string): color {
         switch (name) {
         case "good":
@@ -121,6 +121,8 @@ QtObject {
             return root.info;
         case "busy":
             return root.busy;
+        case "accent":
+            return root.accent;
         default:
             return root.textDim;
         }
@@ -138,6 +140,8 @@ QtObject {
             return root.infoSoft;
         case "busy":
             return root.busySoft;
+        case "accent":
+            return root.accentSoft;
         default:
             return root.pressed;
         }

@@ -49,7 +49,7 @@ private Q_SLOTS:
                 row(QStringLiteral("borderStrong"), paper, 3);
                 row(QStringLiteral("focus"), paper, 3);
             }
-            for (const char* severity : {"good", "warning", "critical", "info"}) {
+            for (const char* severity : {"good", "warning", "critical", "info", "busy"}) {
                 row(QLatin1String(severity), QStringLiteral("surface"), text);
                 row(QLatin1String(severity), QStringLiteral("window"), text);
                 row(QLatin1String(severity), QLatin1String(severity) + QStringLiteral("Soft"), text);

@@ -154,6 +154,8 @@ QString NodeState::linkSeverity() const
         return {};
     case Link::Live:
         return QStringLiteral("good");
+    case Link::Polling:
+        return QStringLiteral("info");
     case Link::Down:
         return QStringLiteral("critical");
     default:

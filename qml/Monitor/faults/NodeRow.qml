@@ -31,7 +31,7 @@ Rectangle {
         if (root.comesBack)
             return "info";
         if (root.subject.link === NodeState.Down || root.subject.link === NodeState.Silent)
-            return "critical";
+            return StateLook.severity(root.subject.link === NodeState.Down ? "down" : "silent");
         return root.subject.faults > 0 ? "warning" : "good";
     }
     readonly property string word: {
@@ -65,7 +65,7 @@ Rectangle {
     activeFocusOnTab: true
     border.color: root.leads ? Theme.accent : Theme.border
     border.width: Theme.line
-    color: root.severity === "critical" ? Theme.criticalSoft : root.severity === "warning" ? Theme.warningSoft : root.severity === "info" ? Theme.infoSoft : root.leads ? Theme.accentSoft : Theme.sunken
+    color: root.severity !== "good" ? Theme.severitySoft(root.severity) : root.leads ? StateLook.paper("leader") : Theme.sunken
     implicitHeight: root.compact ? Theme.control + Theme.s1 : Theme.control + Theme.s3
     implicitWidth: 220
     radius: Theme.radiusSmall
@@ -94,7 +94,7 @@ Rectangle {
 
         Icon {
             color: root.leads ? Theme.accent : root.severity === "good" ? Theme.textDim : Theme.severity(root.severity)
-            name: root.severity === "critical" ? (root.own !== null && root.own.state === EmbeddedNode.Killed ? "skull" : "power-off") : root.leads ? "crown" : root.severity === "warning" ? "zap" : "circle-dot"
+            name: root.severity === "critical" ? (root.own !== null && root.own.state === EmbeddedNode.Killed ? "skull" : "power-off") : root.leads ? "crown" : root.subject.link === NodeState.Silent ? StateLook.icon("silent") : root.severity === "warning" ? "zap" : "circle-dot"
             size: Theme.icon
         }
         GridLayout {

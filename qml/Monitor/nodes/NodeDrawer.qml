@@ -62,9 +62,8 @@ DrawerColumn {
             Layout.topMargin: Theme.s1
             spacing: Theme.s1
 
-            Tag {
-                iconName: root.subject?.leads ? "crown" : ""
-                severity: root.subject?.leads ? "info" : ""
+            StateTag {
+                stateName: root.subject?.leads ? "leader" : root.subject?.role === NodeState.Candidate ? "candidate" : ""
                 text: root.subject?.roleText ?? ""
             }
             Tag {

@@ -53,10 +53,9 @@ T.AbstractButton {
                 kind: "title"
                 text: root.node.name
             }
-            Tag {
+            StateTag {
                 Accessible.ignored: true
-                iconName: root.node.leads ? "crown" : root.node.role === NodeState.Candidate ? "vote" : ""
-                severity: root.node.leads ? "info" : root.node.role === NodeState.Candidate ? "warning" : ""
+                stateName: root.node.leads ? "leader" : root.node.role === NodeState.Candidate ? "candidate" : ""
                 text: root.node.roleText
                 visible: root.node.role !== NodeState.Unknown && root.namesRole
             }

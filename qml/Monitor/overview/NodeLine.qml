@@ -14,7 +14,8 @@ OverviewRow {
     readonly property bool known: root.node.freshness !== NodeState.Freshness.Never
     readonly property bool fresh: root.node.freshness === NodeState.Freshness.Fresh
     readonly property bool ill: root.node.problem !== "" && root.node.link !== NodeState.Link.Polling
-    readonly property color ink: root.ill ? Theme.critical : root.node.leads ? Theme.accent : Theme.textDim
+    readonly property string look: root.ill ? (root.node.link === NodeState.Link.Down ? "down" : "silent") : root.node.leads ? "leader" : root.node.role === NodeState.Candidate ? "candidate" : ""
+    readonly property color ink: StateLook.ink(root.look)
     readonly property string stateText: root.ill || !root.known ? root.node.linkText : root.node.roleText
     readonly property string facts: {
         // The drawer has the details of the problem, and advice.
@@ -27,11 +28,11 @@ OverviewRow {
     }
 
     Accessible.name: `${root.node.name}, ${root.stateText}, ${root.facts}, ${root.node.ageText}`
-    paper: root.ill ? Theme.criticalSoft : root.node.leads ? Theme.accentSoft : "transparent"
+    paper: root.look === "" ? "transparent" : StateLook.paper(root.look)
 
     Icon {
         color: root.ink
-        name: root.ill ? "power-off" : ["circle-dot", "circle-dot", "vote", "crown", "eye"][root.node.role]
+        name: StateLook.icon(root.look) || (root.node.role === NodeState.Learner ? "eye" : "circle-dot")
         size: Theme.iconSmall + 2
     }
     Label {

@@ -48,11 +48,12 @@ BarButton {
 
                 required property NodeState node
                 readonly property bool answers: entry.node.link === NodeState.Live || entry.node.link === NodeState.Polling
+                readonly property string look: !entry.answers ? (entry.node.link === NodeState.Link.Down ? "down" : "silent") : entry.node.leads ? "leader" : ""
 
                 text: entry.node.name
                 detail: entry.answers ? qsTr("%1, %2").arg(entry.node.roleText).arg(entry.node.url) : entry.node.problem || entry.node.url
-                iconName: !entry.answers ? "unplug" : entry.node.leads ? "crown" : "server"
-                iconColor: !entry.answers ? Theme.warning : entry.node.leads ? Theme.accent : Theme.textDim
+                iconName: StateLook.icon(entry.look) || "server"
+                iconColor: StateLook.ink(entry.look)
                 chosen: root.cluster.selected === entry.node
                 onClicked: root.select(entry.node)
             }
