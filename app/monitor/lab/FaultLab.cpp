@@ -185,6 +185,14 @@ QString FaultLab::supportText() const
         .arg(without.join(QStringLiteral(", ")));
 }
 
+/// The embedded cluster may go on while the monitor shows another one.
+bool FaultLab::embedded() const
+{
+    return embedded_.running() && std::ranges::any_of(cluster_.urls(), [this](const QUrl& url) {
+               return embedded_.byUrl(url) != nullptr;
+           });
+}
+
 bool FaultLab::takesFaults(NodeState* node) const
 {
     return node != nullptr && takes_.value(node->url()) == Takes::Yes;

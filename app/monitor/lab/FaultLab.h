@@ -95,7 +95,7 @@ public:
     QVariantList kinds() const;
     Support support() const;
     QString supportText() const;
-    bool embedded() const { return embedded_.running(); }
+    bool embedded() const;
     bool wounded() const;
     bool watching() const { return watching_; }
     void setWatching(bool on);
