@@ -166,10 +166,18 @@ dsmsg_qml_module(dsmsg_model URI Dsmsg.Model
     topics/TopicTree.cpp topics/TopicTree.h
     topics/TopicValue.cpp topics/TopicValue.h
     topics/ValueText.cpp topics/ValueText.h
+    # the living example of the three jobs
+    example/Example.cpp example/Example.h
+    example/ExampleDevice.cpp example/ExampleDevice.h
+    example/ExampleJobs.cpp example/ExampleJobs.h
+    example/ExampleNames.h
+    example/ExampleReceiver.cpp example/ExampleReceiver.h
+    example/ExampleRun.cpp example/ExampleRun.h
+    example/ExampleWebhooks.cpp example/ExampleWebhooks.h
   IMPORTS Dsmsg.Ui
   DEPENDS dsmsg_ui dsmsg_client dsmsg_drafts dsmsg_server dsmsg_soak Qt6::DBus Qt6::QuickControls2 Qt6::Widgets)
 # messages read JSON without changing it
-target_link_libraries(dsmsg_model PRIVATE dsmsg_backup dsmsg_program simdjson::simdjson qt6keychain)
+target_link_libraries(dsmsg_model PRIVATE dsmsg_backup dsmsg_program dsmsg_webhook_request simdjson::simdjson qt6keychain)
 
 # The scenarios of the fault lab. lab/ScenarioTexts.h repeats their words for translators.
 file(GLOB scenarios CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/scenarios/*.json)

@@ -15,6 +15,7 @@
 #include "app/monitor/app/CommandLine.h"
 #include "app/monitor/app/Graphics.h"
 #include "app/monitor/app/Session.h"
+#include "app/monitor/cluster/NodeAddress.h"
 #include "app/monitor/screenshots/Recording.h"
 #include "app/monitor/screenshots/Screenshots.h"
 #include "app/program/LogWriter.h"
@@ -87,13 +88,18 @@ QVariantMap initialProperties(Session& session, const CommandLine& line)
 /// Where the command line says, else where it was connected last. "" or what is wrong with the address.
 QString connectFirst(Session& session, const CommandLine& line)
 {
+    QString wrong;
     if (line.embedded != 0)
         session.embedded()->start(line.embedded);
     else if (!line.connectTo.isEmpty())
-        return session.connectWith(line.connectTo, {}, QString::fromLatin1(line.token));
-    else
+        wrong = session.connectWith(line.connectTo, {}, QString::fromLatin1(line.token));
+    else if (!line.example)
         session.reconnect();
-    return {};
+    if (line.playground)
+        session.example()->setPlayground(readAddresses(line.connectTo).urls);
+    if (line.example && wrong.isEmpty())
+        session.example()->start();
+    return wrong;
 }
 
 void grabLater(const CommandLine& line, QQmlApplicationEngine& engine)

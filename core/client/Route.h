@@ -55,6 +55,7 @@ private:
     static constexpr std::array rows{
         Row{"sendMessage", Post, "/send"},
         Row{"sendBatch", Post, "/send/batch"},
+        Row{"takeSigned", Post, "/hooks/%1"},
         Row{"readMessages", Get, "/messages"},
         Row{"findMessages", Get, "/find"},
         Row{"readInbox", Get, "/inbox/%1"},

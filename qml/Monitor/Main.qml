@@ -95,6 +95,19 @@ ApplicationWindow {
         }
     }
 
+    Connections {
+        target: root.session.example
+
+        function onProblemChanged() {
+            if (root.session.example.problem !== "")
+                notices.show(root.session.example.problem, "warning");
+        }
+    }
+
+    LayoutRepair {
+        window: root
+    }
+
     WindowKeys {
         session: root.session
         shell: root.shell

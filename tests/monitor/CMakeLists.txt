@@ -51,3 +51,6 @@ dsmsg_test(monitor_work SOURCES tst_work.cpp DEPENDS dsmsg_model dsmsg_fake_node
 dsmsg_test(monitor_timeline SOURCES timeline/tst_timeline.cpp DEPENDS dsmsg_model LABELS monitor)
 dsmsg_test(monitor_messages_page SOURCES tst_messages_page.cpp ALONE
   DEPENDS dsmsg_model dsmsg_modelplugin dsmsg_ui dsmsg_uiplugin dsmsg_pages dsmsg_pagesplugin Qt6::QuickControls2 Qt6::Widgets LABELS monitor)
+
+# the living example
+dsmsg_test(monitor_example SOURCES tst_example.cpp DEPENDS dsmsg_model TIMEOUT 300 LABELS monitor)

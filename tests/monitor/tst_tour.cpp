@@ -30,21 +30,32 @@ void TestTour::everyStepSeesThatItWasDone()
     Requests requests;
     ClusterMonitor cluster(requests);
     FaultLab lab(cluster, embedded);
-    Tour tour(cluster, embedded, lab);
+    Example example(cluster, embedded, *lab.run());
+    Tour tour(cluster, example, lab);
     connect(&embedded, &EmbeddedCluster::ready, &cluster, &ClusterMonitor::connectTo);
 
     tour.start();
     QVERIFY(tour.active());
     QCOMPARE(tour.step(), int(Tour::Start));
-    QTRY_COMPARE_WITH_TIMEOUT(tour.step(), int(Tour::Send), patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(tour.step(), int(Tour::Queues), patienceMs);
+    QVERIFY(example.ready());
+    for (const char* page : {"queues", "webhooks", "topics"}) {
+        QCOMPARE(tour.page(), QLatin1String(page));
+        QVERIFY(tour.pageArguments().first().toString().startsWith(u"example"));
+        tour.skip();
+    }
     QTRY_COMPARE_WITH_TIMEOUT(cluster.nodes()->count(), 3, patienceMs);
 
+    // The messages of the example are not the user's.
+    const double before = cluster.leader()->figures().committedSeq;
+    QTRY_VERIFY(cluster.leader()->figures().committedSeq > before);
+    QCOMPARE(tour.step(), int(Tour::Send));
     client::Client::Options options;
     options.endpoints = embedded.urls();
     client::Client client(options);
-    client.send({}, [](const client::SendResult&) {});
+    client.send({}, [&tour](const client::SendResult& result) { tour.sent(double(result.seq)); });
     QTRY_COMPARE_WITH_TIMEOUT(tour.step(), int(Tour::Watch), patienceMs);
-    QVERIFY(tour.praise().contains(QStringLiteral("number 1")));
+    QVERIFY(tour.praise().startsWith(QStringLiteral("Acknowledged as number ")));
 
     tour.setOpenPage(QStringLiteral("messages"));
     QTest::qWait(700); // more samples than one: it waits for the page
@@ -72,7 +83,8 @@ void TestTour::itCanBeLeftAndPassedOver()
     Requests requests;
     ClusterMonitor cluster(requests);
     FaultLab lab(cluster, embedded);
-    Tour tour(cluster, embedded, lab);
+    Example example(cluster, embedded, *lab.run());
+    Tour tour(cluster, example, lab);
     tour.start();
     for (int i = 0; i < Tour::count(); ++i) {
         QVERIFY(!tour.title().isEmpty() && !tour.text().isEmpty());

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/monitor/app/CommandLine.h"
 
+#include <algorithm>
+
 #include <QCommandLineParser>
 
 #include "app/monitor/app/Settings.h"
+#include "app/monitor/cluster/NodeAddress.h"
 #include "core/client/Access.h"
 
 namespace dsmsg::monitor {
@@ -38,6 +41,14 @@ void describe(QCommandLineParser& parser)
               "desktop's keyring has for these nodes."),
         "file");
     add("embedded", words("Start a cluster of 1, 3 or 5 nodes inside this program and connect to it."), "n");
+    add("example",
+        words("Run a small example of queues, webhooks and MQTT on the embedded cluster, or on the "
+              "playground."),
+        "");
+    add("playground",
+        words("The nodes of --connect, all on 127.0.0.1, exist to be tried out: offer the example and the "
+              "tour, and break them without a question. ./run.sh sets it."),
+        "");
     add("page",
         words(
             "Open this page: overview, queues, messages, topics, publish, nodes, raft, timeline, clocks, ordering, faults, access, storage, settings."),
@@ -115,6 +126,20 @@ QString readToken(const QCommandLineParser& parser, CommandLine& line)
                                         QString::fromStdString(token.error().text));
 }
 
+QString readExample(const QCommandLineParser& parser, CommandLine& line)
+{
+    line.example = parser.isSet(QStringLiteral("example"));
+    line.playground = parser.isSet(QStringLiteral("playground"));
+    const QList<QUrl> nodes = readAddresses(line.connectTo).urls;
+    const auto isLocal = [](const QUrl& url) { return !isSecure(url) && url.host() == u"127.0.0.1"; };
+    if (line.playground && (nodes.isEmpty() || !std::ranges::all_of(nodes, isLocal)))
+        return words("--playground needs --connect with addresses such as http://127.0.0.1:8000.");
+    if (line.example && !line.connectTo.isEmpty() && !line.playground)
+        return words("--example does not write to the cluster of --connect. Leave --connect out, or add "
+                     "--playground.");
+    return {};
+}
+
 QString readValues(const QCommandLineParser& parser, CommandLine& line)
 {
     line.connectTo = parser.value(QStringLiteral("connect"));
@@ -148,6 +173,8 @@ QString readValues(const QCommandLineParser& parser, CommandLine& line)
         wrong = words("--after must be a number of seconds from 0 to 3600.");
     if (wrong.isEmpty() && line.embedded != 0 && !line.connectTo.isEmpty())
         wrong = words("--embedded and --connect exclude each other.");
+    if (wrong.isEmpty())
+        wrong = readExample(parser, line);
     return wrong.isEmpty() ? readToken(parser, line) : wrong;
 }
 

@@ -19,6 +19,8 @@ struct CommandLine
     QByteArray token;    ///< for `connectTo`, from --token-file or $DSMSG_TOKEN; "" none
     QString page;        ///< "" what was open last
     int embedded = 0;    ///< nodes of an embedded cluster to start; 0 none
+    bool example = false;    ///< start the living example
+    bool playground = false; ///< the nodes of `connectTo` exist to be tried out
     QString theme;       ///< "light", "dark", "contrast", "system"; "" what the settings say
     QString language;    ///< "en", "de"; "" what the settings say
     int textPercent = 0; ///< size of the text; 0 what the settings say

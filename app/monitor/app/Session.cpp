@@ -41,6 +41,8 @@ Session::Session(QObject* parent)
     connect(&cluster_, &ClusterMonitor::connectedAnew, this, &Session::noteConnected);
     connect(&cluster_, &ClusterMonitor::changed, this, &Session::noteMembers);
     connect(&profiles_, &Profiles::tokenForgotten, &keyring_, &Keyring::remove);
+    connect(&publisher_, &Publisher::sent, &tour_,
+            [this](const SendRecord& record) { tour_.sent(double(record.result.seq)); });
     connectAsOwner(embedded_, cluster_);
     // A local cluster that is told to stop is not one that fails.
     connect(&embedded_, &EmbeddedCluster::changed, this, [this] {

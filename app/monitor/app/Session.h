@@ -22,6 +22,7 @@
 #include "app/monitor/cluster/ClusterMonitor.h"
 #include "app/monitor/cluster/Requests.h"
 #include "app/monitor/embedded/EmbeddedCluster.h"
+#include "app/monitor/example/Example.h"
 #include "app/monitor/lab/FaultLab.h"
 #include "app/monitor/messages/MessageBrowser.h"
 #include "app/monitor/publish/DraftImport.h"
@@ -52,6 +53,7 @@ class Session : public QObject
     // lab
     Q_PROPERTY(dsmsg::monitor::EmbeddedCluster* embedded READ embedded CONSTANT)
     Q_PROPERTY(dsmsg::monitor::FaultLab* lab READ lab CONSTANT)
+    Q_PROPERTY(dsmsg::monitor::Example* example READ example CONSTANT)
     Q_PROPERTY(dsmsg::monitor::Tour* tour READ tour CONSTANT)
     // scope
     Q_PROPERTY(dsmsg::monitor::ScopePlayer* scope READ scope CONSTANT)
@@ -118,6 +120,7 @@ public:
 
     EmbeddedCluster* embedded() { return &embedded_; }
     FaultLab* lab() { return &lab_; }
+    Example* example() { return &example_; }
     Tour* tour() { return &tour_; }
 
     ScopePlayer* scope() { return &scope_; }
@@ -157,7 +160,8 @@ private:
     Requests requests_;
     ClusterMonitor cluster_{requests_};
     FaultLab lab_{cluster_, embedded_};
-    Tour tour_{cluster_, embedded_, lab_};
+    Example example_{cluster_, embedded_, *lab_.run()};
+    Tour tour_{cluster_, example_, lab_};
     WorkWatch work_{cluster_};
     Alerts alerts_{cluster_, work_, notifier_};
 

@@ -37,6 +37,8 @@ EmbeddedCluster::~EmbeddedCluster()
 
 void EmbeddedCluster::start(int nodes)
 {
+    if (state_ == Running)
+        return Q_EMIT ready(urls());
     if (state_ != None || (nodes != 1 && nodes != 3 && nodes != 5))
         return;
     become(Starting);

@@ -50,7 +50,7 @@ public:
     /// Waits until every node has stopped.
     ~EmbeddedCluster() override;
 
-    /// 1, 3 or 5 nodes. When they run, ready() is emitted.
+    /// 1, 3 or 5 nodes. When they run, ready() is emitted; at once, if a cluster runs already.
     Q_INVOKABLE void start(int nodes);
     Q_INVOKABLE void stop();
     /// Stops it and deletes what its nodes stored.

@@ -96,9 +96,11 @@ int Photographer::run()
     emptyCluster();
     traffic_.emplace(embedded().urls(), perSecond, seed);
     strangers();
+    window_.session().example()->start();
     makeHistory();
     pages();
     drawers();
+    window_.session().example()->stop();
     queues();
     webhooks();
     partly();

@@ -4,18 +4,20 @@
 #include <algorithm>
 #include <cmath>
 
+#include "app/monitor/example/ExampleNames.h"
 #include "qml/Ui/Format.h"
 
 namespace dsmsg::monitor {
 
-Tour::Tour(ClusterMonitor& cluster, EmbeddedCluster& embedded, FaultLab& lab, QObject* parent)
+Tour::Tour(ClusterMonitor& cluster, Example& example, FaultLab& lab, QObject* parent)
     : QObject(parent)
     , cluster_(cluster)
-    , embedded_(embedded)
+    , example_(example)
     , lab_(lab)
 {
     connect(&cluster_, &ClusterMonitor::changed, this, &Tour::look);
     connect(&cluster_, &ClusterMonitor::sampled, this, [this] { look(); });
+    connect(&example_, &Example::changed, this, &Tour::look);
     connect(lab_.run(), &LabRun::judged, this, [this] {
         if (active_ && step_ == Verdict)
             enter(Copy, lab_.verdict()->sentence());
@@ -25,9 +27,9 @@ Tour::Tour(ClusterMonitor& cluster, EmbeddedCluster& embedded, FaultLab& lab, QO
 void Tour::start()
 {
     active_ = true;
+    seq_ = 0;
     enter(Start, {});
-    if (!cluster_.connected() && !embedded_.busy())
-        embedded_.start(3);
+    example_.start();
     look();
 }
 
@@ -50,6 +52,14 @@ void Tour::copied(const QString& text)
         enter(End, tr("Paste it into a terminal: it does the same."));
 }
 
+void Tour::sent(double seq)
+{
+    if (!active_ || step_ != Send || seq == 0)
+        return;
+    seq_ = seq;
+    enter(Watch, tr("Acknowledged as number %1.").arg(ui::Format::count(seq_)));
+}
+
 void Tour::setOpenPage(const QString& page)
 {
     if (openPage_ == page)
@@ -65,9 +75,8 @@ void Tour::enter(int step, const QString& praise)
     praise_ = praise;
     term_ = std::isnan(cluster_.term()) ? 0 : cluster_.term();
     leader_ = cluster_.leader() != nullptr ? cluster_.leader()->name() : QString();
-    if (step != Watch)
-        seq_ = committed();
     Q_EMIT changed();
+    Q_EMIT entered();
 }
 
 void Tour::look()
@@ -77,15 +86,9 @@ void Tour::look()
     const NodeState* leader = cluster_.leader();
     switch (step_) {
     case Start:
-        if (leader != nullptr)
-            enter(Send,
+        if (leader != nullptr && example_.ready())
+            enter(Queues,
                   tr("%1 nodes run, and %2 leads them.").arg(cluster_.nodes()->count()).arg(leader->name()));
-        break;
-    case Send:
-        if (committed() > seq_) {
-            seq_ = committed();
-            enter(Watch, tr("Acknowledged as number %1.").arg(ui::Format::count(seq_)));
-        }
         break;
     case Watch:
         if (openPage_ == page() && everywhere(seq_))
@@ -105,14 +108,6 @@ void Tour::look()
     }
 }
 
-double Tour::committed() const
-{
-    double most = 0;
-    for (const NodeState* node : cluster_.nodes()->nodes())
-        most = std::max(most, std::isnan(node->figures().committedSeq) ? 0 : node->figures().committedSeq);
-    return most;
-}
-
 bool Tour::everywhere(double seq) const
 {
     return std::ranges::all_of(cluster_.nodes()->nodes(),
@@ -124,6 +119,12 @@ QString Tour::title() const
     switch (step_) {
     case Start:
         return tr("A cluster of your own");
+    case Queues:
+        return tr("Run jobs");
+    case Webhooks:
+        return tr("Take and deliver webhooks");
+    case Topics:
+        return tr("Connect devices by MQTT");
     case Send:
         return tr("Send a message");
     case Watch:
@@ -145,7 +146,18 @@ QString Tour::text() const
 {
     switch (step_) {
     case Start:
-        return tr("Three nodes start inside this application. Their data is on your disk.");
+        return tr("A small example starts on three nodes of this machine. Their data is on your disk.");
+    case Queues:
+        return tr("A worker prints an invoice for each order, and another mails it. Some mails need a second "
+                  "attempt, and a wrong address makes a job dead.");
+    case Webhooks:
+        return tr(
+            "A hook takes signed payments, and this endpoint gets each of them. When its receiver fails, "
+            "the event is tried again.");
+    case Topics:
+        return tr(
+            "A thermometer, a meter and a lamp keep their last values here. The sensor in the garden is "
+            "away, and its will says so.");
     case Send:
         return tr(
             "On the Raft page, press “Send a message”. It travels from the leader to the others, and is "
@@ -153,7 +165,7 @@ QString Tour::text() const
     case Watch:
         return tr("The Raft page shows the message in the log of each node.");
     case Kill:
-        if (!embedded_.running())
+        if (!lab_.embedded())
             return tr(
                 "Only nodes of a local cluster can be killed from here. On the Faults page, pause the leader "
                 "instead: the others elect a new one just the same.");
@@ -161,9 +173,8 @@ QString Tour::text() const
             "On the Faults page, press the skull beside the leader. The others notice within half a second and "
             "elect a new one.");
     case Heal:
-        return embedded_.running()
-                   ? tr("Press “Heal all”. The killed node starts again and catches up.")
-                   : tr("Wait until the pause is over. The old leader then follows the new one.");
+        return lab_.embedded() ? tr("Press “Heal all”. The killed node starts again and catches up.")
+                               : tr("Wait until the pause is over. The old leader then follows the new one.");
     case Verdict:
         return tr("Press “Break it”. Messages are sent while the leader dies, then every node is read back.");
     case Copy:
@@ -177,6 +188,12 @@ QString Tour::text() const
 QString Tour::page() const
 {
     switch (step_) {
+    case Queues:
+        return QStringLiteral("queues");
+    case Webhooks:
+        return QStringLiteral("webhooks");
+    case Topics:
+        return QStringLiteral("topics");
     case Send:
     case Watch:
         return QStringLiteral("raft");
@@ -189,11 +206,31 @@ QString Tour::page() const
     }
 }
 
+QVariantMap Tour::pageArguments() const
+{
+    switch (step_) {
+    case Queues:
+        return {{QStringLiteral("queue"), QString(exampleNames::mail)}};
+    case Webhooks:
+        return {{QStringLiteral("endpoint"), QString(exampleNames::endpoint)}};
+    case Topics:
+        return {{QStringLiteral("topic"), QString(exampleNames::temperature)}};
+    default:
+        return {};
+    }
+}
+
 QString Tour::iconName() const
 {
     switch (step_) {
     case Start:
         return QStringLiteral("rocket");
+    case Queues:
+        return QStringLiteral("inbox");
+    case Webhooks:
+        return QStringLiteral("link");
+    case Topics:
+        return QStringLiteral("radio");
     case Send:
         return QStringLiteral("send");
     case Watch:

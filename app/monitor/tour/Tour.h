@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A guided tour on the user's own cluster: send, watch the commit, kill the leader, restart it, read the
-// result, copy the equivalent command line. Each step detects its own completion, and the tour can be left at
-// any time.
+// A guided tour on the user's own cluster. It shows the three jobs in the living example, and then the
+// cluster: send, watch the commit, kill the leader, restart it, read the result, copy the equivalent command
+// line. Each of these detects its own completion, and the tour can be left at any time.
 #pragma once
 
 #include <QObject>
-#include <QVariantList>
+#include <QVariantMap>
 #include <QtQml/qqmlregistration.h>
 
 #include "app/monitor/cluster/ClusterMonitor.h"
-#include "app/monitor/embedded/EmbeddedCluster.h"
+#include "app/monitor/example/Example.h"
 #include "app/monitor/lab/FaultLab.h"
 
 namespace dsmsg::monitor {
@@ -27,6 +27,8 @@ class Tour : public QObject
     Q_PROPERTY(QString title READ title NOTIFY changed) ///< of the step
     Q_PROPERTY(QString text READ text NOTIFY changed)   ///< what to do, and what one sees then
     Q_PROPERTY(QString page READ page NOTIFY changed)   ///< where it is done; "" anywhere
+    Q_PROPERTY(QVariantMap pageArguments READ pageArguments NOTIFY changed)
+    Q_PROPERTY(bool showsJob READ showsJob NOTIFY changed) ///< there is nothing to do but to look
     Q_PROPERTY(QString iconName READ iconName NOTIFY changed)
     Q_PROPERTY(QString praise READ praise NOTIFY changed) ///< what the last step has shown; "" none yet
     /// The open page, which the window tells.
@@ -36,6 +38,9 @@ public:
     enum Step
     {
         Start,
+        Queues,
+        Webhooks,
+        Topics,
         Send,
         Watch,
         Kill,
@@ -47,14 +52,16 @@ public:
     Q_ENUM(Step)
 
     /// All outlive it.
-    Tour(ClusterMonitor& cluster, EmbeddedCluster& embedded, FaultLab& lab, QObject* parent = nullptr);
+    Tour(ClusterMonitor& cluster, Example& example, FaultLab& lab, QObject* parent = nullptr);
 
-    /// From the beginning; starts a local cluster of three nodes when none is connected.
+    /// From the beginning; starts the example, and for that the embedded cluster if need be.
     Q_INVOKABLE void start();
     Q_INVOKABLE void skip();
     Q_INVOKABLE void leave();
     /// Something was put on the clipboard.
     Q_INVOKABLE void copied(const QString& text);
+    /// The user has sent a message. 0: it was not stored.
+    void sent(double seq);
 
     bool active() const { return active_; }
     bool finished() const { return active_ && step_ == End; }
@@ -63,6 +70,8 @@ public:
     QString title() const;
     QString text() const;
     QString page() const;
+    QVariantMap pageArguments() const;
+    bool showsJob() const { return step_ >= Queues && step_ <= Topics; }
     QString iconName() const;
     QString praise() const { return praise_; }
     QString openPage() const { return openPage_; }
@@ -71,22 +80,22 @@ public:
 Q_SIGNALS:
     void changed();
     void openPageChanged();
+    void entered(); ///< a step
 
 private:
     void look();
     void enter(int step, const QString& praise);
-    double committed() const;
     bool everywhere(double seq) const;
 
     ClusterMonitor& cluster_;
-    EmbeddedCluster& embedded_;
+    Example& example_;
     FaultLab& lab_;
     bool active_ = false;
     int step_ = Start;
     QString praise_;
     QString openPage_;
+    double seq_ = 0; ///< of the message that the user has sent
     // As it was when the step began:
-    double seq_ = 0;
     double term_ = 0;
     QString leader_;
 };

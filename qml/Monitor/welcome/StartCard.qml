@@ -11,6 +11,7 @@ OfferCard {
     id: root
 
     required property EmbeddedCluster embedded
+    required property Example example
 
     readonly property var sizes: [1, 3, 5]
 
@@ -71,13 +72,21 @@ OfferCard {
     }
     ActionButton {
         Layout.fillWidth: true
-        enabled: root.embedded.state === EmbeddedCluster.None
+        enabled: !root.embedded.busy
+        text: [qsTr("Start 1 node"), qsTr("Start 3 nodes"), qsTr("Start 5 nodes")][size.currentIndex]
+
+        onClicked: root.embedded.start(root.sizes[size.currentIndex])
+    }
+    ActionButton {
+        Layout.fillWidth: true
+        enabled: !root.embedded.busy
         busy: root.embedded.busy
         focus: true
         iconName: "play"
         kind: "primary"
-        text: root.embedded.state === EmbeddedCluster.None ? [qsTr("Start 1 node"), qsTr("Start 3 nodes"), qsTr("Start 5 nodes")][size.currentIndex] : root.embedded.state === EmbeddedCluster.Starting ? qsTr("Starting") : qsTr("One moment")
+        text: !root.embedded.busy ? qsTr("Start with an example") : root.embedded.state === EmbeddedCluster.Starting ? qsTr("Starting") : qsTr("One moment")
+        tip: qsTr("Queues, webhooks and MQTT devices at work")
 
-        onClicked: root.embedded.start(root.sizes[size.currentIndex])
+        onClicked: root.example.start(root.sizes[size.currentIndex])
     }
 }

@@ -26,7 +26,7 @@ OfferCard {
         visible: !root.brief
 
         Repeater {
-            model: [["send", qsTr("Send a message")], ["radar", qsTr("Watch it commit")], ["skull", qsTr("Kill the leader")], ["heart-pulse", qsTr("Bring the node back")], ["shield-check", qsTr("Read the verdict")], ["terminal", qsTr("Copy the curl line")]]
+            model: [["inbox", qsTr("Run jobs")], ["link", qsTr("Take and deliver webhooks")], ["radio", qsTr("Connect devices by MQTT")], ["send", qsTr("Send a message")], ["skull", qsTr("Kill the leader")], ["shield-check", qsTr("Read the verdict")]]
 
             OfferLine {
                 id: line
@@ -44,7 +44,7 @@ OfferCard {
     }
     ActionButton {
         Layout.fillWidth: true
-        enabled: root.embedded.state === EmbeddedCluster.None
+        enabled: !root.embedded.busy
         iconName: "graduation-cap"
         text: qsTr("Start the tour")
 

@@ -30,6 +30,14 @@ Rectangle {
         value: root.shell.page
     }
     Connections {
+        function onEntered(): void {
+            if (root.tour.showsJob)
+                root.shell.goTo(root.tour.page, root.tour.pageArguments);
+        }
+
+        target: root.tour
+    }
+    Connections {
         function onCopied(text: string): void {
             root.tour.copied(text);
         }
@@ -102,8 +110,8 @@ Rectangle {
             visible: root.tour.step === Tour.Start && root.tour.active
         }
         ActionButton {
-            kind: "quiet"
-            text: qsTr("Skip")
+            kind: root.tour.showsJob ? "primary" : "quiet"
+            text: root.tour.showsJob ? qsTr("Next") : qsTr("Skip")
             visible: !root.tour.finished
 
             onClicked: root.tour.skip()
@@ -113,7 +121,7 @@ Rectangle {
             text: qsTr("Take me there")
             visible: root.tour.page !== "" && root.tour.page !== root.shell.page
 
-            onClicked: root.shell.goTo(root.tour.page, {})
+            onClicked: root.shell.goTo(root.tour.page, root.tour.pageArguments)
         }
         ActionButton {
             readonly property Publisher publisher: root.session.publisher

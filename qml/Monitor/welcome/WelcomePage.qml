@@ -33,8 +33,7 @@ Page {
 
             ClusterSign {
                 Layout.alignment: Qt.AlignHCenter
-                Layout.bottomMargin: Theme.s3
-                visible: !root.low
+                visible: root.height >= 740 * Theme.textScale // else it pushes the buttons out of sight
             }
             Label {
                 Accessible.role: Accessible.Heading
@@ -50,7 +49,7 @@ Page {
                 Layout.maximumWidth: Math.round(560 * Theme.textScale)
                 horizontalAlignment: Text.AlignHCenter
                 kind: "dim"
-                text: qsTr("dsmsg keeps every acknowledged message on a majority of its nodes. Send messages, inject faults, and check that none is lost.")
+                text: qsTr("dsmsg runs work queues, takes and delivers webhooks, and is an MQTT broker. It keeps every acknowledged message on a majority of its nodes.")
                 wrapMode: Text.WordWrap
             }
             GridLayout {
@@ -65,6 +64,7 @@ Page {
                     Layout.fillWidth: true
                     Layout.preferredWidth: 1
                     embedded: root.embedded
+                    example: root.session.example
                     brief: root.low
                     focus: true
                 }

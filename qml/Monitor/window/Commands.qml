@@ -30,6 +30,7 @@ QtObject {
         root.ofPages(result);
         root.ofNodes(result);
         root.ofTheCluster(result);
+        root.ofTheExample(result);
         root.ofTheLab(result);
         root.ofClusters(result);
         root.ofTheWindow(result);
@@ -139,6 +140,28 @@ QtObject {
                 iconName: "crown",
                 run: () => root.shell.select("node", cluster.leader)
             });
+    }
+
+    function ofTheExample(result: var) {
+        const example = root.session.example;
+        if (example.running)
+            result.push({
+                title: qsTr("Stop the example"),
+                iconName: "circle-stop",
+                run: () => example.stop()
+            });
+        else
+            result.push({
+                title: example.available ? qsTr("Run the example") : qsTr("Run the example on a local cluster"),
+                hint: qsTr("Queues, webhooks and MQTT devices at work"),
+                iconName: "play",
+                run: () => example.start(3)
+            });
+        result.push({
+            title: example.available ? qsTr("Take the tour") : qsTr("Take the tour on a local cluster"),
+            iconName: "graduation-cap",
+            run: () => root.session.tour.start()
+        });
     }
 
     function ofTheLab(result: var) {

@@ -80,6 +80,18 @@ BarButton {
         }
 
         BarEntry {
+            readonly property Example example: root.session.example
+
+            visible: example.available
+            text: example.running ? qsTr("Stop the example") : qsTr("Run the example")
+            iconName: example.running ? "circle-stop" : "play"
+            onClicked: {
+                list.close();
+                example.running ? example.stop() : example.start(3);
+            }
+        }
+
+        BarEntry {
             visible: root.hasCluster
             text: qsTr("Disconnect")
             iconName: "log-out"

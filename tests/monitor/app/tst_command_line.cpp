@@ -33,6 +33,14 @@ private Q_SLOTS:
         QCOMPARE(line.afterS, 0.5);
     }
 
+    void theExampleMayRunOnAPlayground()
+    {
+        CommandLine line;
+        QVERIFY(!readCommandLine(
+            QStringLiteral("dsmsg-monitor --example --playground --connect 127.0.0.1:1").split(u' '), line));
+        QVERIFY(line.example && line.playground);
+    }
+
     void aTokenIsForTheNamedCluster()
     {
         const QByteArray token = "dsmsg_0123456789012345678901234567890123456789abc";
@@ -68,6 +76,9 @@ private Q_SLOTS:
         row("--text-size 200", "85 to 150");
         row("--after soon", "--after");
         row("--embedded 3 --connect a:1", "exclude");
+        row("--example --connect 127.0.0.1:1", "does not write");
+        row("--playground", "--connect");
+        row("--playground --connect 127.0.0.1:1,a:2", "127.0.0.1");
         row("--token-file f", "--connect");
         row("--connect a:1 --token-file /nonexistent", "/nonexistent");
         row("--nonsense", "nonsense");

@@ -189,7 +189,9 @@ void TestApplication::theTourCoversNothingAndShowsTheCommit()
 {
     const monitor::Tour& tour = *window_->session().tour();
     window_->session().tour()->start();
-    QVERIFY(await([&] { return tour.step() == monitor::Tour::Send; }));
+    QVERIFY(await([&] { return tour.showsJob(); }));
+    while (tour.showsJob())
+        window_->session().tour()->skip();
     QVERIFY(window_->settle());
     const QRectF panel =
         screen().control(QStringLiteral("Leave the tour"))->parentItem()->mapRectToScene({0, 0, 1, 1});

@@ -62,6 +62,11 @@ private Q_SLOTS:
     void theTourWorksAsItIsWritten()
     {
         QVERIFY(press(QStringLiteral("Start the tour")));
+        QVERIFY(reach(Tour::Queues));
+        for (const char* page : {"queues", "webhooks", "topics"}) {
+            QCOMPARE(window_->shell().property("page").toString(), QLatin1String(page));
+            QVERIFY(press(QStringLiteral("Next")));
+        }
         QVERIFY(follow(Tour::Send));
         QVERIFY(reach(Tour::Kill));
         QVERIFY(press(QStringLiteral("Kill %1:").arg(window_->session().cluster()->leader()->name())));

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// A small living example of the three jobs, through the HTTP API and MQTT. It runs only on a cluster that
+// exists to be tried out: the embedded one, or the playground of ./run.sh. GUI thread; ExampleRun does the
+// work in another.
+#pragma once
+
+#include <QElapsedTimer>
+#include <QObject>
+#include <QThread>
+#include <QtQml/qqmlregistration.h>
+
+#include "app/monitor/cluster/ClusterMonitor.h"
+#include "app/monitor/embedded/EmbeddedCluster.h"
+#include "app/monitor/lab/LabRun.h"
+#include "core/client/Client.h"
+
+namespace dsmsg::monitor {
+
+class ExampleRun;
+
+class Example : public QObject
+{
+    Q_OBJECT
+    QML_ELEMENT
+    QML_UNCREATABLE("Session.example")
+    Q_PROPERTY(bool available READ available NOTIFY changed)     ///< it may run on the connected cluster
+    Q_PROPERTY(bool playground READ onPlayground NOTIFY changed) ///< that cluster is the playground
+    Q_PROPERTY(bool running READ running NOTIFY changed)
+    Q_PROPERTY(QString problem READ problem NOTIFY problemChanged) ///< and what to do; "" none
+
+public:
+    /// All outlive it.
+    Example(ClusterMonitor& cluster, EmbeddedCluster& embedded, LabRun& lab, QObject* parent = nullptr);
+    ~Example() override;
+
+    /// Where it is not available, the monitor changes to the embedded cluster, which starts with `nodes`.
+    Q_INVOKABLE void start(int nodes = 3);
+    /// What it has stored stays until its retention ends.
+    Q_INVOKABLE void stop();
+    void setPlayground(const QList<QUrl>& nodes);
+
+    bool available() const { return !ownNodes().isEmpty(); }
+    bool onPlayground() const { return isShown(playground_); }
+    /// A start on the playground does not hold for the embedded cluster, nor the reverse.
+    bool running() const { return isWanted_ && available() && onPlayground() == isForPlayground_; }
+    /// Its queues, hook and endpoint exist.
+    bool ready() const { return isReady_; }
+    QString problem() const { return problem_; }
+
+Q_SIGNALS:
+    void changed();
+    void problemChanged();
+
+private:
+    bool isShown(const QList<QUrl>& nodes) const;
+    QList<QUrl> ownNodes() const;
+    void reconsider();
+    void beginRun();
+    void endRun();
+    void setProblem(const QString& problem);
+
+    ClusterMonitor& cluster_;
+    EmbeddedCluster& embedded_;
+    LabRun& lab_;
+    QList<QUrl> playground_;
+    const QString hookSecret_;
+    QElapsedTimer age_;
+    bool isWanted_ = false;
+    bool isForPlayground_ = false;
+    bool isReady_ = false;
+    std::optional<client::Client::Options> runsWith_; ///< none: there is no run
+    int runNumber_ = 0;                               ///< tells the news of a run that has ended
+    QString problem_;
+    QThread thread_;
+    QObject* runs_ = nullptr;   ///< lives in `thread_`, and owns the runs; null until the first
+    ExampleRun* run_ = nullptr; ///< used in `thread_` only
+};
+
+} // namespace dsmsg::monitor
