@@ -27,8 +27,9 @@ usage: ./run.sh [--demo | --no-monitor] [--keep] [--fresh]
 
 Installs what is missing (Debian, Ubuntu), builds, and runs three nodes on 127.0.0.1:8000-8002 that acknowledge a
 message when a majority has it on disk. Sends a first message to a follower, reads it back from all three, then builds
-dsmsg-monitor and opens it on them; closing it stops the nodes. Without a display it shows their state in the terminal
-until Ctrl+C, and when the output is no terminal either: once, then it stops the nodes and ends.
+dsmsg-monitor and opens it on them; closing it stops the nodes. The monitor offers an example of queues, webhooks and
+MQTT, and to break the nodes, which accept faults. Without a display the terminal shows their state until Ctrl+C, and
+when the output is no terminal either: once, then it stops the nodes and ends.
 
   --no-monitor  stay in the terminal, display or not
   --demo    40 s without your help: load, the leader killed twice, a follower cut off; then every node is read and a
@@ -218,6 +219,8 @@ if [ -n "$fresh" ]; then
 else
     choose_ports "$run_dir" attach
 fi
+# For "Break it" in the monitor. Only programs of this machine reach these nodes, and may do anything to them already.
+node_options=(--fault-injection)
 case "$attached" in
     own) heading "Three nodes: those left running, ${cluster_urls[*]}" ;;
     other) heading "A dsmsg cluster that answers already: ${cluster_urls[*]}" ;;

@@ -208,6 +208,7 @@ dsmsg_qml_module(dsmsg_pages URI Dsmsg.Monitor
     welcome/ConnectCard.qml
     welcome/OfferCard.qml
     welcome/OfferLine.qml
+    welcome/PlaygroundBar.qml
     welcome/StartCard.qml
     welcome/TourCard.qml
     welcome/TourPanel.qml

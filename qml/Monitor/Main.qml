@@ -168,6 +168,12 @@ ApplicationWindow {
                 }
             }
 
+            PlaygroundBar {
+                Layout.fillWidth: true
+                session: root.session
+                commands: root.commands
+            }
+
             TourPanel {
                 Layout.fillWidth: true
                 session: root.session

@@ -48,8 +48,10 @@ build_monitor() {
 
 # open_monitor: shows it on the cluster and comes back when it is closed. 3: it found no display after all.
 open_monitor() {
+    local options=(--connect "$(cluster_list)")
+    [ "$attached" = other ] || options+=(--playground) # a cluster that was there may hold data that matters
     # In the background, so that a signal to this script is heard at once.
-    "$DSMSG_ROOT/build/release/bin/dsmsg-monitor" --connect "$(cluster_list)" &
+    "$DSMSG_ROOT/build/release/bin/dsmsg-monitor" "${options[@]}" &
     watching=$!
     wait "$watching"
 }

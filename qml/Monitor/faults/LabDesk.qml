@@ -16,6 +16,34 @@ QtObject {
     readonly property LabRun run: root.lab.run
     property string scenarioId: root.lab.embedded ? "kill-leader" : "pause-leader"
     property double faultSeconds: 10
+    /// The cluster exists to be tried out.
+    readonly property bool own: root.lab.embedded || root.session.example.playground
+    /// The scenario that begins when the embedded cluster is up; "": none.
+    property string awaited
+
+    readonly property Connections starter: Connections {
+        function onChanged(): void {
+            const cluster = root.session.cluster;
+            if (root.awaited === "" || !root.lab.embedded || cluster.leader === null || cluster.reachable < cluster.voters)
+                return;
+            const scenario = root.awaited;
+            root.awaited = "";
+            root.run.breakIt(scenario);
+        }
+
+        target: root.session.cluster
+    }
+    readonly property Connections failure: Connections {
+        function onChanged(): void {
+            const embedded = root.session.embedded;
+            if (root.awaited === "" || embedded.state !== EmbeddedCluster.None)
+                return;
+            root.awaited = "";
+            root.shell.noticeWanted(embedded.problem, "critical");
+        }
+
+        target: root.session.embedded
+    }
 
     /// A run that was begun elsewhere is shown too.
     readonly property Connections follower: Connections {
@@ -47,13 +75,19 @@ QtObject {
 
     function breakIt(): void {
         const risk = root.lab.scenarioRisk(root.scenarioId);
-        if (!root.lab.embedded) {
+        if (!root.own) {
             // Somebody else's messages may be in it.
             const count = Format.count(root.scenario.seconds * root.scenario.perSecond);
             risk.text = qsTr("Up to %1 messages are sent to this cluster and stay there. %2").arg(count).arg(risk.text ?? "");
             risk.asks = true;
         }
         root.ask(risk, qsTr("Break the cluster with “%1”?").arg(root.scenarioName), qsTr("Break it"), "", () => root.run.breakIt(root.scenarioId));
+    }
+
+    /// Leaves the connected cluster alone: the monitor changes to the embedded one.
+    function breakLocalCluster(): void {
+        root.awaited = root.scenarioId;
+        root.session.embedded.start(3);
     }
 
     function injectScenario(): void {

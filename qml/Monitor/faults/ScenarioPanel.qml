@@ -106,6 +106,16 @@ Panel {
         text: qsTr("This scenario kills a process, which is possible only on nodes of a local cluster. “Pause the leader” has a similar effect on any cluster.")
         visible: root.desk.session.cluster.connected && (root.chosen.kills ?? false) && !root.desk.lab.embedded
     }
+    ActionButton {
+        busy: root.desk.awaited !== ""
+        enabled: !root.desk.session.embedded.busy
+        iconName: "rocket"
+        text: qsTr("Break a local cluster instead")
+        tip: qsTr("Starts three nodes inside this application, and runs the scenario on them")
+        visible: !root.possible && !root.desk.lab.embedded
+
+        onClicked: root.desk.breakLocalCluster()
+    }
     Notice {
         severity: "critical"
         text: root.run.problem

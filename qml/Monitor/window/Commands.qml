@@ -190,8 +190,11 @@ QtObject {
                 group: qsTr("Faults"),
                 iconName: "circle-pause",
                 run: () => root.pauseLeader(leader)
-            }, {
-                title: qsTr("Run it under load, and give a verdict"),
+            });
+        // The page Faults has this command itself.
+        if (leader && (root.desk.own || lab.takesFaults(leader)) && root.shell.page !== "faults")
+            result.push({
+                title: qsTr("Break it"),
                 hint: root.desk.scenarioName,
                 group: qsTr("Faults"),
                 iconName: "zap",

@@ -48,6 +48,7 @@ dsmsg_suite(monitor_qmllint COMMAND ${CMAKE_COMMAND} -DBUILD=${CMAKE_BINARY_DIR}
 # the overview, and a newcomer's way
 dsmsg_test(monitor_overview SOURCES tst_overview.cpp DEPENDS dsmsg_window_test LABELS monitor)
 dsmsg_test(monitor_newcomer SOURCES tst_newcomer.cpp DEPENDS dsmsg_window_test LABELS monitor)
+dsmsg_test(monitor_first_minute SOURCES tst_first_minute.cpp DEPENDS dsmsg_window_test TIMEOUT 300 LABELS monitor)
 
 # the program itself, on a display of its own
 dsmsg_test_support(dsmsg_screen_reader SOURCES ScreenReader.cpp ScreenReader.h DEPENDS Qt6::DBus Qt6::Test)
