@@ -42,9 +42,9 @@ ColumnLayout {
     ChartSeries {
         id: waiting
 
+        color: StateLook.ink("ready")
         fill: 0.28
         name: qsTr("waiting")
-        tone: 0
     }
     Label {
         id: title

@@ -65,7 +65,7 @@ Panel {
 
                     Accessible.ignored: true
                     label: (line.entry.direction === "out" ? qsTr("%1, to %2") : qsTr("%1, from %2")).arg(line.entry.name.slice(0, 40)).arg(line.entry.engine.slice(0, 20))
-                    severity: !line.entry.works ? "critical" : line.entry.set_aside > 0 ? "warning" : ""
+                    severity: !line.entry.works ? StateLook.severity("stuck") : line.entry.set_aside > 0 ? "warning" : ""
                     value: root.stateOf(line.entry).slice(0, 200)
                 }
             }

@@ -55,7 +55,7 @@ Panel {
                 onChosen: root.open(row.place, row.placeArguments)
 
                 Icon {
-                    color: Theme.severity(row.severity)
+                    color: row.iconName === StateLook.icon("dead") ? StateLook.ink("dead") : Theme.severity(row.severity)
                     name: row.iconName
                     size: Theme.icon
                 }

@@ -174,7 +174,7 @@ Panel {
                 }
                 Cell {
                     Layout.preferredWidth: root.column - Theme.s2
-                    color: row.dead > 0 ? Theme.warning : Theme.textDim
+                    color: row.dead > 0 ? StateLook.ink("dead") : Theme.textDim
                     number: row.dead
                 }
             }
