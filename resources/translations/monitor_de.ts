@@ -204,6 +204,163 @@
     </message>
 </context>
 <context>
+    <name>AttemptDrawer</name>
+    <message>
+        <source>The event has no answer yet. If none comes within 15 s, check that a deliverer runs.</source>
+        <translation>Das Ereignis hat noch keine Antwort. Kommt binnen 15 s keine, prüfen Sie, ob ein Zusteller läuft.</translation>
+    </message>
+    <message>
+        <source>Attempt %1</source>
+        <translation>Versuch %1</translation>
+    </message>
+    <message>
+        <source>Sent</source>
+        <translation>Gesendet</translation>
+    </message>
+    <message>
+        <source>Took</source>
+        <translation>Dauer</translation>
+    </message>
+    <message>
+        <source>Beginning of the answer</source>
+        <translation>Anfang der Antwort</translation>
+    </message>
+    <message>
+        <source>Why there is no answer</source>
+        <translation>Warum keine Antwort kam</translation>
+    </message>
+    <message>
+        <source>The answer has no body.</source>
+        <translation>Die Antwort hat keinen Inhalt.</translation>
+    </message>
+    <message>
+        <source>All attempts of this event</source>
+        <translation>Alle Versuche dieses Ereignisses</translation>
+    </message>
+</context>
+<context>
+    <name>AttemptEvent</name>
+    <message>
+        <source>Give this event up?</source>
+        <translation>Dieses Ereignis aufgeben?</translation>
+    </message>
+    <message>
+        <source>The endpoint does not get it. The next event of its key can go.</source>
+        <translation>Der Endpunkt bekommt es nicht. Das nächste Ereignis seines Schlüssels kann folgen.</translation>
+    </message>
+    <message>
+        <source>Give it up</source>
+        <translation>Aufgeben</translation>
+    </message>
+    <message>
+        <source>The event will be sent again.</source>
+        <translation>Das Ereignis wird erneut gesendet.</translation>
+    </message>
+    <message>
+        <source>Event #%1</source>
+        <translation>Ereignis #%1</translation>
+    </message>
+    <message>
+        <source>Next attempt</source>
+        <translation>Nächster Versuch</translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>test event</source>
+        <translation>Testereignis</translation>
+    </message>
+    <message>
+        <source>Id</source>
+        <translation>Id</translation>
+    </message>
+    <message>
+        <source>Send it again</source>
+        <translation>Erneut senden</translation>
+    </message>
+    <message>
+        <source>Give up…</source>
+        <translation>Aufgeben …</translation>
+    </message>
+</context>
+<context>
+    <name>AttemptTable</name>
+    <message>
+        <source>All attempts</source>
+        <translation>Alle Versuche</translation>
+    </message>
+    <message>
+        <source>Failed attempts</source>
+        <translation>Fehlversuche</translation>
+    </message>
+    <message>
+        <source>Which attempts</source>
+        <translation>Welche Versuche</translation>
+    </message>
+    <message>
+        <source>Find an event by id or #seq</source>
+        <translation>Ereignis nach Id oder #Seq suchen</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>Ereignis</translation>
+    </message>
+    <message>
+        <source>Answer</source>
+        <translation>Antwort</translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>Text of the answer</source>
+        <translation>Text der Antwort</translation>
+    </message>
+    <message>
+        <source>Took</source>
+        <translation>Dauer</translation>
+    </message>
+    <message>
+        <source>The event now</source>
+        <translation>Das Ereignis jetzt</translation>
+    </message>
+    <message>
+        <source>The last 1000 attempts are searched.</source>
+        <translation>Durchsucht werden die letzten 1000 Versuche.</translation>
+    </message>
+    <message>
+        <source>This endpoint has no such event</source>
+        <translation>Dieser Endpunkt hat kein solches Ereignis</translation>
+    </message>
+    <message>
+        <source>No attempt has failed</source>
+        <translation>Kein Versuch ist fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>No attempt yet</source>
+        <translation>Noch kein Versuch</translation>
+    </message>
+    <message>
+        <source>Page %1 of the last 1000 attempts. Find an older event by its id.</source>
+        <translation>Seite %1 der letzten 1000 Versuche. Ein älteres Ereignis finden Sie über seine Id.</translation>
+    </message>
+    <message>
+        <source>List of attempts</source>
+        <translation>Liste der Versuche</translation>
+    </message>
+    <message>
+        <source>test event</source>
+        <translation>Testereignis</translation>
+    </message>
+</context>
+<context>
     <name>BacklogChart</name>
     <message>
         <source>waiting</source>
@@ -529,6 +686,21 @@
     </message>
 </context>
 <context>
+    <name>CellTable</name>
+    <message>
+        <source>The list cannot be read</source>
+        <translation>Die Liste lässt sich nicht lesen</translation>
+    </message>
+    <message>
+        <source>Previous page</source>
+        <translation>Vorige Seite</translation>
+    </message>
+    <message>
+        <source>Next page</source>
+        <translation>Nächste Seite</translation>
+    </message>
+</context>
+<context>
     <name>Chart</name>
     <message>
         <source>Arrow keys move the cross-hair, plus and minus zoom.</source>
@@ -537,17 +709,6 @@
     <message>
         <source>There is no data for this time.</source>
         <translation>Für diese Zeit gibt es keine Daten.</translation>
-    </message>
-</context>
-<context>
-    <name>ClientsPanel</name>
-    <message>
-        <source>Clients</source>
-        <translation>Clients</translation>
-    </message>
-    <message>
-        <source>Client id, address or protocol</source>
-        <translation>Client-ID, Adresse oder Protokoll</translation>
     </message>
 </context>
 <context>
@@ -864,12 +1025,12 @@
         <translation>Befehle</translation>
     </message>
     <message>
-        <source>Go to a page, a queue or a node, or run a command</source>
-        <translation>Zu einer Seite, einer Warteschlange oder einem Knoten gehen, oder einen Befehl ausführen</translation>
+        <source>Go to a page, a queue, a node or an id, or run a command</source>
+        <translation>Zu einer Seite, Warteschlange, Id oder einem Knoten gehen, oder Befehl ausführen</translation>
     </message>
     <message>
-        <source>No page, queue, inbox, node or command has this name.</source>
-        <translation>Nichts hat diesen Namen.</translation>
+        <source>No page, queue, inbox, message, node or command has this name.</source>
+        <translation>Keine Seite, Warteschlange oder Nachricht, kein Posteingang, Knoten oder Befehl heißt so.</translation>
     </message>
 </context>
 <context>
@@ -1011,8 +1172,32 @@
         <translation>Die Seiten behalten die Daten, die sie jetzt haben</translation>
     </message>
     <message>
-        <source>Run it under load, and give a verdict</source>
-        <translation>Unter Last ausführen und ein Urteil geben</translation>
+        <source>Stop the example</source>
+        <translation>Beispiel anhalten</translation>
+    </message>
+    <message>
+        <source>Run the example</source>
+        <translation>Beispiel starten</translation>
+    </message>
+    <message>
+        <source>Run the example on a local cluster</source>
+        <translation>Beispiel auf einem lokalen Cluster starten</translation>
+    </message>
+    <message>
+        <source>Queues, webhooks and MQTT devices at work</source>
+        <translation>Warteschlangen, Webhooks und MQTT-Geräte bei der Arbeit</translation>
+    </message>
+    <message>
+        <source>Take the tour</source>
+        <translation>Rundgang machen</translation>
+    </message>
+    <message>
+        <source>Take the tour on a local cluster</source>
+        <translation>Rundgang auf einem lokalen Cluster machen</translation>
+    </message>
+    <message>
+        <source>Break it</source>
+        <translation>Stören</translation>
     </message>
 </context>
 <context>
@@ -1236,6 +1421,10 @@
         <source>Auto-refresh is off: the data gets older. Press to turn it on.</source>
         <translation>Die Anzeige wird nicht von selbst aktualisiert und veraltet. Drücken, um das einzuschalten.</translation>
     </message>
+    <message>
+        <source>Only endpoints</source>
+        <translation>Nur Endpunkte</translation>
+    </message>
 </context>
 <context>
     <name>ConsumeRight</name>
@@ -1372,164 +1561,18 @@
     </message>
 </context>
 <context>
-    <name>DeadActions</name>
-    <message numerus="yes">
-        <source>Revive %1 dead job(s)?</source>
-        <translation>
-            <numerusform>%1 toten Auftrag wiederbeleben?</numerusform>
-            <numerusform>%1 tote Aufträge wiederbeleben?</numerusform>
-        </translation>
+    <name>DelayedPanel</name>
+    <message>
+        <source>Await a retry</source>
+        <translation>Vor neuem Versuch</translation>
     </message>
     <message>
-        <source>Workers get them again, with all their attempts.</source>
-        <translation>Worker bekommen sie wieder, mit allen Versuchen.</translation>
+        <source>For later</source>
+        <translation>Für später</translation>
     </message>
     <message>
-        <source>Revive them</source>
-        <translation>Wiederbeleben</translation>
-    </message>
-    <message numerus="yes">
-        <source>Remove %1 dead job(s)?</source>
-        <translation>
-            <numerusform>%1 toten Auftrag entfernen?</numerusform>
-            <numerusform>%1 tote Aufträge entfernen?</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A removed job cannot be revived. Its message stays in the log and in the inbox.</source>
-        <translation>Ein entfernter Auftrag lässt sich nicht wiederbeleben. Seine Nachricht bleibt im Log und im Posteingang.</translation>
-    </message>
-    <message>
-        <source>Remove for good</source>
-        <translation>Endgültig entfernen</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 job(s) revived.</source>
-        <translation>
-            <numerusform>%1 Auftrag wiederbelebt.</numerusform>
-            <numerusform>%1 Aufträge wiederbelebt.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 job(s) removed.</source>
-        <translation>
-            <numerusform>%1 Auftrag entfernt.</numerusform>
-            <numerusform>%1 Aufträge entfernt.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Search the reasons</source>
-        <translation>Gründe durchsuchen</translation>
-    </message>
-    <message>
-        <source>Revive all…</source>
-        <translation>Alle wiederbeleben …</translation>
-    </message>
-    <message>
-        <source>Revive %1</source>
-        <translation>%1 wiederbeleben</translation>
-    </message>
-    <message>
-        <source>Revive %1…</source>
-        <translation>%1 wiederbeleben …</translation>
-    </message>
-    <message>
-        <source>Remove all…</source>
-        <translation>Alle entfernen …</translation>
-    </message>
-    <message>
-        <source>Remove %1…</source>
-        <translation>%1 entfernen …</translation>
-    </message>
-    <message>
-        <source>More jobs have died since the last question, and nothing is removed yet. Those that die until you confirm go too. To remove only the jobs that you have seen, select them.</source>
-        <translation>Seit der letzten Frage sind weitere Aufträge gestorben; noch ist nichts entfernt. Was bis zur Bestätigung stirbt, wird auch entfernt. Eine Auswahl entfernt nur die gesehenen Aufträge.</translation>
-    </message>
-</context>
-<context>
-    <name>DeadHeading</name>
-    <message>
-        <source>%1 of %2 selected</source>
-        <translation>%1 von %2 ausgewählt</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 job(s) with this reason</source>
-        <translation>
-            <numerusform>%1 Auftrag mit diesem Grund</numerusform>
-            <numerusform>%1 Aufträge mit diesem Grund</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 job(s), the last to die first</source>
-        <translation>
-            <numerusform>%1 Auftrag</numerusform>
-            <numerusform>%1 Aufträge, der zuletzt gestorbene zuerst</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1. Of %2 dead jobs, only the %3 that were sent first are read.</source>
-        <translation>%1. Von %2 toten sind nur die %3 zuerst gesendeten gelesen.</translation>
-    </message>
-    <message>
-        <source>%1. Of %2 dead jobs, only the %3 that were sent last are read.</source>
-        <translation>%1. Von %2 toten sind nur die %3 zuletzt gesendeten gelesen.</translation>
-    </message>
-    <message>
-        <source>Select all</source>
-        <translation>Alle auswählen</translation>
-    </message>
-    <message>
-        <source>Show all reasons</source>
-        <translation>Alle Gründe zeigen</translation>
-    </message>
-    <message>
-        <source>%1. The list is held while you point at it.</source>
-        <translation>%1. Die Liste steht still, solange der Zeiger darauf ruht.</translation>
-    </message>
-</context>
-<context>
-    <name>DeadPanel</name>
-    <message>
-        <source>Reasons</source>
-        <translation>Gründe</translation>
-    </message>
-    <message>
-        <source>Dead jobs</source>
-        <translation>Tote Aufträge</translation>
-    </message>
-    <message>
-        <source>The search tells capital letters from small ones.</source>
-        <translation>Die Suche unterscheidet große und kleine Buchstaben.</translation>
-    </message>
-    <message>
-        <source>No reason contains “%1”</source>
-        <translation>Kein Grund enthält „%1“</translation>
-    </message>
-    <message>
-        <source>No dead jobs</source>
-        <translation>Keine toten Aufträge</translation>
-    </message>
-</context>
-<context>
-    <name>DeadRow</name>
-    <message>
-        <source>no reason was given</source>
-        <translation>kein Grund genannt</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n attempt(s)</source>
-        <translation>
-            <numerusform>%n Versuch</numerusform>
-            <numerusform>%n Versuche</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Select %1</source>
-        <translation>%1 auswählen</translation>
-    </message>
-    <message>
-        <source>Revive %1</source>
-        <translation>%1 wiederbeleben</translation>
+        <source>Kind of delayed jobs</source>
+        <translation>Art der verzögerten Aufträge</translation>
     </message>
 </context>
 <context>
@@ -1547,24 +1590,173 @@
         <translation>spät</translation>
     </message>
     <message>
-        <source>The deliveries are hidden from this token. Reading them needs the right &quot;read&quot;.</source>
-        <translation>Die Auslieferungen sind diesem Token verborgen. Zum Lesen ist das Recht „read“ nötig.</translation>
-    </message>
-    <message>
-        <source>The deliveries are unknown: %1.</source>
-        <translation>Die Auslieferungen sind unbekannt: %1.</translation>
-    </message>
-    <message>
-        <source>The deliveries are unknown while no node answers.</source>
-        <translation>Die Auslieferungen sind unbekannt, solange kein Knoten antwortet.</translation>
-    </message>
-    <message>
         <source>None that this token may read. Those of other recipients are hidden.</source>
         <translation>Keine, die dieses Token lesen darf. Die anderer Empfänger sind verborgen.</translation>
     </message>
     <message>
-        <source>No message has been delivered yet. Send one.</source>
-        <translation>Noch wurde keine Nachricht ausgeliefert. Senden Sie eine.</translation>
+        <source>The messages are hidden from this token. Reading them needs the right &quot;read&quot;.</source>
+        <translation>Die Nachrichten sind für dieses Token verborgen. Zum Lesen braucht es das Recht „read“.</translation>
+    </message>
+    <message>
+        <source>The messages are unknown: %1.</source>
+        <translation>Die Nachrichten sind unbekannt: %1.</translation>
+    </message>
+    <message>
+        <source>The messages are unknown while no node answers.</source>
+        <translation>Die Nachrichten sind unbekannt, solange kein Knoten antwortet.</translation>
+    </message>
+    <message>
+        <source>There is no message yet. Send one.</source>
+        <translation>Es gibt noch keine Nachricht. Senden Sie eine.</translation>
+    </message>
+</context>
+<context>
+    <name>DeviceDetail</name>
+    <message>
+        <source>user %1</source>
+        <translation>Benutzer %1</translation>
+    </message>
+    <message>
+        <source>away since %1</source>
+        <translation>abwesend seit %1</translation>
+    </message>
+    <message>
+        <source>its session ends %1</source>
+        <translation>seine Sitzung endet am %1</translation>
+    </message>
+    <message>
+        <source>Subscriptions: %1</source>
+        <translation>Abonnements: %1</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>und %1 weitere</translation>
+    </message>
+    <message>
+        <source>Refused at %1</source>
+        <translation>Von %1 abgewiesen</translation>
+    </message>
+    <message>
+        <source>Closed by %1</source>
+        <translation>Von %1 getrennt</translation>
+    </message>
+    <message>
+        <source>Dropped at %1</source>
+        <translation>Von %1 verworfen</translation>
+    </message>
+    <message>
+        <source>Left %1</source>
+        <translation>Hat %1 verlassen</translation>
+    </message>
+    <message>
+        <source>%1 times</source>
+        <translation>%1-mal</translation>
+    </message>
+    <message>
+        <source>Open device</source>
+        <translation>Geöffnetes Gerät</translation>
+    </message>
+    <message>
+        <source>Copy the client id</source>
+        <translation>Client-ID kopieren</translation>
+    </message>
+    <message>
+        <source>Close the device</source>
+        <translation>Gerät schließen</translation>
+    </message>
+    <message>
+        <source>Facts of the device</source>
+        <translation>Angaben zum Gerät</translation>
+    </message>
+</context>
+<context>
+    <name>DeviceLine</name>
+    <message>
+        <source>Device</source>
+        <translation>Gerät</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Subscriptions</source>
+        <translation>Abos</translation>
+    </message>
+    <message>
+        <source>Backlog</source>
+        <translation>Rückstau</translation>
+    </message>
+    <message>
+        <source>Why last closed</source>
+        <translation>Zuletzt getrennt, weil</translation>
+    </message>
+</context>
+<context>
+    <name>DevicesView</name>
+    <message>
+        <source>Search devices</source>
+        <translation>Geräte suchen</translation>
+    </message>
+    <message>
+        <source>Id, user, address, filter or reason</source>
+        <translation>ID, Benutzer, Adresse, Filter oder Grund</translation>
+    </message>
+    <message>
+        <source>All</source>
+        <translation>Alle</translation>
+    </message>
+    <message>
+        <source>Online</source>
+        <translation>Online</translation>
+    </message>
+    <message>
+        <source>Away</source>
+        <translation>Abwesend</translation>
+    </message>
+    <message>
+        <source>Refused</source>
+        <translation>Abgewiesen</translation>
+    </message>
+    <message>
+        <source>Not MQTT</source>
+        <translation>Kein MQTT</translation>
+    </message>
+    <message>
+        <source>Which devices</source>
+        <translation>Welche Geräte</translation>
+    </message>
+    <message>
+        <source>Seeing devices needs the right &quot;administer&quot;, which the token &quot;%1&quot; does not have.</source>
+        <translation>Um Geräte zu sehen, braucht es das Recht „administer“, das dem Token „%1“ fehlt.</translation>
+    </message>
+    <message>
+        <source>Devices</source>
+        <translation>Geräte</translation>
+    </message>
+    <message>
+        <source>A device appears here when it connects by MQTT, or tries to.</source>
+        <translation>Ein Gerät erscheint hier, sobald es sich per MQTT verbindet oder es versucht.</translation>
+    </message>
+    <message>
+        <source>No device</source>
+        <translation>Kein Gerät</translation>
+    </message>
+    <message>
+        <source>No answer from %1. The connections and refusals there are missing.</source>
+        <translation>Keine Antwort von %1. Die dortigen Verbindungen und Abweisungen fehlen.</translation>
+    </message>
+    <message>
+        <source>Only the first 20 000 sessions, and as many clients of each node, are listed. Search for a whole client id to find another.</source>
+        <translation>Nur die ersten 20 000 Sitzungen und ebenso viele Clients jedes Knotens sind aufgeführt. Die Suche nach einer ganzen Client-ID findet weitere.</translation>
+    </message>
+    <message>
+        <source>Nodes of version 1.0 list only their first 1000 connected clients. Upgrade them to see sessions and refusals.</source>
+        <translation>Knoten der Version 1.0 nennen nur ihre ersten 1000 verbundenen Clients. Aktualisieren Sie sie, um Sitzungen und Abweisungen zu sehen.</translation>
     </message>
 </context>
 <context>
@@ -1730,6 +1922,337 @@
         <source>Bridge</source>
         <translation>Brücke</translation>
     </message>
+    <message>
+        <source>Attempt</source>
+        <translation>Versuch</translation>
+    </message>
+</context>
+<context>
+    <name>EndpointForm</name>
+    <message>
+        <source>Create the endpoint</source>
+        <translation>Endpunkt anlegen</translation>
+    </message>
+    <message>
+        <source>Change the endpoint</source>
+        <translation>Endpunkt ändern</translation>
+    </message>
+    <message>
+        <source>New endpoint</source>
+        <translation>Neuer Endpunkt</translation>
+    </message>
+    <message>
+        <source>Change the endpoint %1</source>
+        <translation>Endpunkt %1 ändern</translation>
+    </message>
+    <message>
+        <source>The endpoint is created.</source>
+        <translation>Der Endpunkt ist angelegt.</translation>
+    </message>
+    <message>
+        <source>The endpoint is changed.</source>
+        <translation>Der Endpunkt ist geändert.</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>letters, digits, - _ and dots</source>
+        <translation>Buchstaben, Ziffern, - _ und Punkte</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message>
+        <source>One in each line. + stands for one level, and # for the rest.</source>
+        <translation>Eines je Zeile. + steht für eine Ebene, # für den Rest.</translation>
+    </message>
+    <message>
+        <source>Topic filters</source>
+        <translation>Topic-Filter</translation>
+    </message>
+    <message>
+        <source>Write each header as Name: value.</source>
+        <translation>Schreiben Sie jeden Header als Name: Wert.</translation>
+    </message>
+    <message>
+        <source>Whatever you enter replaces %1.</source>
+        <translation>Ihre Eingabe ersetzt %1.</translation>
+    </message>
+    <message>
+        <source>Optional. They are sent with each request.</source>
+        <translation>Optional. Sie werden mit jeder Anfrage gesendet.</translation>
+    </message>
+    <message>
+        <source>Headers</source>
+        <translation>Header</translation>
+    </message>
+    <message>
+        <source>Description</source>
+        <translation>Beschreibung</translation>
+    </message>
+    <message>
+        <source>Sign as</source>
+        <translation>Signieren als</translation>
+    </message>
+    <message>
+        <source>Secret</source>
+        <translation>Geheimnis</translation>
+    </message>
+    <message>
+        <source>a random one</source>
+        <translation>ein zufälliges</translation>
+    </message>
+    <message>
+        <source>as before</source>
+        <translation>wie bisher</translation>
+    </message>
+    <message>
+        <source>Give up the waiting and dead events that the new topics do not match</source>
+        <translation>Wartende und tote Ereignisse aufgeben, die nicht zu den neuen Topics passen</translation>
+    </message>
+    <message>
+        <source>Remove the headers</source>
+        <translation>Die Header entfernen</translation>
+    </message>
+    <message>
+        <source>Stop signing with the previous secret</source>
+        <translation>Nicht mehr mit dem vorigen Geheimnis signieren</translation>
+    </message>
+</context>
+<context>
+    <name>EndpointHeader</name>
+    <message>
+        <source>Remove the endpoint %1?</source>
+        <translation>Endpunkt %1 entfernen?</translation>
+    </message>
+    <message>
+        <source>It gets no more events. Those that it has not got yet are given up: %1 waiting, and %2 dead.</source>
+        <translation>Er bekommt keine Ereignisse mehr. Die noch nicht zugestellten werden aufgegeben: %1 wartende und %2 tote.</translation>
+    </message>
+    <message>
+        <source>Remove it</source>
+        <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>All endpoints</source>
+        <translation>Alle Endpunkte</translation>
+    </message>
+    <message>
+        <source>The endpoint is removed.</source>
+        <translation>Der Endpunkt ist entfernt.</translation>
+    </message>
+    <message>
+        <source>Test…</source>
+        <translation>Testen …</translation>
+    </message>
+    <message>
+        <source>Replay…</source>
+        <translation>Wiederholen …</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>Fortsetzen</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>Anhalten</translation>
+    </message>
+    <message>
+        <source>Its events wait until you resume it.</source>
+        <translation>Seine Ereignisse warten, bis Sie ihn fortsetzen.</translation>
+    </message>
+    <message>
+        <source>More actions</source>
+        <translation>Weitere Aktionen</translation>
+    </message>
+    <message>
+        <source>Change…</source>
+        <translation>Ändern …</translation>
+    </message>
+    <message>
+        <source>Show the secret</source>
+        <translation>Geheimnis zeigen</translation>
+    </message>
+    <message>
+        <source>Rotate the secret…</source>
+        <translation>Geheimnis erneuern …</translation>
+    </message>
+    <message>
+        <source>Open its queue</source>
+        <translation>Seine Warteschlange öffnen</translation>
+    </message>
+    <message>
+        <source>Remove…</source>
+        <translation>Entfernen …</translation>
+    </message>
+</context>
+<context>
+    <name>EndpointTable</name>
+    <message>
+        <source>Endpoint</source>
+        <translation>Endpunkt</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message>
+        <source>Last delivery</source>
+        <translation>Letzte Zustellung</translation>
+    </message>
+    <message>
+        <source>Waiting</source>
+        <translation>Wartend</translation>
+    </message>
+    <message>
+        <source>Dead</source>
+        <translation>Tot</translation>
+    </message>
+    <message>
+        <source>Delivered</source>
+        <translation>Zugestellt</translation>
+    </message>
+    <message>
+        <source>Last answer</source>
+        <translation>Letzte Antwort</translation>
+    </message>
+    <message>
+        <source>An endpoint is a URL that gets the messages of some topics as signed webhooks. Failed attempts are repeated for three days.</source>
+        <translation>Ein Endpunkt ist eine URL, die die Nachrichten bestimmter Topics als signierte Webhooks bekommt. Fehlversuche werden drei Tage lang wiederholt.</translation>
+    </message>
+    <message>
+        <source>No endpoint yet</source>
+        <translation>Noch kein Endpunkt</translation>
+    </message>
+    <message>
+        <source>Nothing found</source>
+        <translation>Nichts gefunden</translation>
+    </message>
+    <message>
+        <source>These nodes run an earlier version, which has no endpoints.</source>
+        <translation>Auf diesen Knoten läuft eine frühere Version, die keine Endpunkte kennt.</translation>
+    </message>
+    <message>
+        <source>%1 to %2 of %3</source>
+        <translation>%1 bis %2 von %3</translation>
+    </message>
+    <message>
+        <source>List of endpoints</source>
+        <translation>Liste der Endpunkte</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>keine</translation>
+    </message>
+</context>
+<context>
+    <name>EndpointTerms</name>
+    <message>
+        <source>0: no limit</source>
+        <translation>0: unbegrenzt</translation>
+    </message>
+    <message>
+        <source>Requests a second</source>
+        <translation>Anfragen je Sekunde</translation>
+    </message>
+    <message>
+        <source>Requests in %1</source>
+        <translation>Anfragen in %1</translation>
+    </message>
+    <message>
+        <source>Requests at once</source>
+        <translation>Anfragen zugleich</translation>
+    </message>
+    <message>
+        <source>Attempts</source>
+        <translation>Versuche</translation>
+    </message>
+    <message>
+        <source>Enter numbers, such as 5, 300, 1800.</source>
+        <translation>Geben Sie Zahlen ein, etwa 5, 300, 1800.</translation>
+    </message>
+    <message>
+        <source>Seconds between the attempts</source>
+        <translation>Sekunden zwischen den Versuchen</translation>
+    </message>
+    <message>
+        <source>from 5 s to a day</source>
+        <translation>von 5 s bis zu einem Tag</translation>
+    </message>
+</context>
+<context>
+    <name>EndpointView</name>
+    <message>
+        <source>Topics: %1</source>
+        <translation>Topics: %1</translation>
+    </message>
+    <message>
+        <source>The previous secret signs until %1.</source>
+        <translation>Das vorige Geheimnis signiert bis %1.</translation>
+    </message>
+    <message>
+        <source>The cluster has disabled it, and its events wait: %1.</source>
+        <translation>Der Cluster hat ihn abgeschaltet, und seine Ereignisse warten: %1.</translation>
+    </message>
+    <message>
+        <source>The cluster has disabled it. Its events wait until it is resumed.</source>
+        <translation>Der Cluster hat ihn abgeschaltet. Seine Ereignisse warten, bis er fortgesetzt wird.</translation>
+    </message>
+    <message>
+        <source>It is paused. Its events wait until it is resumed.</source>
+        <translation>Er ist angehalten. Seine Ereignisse warten, bis er fortgesetzt wird.</translation>
+    </message>
+    <message>
+        <source>Every attempt since %1 has failed, %2 in all. Mend the receiver or the address, and then replay the failed events.</source>
+        <translation>Seit %1 ist jeder Versuch fehlgeschlagen, insgesamt %2. Reparieren Sie den Empfänger oder die Adresse, und wiederholen Sie dann die fehlgeschlagenen Ereignisse.</translation>
+    </message>
+    <message>
+        <source>It gets no request before %1.</source>
+        <translation>Vor %1 bekommt er keine Anfrage.</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>wartend</translation>
+    </message>
+    <message>
+        <source>of them delayed</source>
+        <translation>davon verzögert</translation>
+    </message>
+    <message>
+        <source>dead</source>
+        <translation>tot</translation>
+    </message>
+    <message>
+        <source>delivered</source>
+        <translation>zugestellt</translation>
+    </message>
+    <message>
+        <source>last delivery</source>
+        <translation>letzte Zustellung</translation>
+    </message>
+    <message>
+        <source>Show all endpoints</source>
+        <translation>Alle Endpunkte zeigen</translation>
+    </message>
+    <message>
+        <source>Its address, its attempts and changes need the right “endpoint:%1”.</source>
+        <translation>Seine Adresse, seine Versuche und Änderungen brauchen das Recht „endpoint:%1“.</translation>
+    </message>
+    <message>
+        <source>The endpoint “%1” does not exist</source>
+        <translation>Den Endpunkt „%1“ gibt es nicht</translation>
+    </message>
+    <message>
+        <source>This token may only observe it</source>
+        <translation>Dieses Token darf ihn nur beobachten</translation>
+    </message>
 </context>
 <context>
     <name>EventDrawer</name>
@@ -1866,6 +2389,232 @@
     <message>
         <source>Copy %1</source>
         <translation>%1 kopieren</translation>
+    </message>
+</context>
+<context>
+    <name>FailedActions</name>
+    <message>
+        <source>Run all jobs that await a retry now?</source>
+        <translation>Alle Aufträge, die auf einen neuen Versuch warten, jetzt ausführen?</translation>
+    </message>
+    <message numerus="yes">
+        <source>Run %1 job(s) now?</source>
+        <translation>
+            <numerusform>%1 Auftrag jetzt ausführen?</numerusform>
+            <numerusform>%1 Aufträge jetzt ausführen?</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Revive %1 dead job(s)?</source>
+        <translation>
+            <numerusform>%1 toten Auftrag wiederbeleben?</numerusform>
+            <numerusform>%1 tote Aufträge wiederbeleben?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>They get no further attempts: a job that fails its last one is dead. Jobs that were sent for later keep their times.</source>
+        <translation>Sie bekommen keine zusätzlichen Versuche: Scheitert der letzte, ist der Auftrag tot. Aufträge für später behalten ihre Zeiten.</translation>
+    </message>
+    <message>
+        <source>Workers get them again, with all their attempts.</source>
+        <translation>Worker bekommen sie wieder, mit allen Versuchen.</translation>
+    </message>
+    <message>
+        <source>Run them</source>
+        <translation>Ausführen</translation>
+    </message>
+    <message>
+        <source>Revive them</source>
+        <translation>Wiederbeleben</translation>
+    </message>
+    <message numerus="yes">
+        <source>Remove %1 dead job(s)?</source>
+        <translation>
+            <numerusform>%1 toten Auftrag entfernen?</numerusform>
+            <numerusform>%1 tote Aufträge entfernen?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>More jobs have died since the last question, and nothing is removed yet. Those that die until you confirm go too. To remove only the jobs that you have seen, select them.</source>
+        <translation>Seit der letzten Frage sind weitere Aufträge gestorben; noch ist nichts entfernt. Was bis zur Bestätigung stirbt, wird auch entfernt. Eine Auswahl entfernt nur die gesehenen Aufträge.</translation>
+    </message>
+    <message>
+        <source>Remove for good</source>
+        <translation>Endgültig entfernen</translation>
+    </message>
+    <message>
+        <source>A removed job cannot be revived. Its message stays in the log and in the inbox.</source>
+        <translation>Ein entfernter Auftrag lässt sich nicht wiederbeleben. Seine Nachricht bleibt im Log und im Posteingang.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 job(s) removed.</source>
+        <translation>
+            <numerusform>%1 Auftrag entfernt.</numerusform>
+            <numerusform>%1 Aufträge entfernt.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 job(s) due now.</source>
+        <translation>
+            <numerusform>%1 Auftrag ist jetzt fällig.</numerusform>
+            <numerusform>%1 Aufträge sind jetzt fällig.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 job(s) revived.</source>
+        <translation>
+            <numerusform>%1 Auftrag wiederbelebt.</numerusform>
+            <numerusform>%1 Aufträge wiederbelebt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Search the reasons</source>
+        <translation>Gründe durchsuchen</translation>
+    </message>
+    <message>
+        <source>Run all now…</source>
+        <translation>Alle jetzt ausführen …</translation>
+    </message>
+    <message>
+        <source>Revive all…</source>
+        <translation>Alle wiederbeleben …</translation>
+    </message>
+    <message>
+        <source>Run %1 now</source>
+        <translation>%1 jetzt ausführen</translation>
+    </message>
+    <message>
+        <source>Revive %1</source>
+        <translation>%1 wiederbeleben</translation>
+    </message>
+    <message>
+        <source>Remove all…</source>
+        <translation>Alle entfernen …</translation>
+    </message>
+    <message>
+        <source>Remove %1…</source>
+        <translation>%1 entfernen …</translation>
+    </message>
+</context>
+<context>
+    <name>FailedHeading</name>
+    <message>
+        <source>%1 of %2 selected</source>
+        <translation>%1 von %2 ausgewählt</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 job(s) with this reason</source>
+        <translation>
+            <numerusform>%1 Auftrag mit diesem Grund</numerusform>
+            <numerusform>%1 Aufträge mit diesem Grund</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 job(s), the next one first</source>
+        <translation>
+            <numerusform>%1 Auftrag</numerusform>
+            <numerusform>%1 Aufträge, der nächste zuerst</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 job(s), the last to die first</source>
+        <translation>
+            <numerusform>%1 Auftrag</numerusform>
+            <numerusform>%1 Aufträge, der zuletzt gestorbene zuerst</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1. Only the %2 that are due first are read.</source>
+        <translation>%1. Nur die %2 zuerst fälligen sind gelesen.</translation>
+    </message>
+    <message>
+        <source>%1. The list is held while you point at it.</source>
+        <translation>%1. Die Liste steht still, solange der Zeiger darauf ruht.</translation>
+    </message>
+    <message>
+        <source>%1. Of %2 dead jobs, only the %3 that were sent first are read.</source>
+        <translation>%1. Von %2 toten sind nur die %3 zuerst gesendeten gelesen.</translation>
+    </message>
+    <message>
+        <source>%1. Of %2 dead jobs, only the %3 that were sent last are read.</source>
+        <translation>%1. Von %2 toten sind nur die %3 zuletzt gesendeten gelesen.</translation>
+    </message>
+    <message>
+        <source>Select all</source>
+        <translation>Alle auswählen</translation>
+    </message>
+    <message>
+        <source>Show all reasons</source>
+        <translation>Alle Gründe zeigen</translation>
+    </message>
+</context>
+<context>
+    <name>FailedPanel</name>
+    <message>
+        <source>Reasons</source>
+        <translation>Gründe</translation>
+    </message>
+    <message>
+        <source>Jobs that await a retry</source>
+        <translation>Aufträge, die auf einen neuen Versuch warten</translation>
+    </message>
+    <message>
+        <source>Dead jobs</source>
+        <translation>Tote Aufträge</translation>
+    </message>
+    <message>
+        <source>Not all of this long queue was searched. Find a job by its id.</source>
+        <translation>Diese lange Warteschlange wurde nicht ganz durchsucht. Ein Auftrag lässt sich über seine Id finden.</translation>
+    </message>
+    <message>
+        <source>The search tells capital letters from small ones.</source>
+        <translation>Die Suche unterscheidet große und kleine Buchstaben.</translation>
+    </message>
+    <message>
+        <source>No such job was found</source>
+        <translation>Kein solcher Auftrag gefunden</translation>
+    </message>
+    <message>
+        <source>No reason contains “%1”</source>
+        <translation>Kein Grund enthält „%1“</translation>
+    </message>
+    <message>
+        <source>No job awaits a retry</source>
+        <translation>Kein Auftrag wartet auf einen neuen Versuch</translation>
+    </message>
+    <message>
+        <source>No dead jobs</source>
+        <translation>Keine toten Aufträge</translation>
+    </message>
+</context>
+<context>
+    <name>FailedRow</name>
+    <message>
+        <source>Select %1</source>
+        <translation>%1 auswählen</translation>
+    </message>
+    <message>
+        <source>no reason was given</source>
+        <translation>kein Grund genannt</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n attempt(s)</source>
+        <translation>
+            <numerusform>%n Versuch</numerusform>
+            <numerusform>%n Versuche</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>next on %1</source>
+        <translation>wieder am %1</translation>
+    </message>
+    <message>
+        <source>Run %1 now</source>
+        <translation>%1 jetzt ausführen</translation>
+    </message>
+    <message>
+        <source>Revive %1</source>
+        <translation>%1 wiederbeleben</translation>
     </message>
 </context>
 <context>
@@ -2057,6 +2806,21 @@
     </message>
 </context>
 <context>
+    <name>FoundList</name>
+    <message>
+        <source>Messages with this id</source>
+        <translation>Nachrichten mit dieser Id</translation>
+    </message>
+    <message>
+        <source>id space %1</source>
+        <translation>Id-Raum %1</translation>
+    </message>
+    <message>
+        <source>common id space</source>
+        <translation>gemeinsamer Id-Raum</translation>
+    </message>
+</context>
+<context>
     <name>FullestQueues</name>
     <message>
         <source>last known</source>
@@ -2113,6 +2877,13 @@
     <message>
         <source>%1: %2 waiting, %3 at work, %4 dead</source>
         <translation>%1: %2 wartend, %3 in Arbeit, %4 tot</translation>
+    </message>
+</context>
+<context>
+    <name>HistoryLine</name>
+    <message>
+        <source>retained</source>
+        <translation>gehalten</translation>
     </message>
 </context>
 <context>
@@ -2179,6 +2950,310 @@
     <message>
         <source>Only this list is deleted. The messages stay in the cluster.</source>
         <translation>Nur diese Liste wird gelöscht. Die Nachrichten bleiben im Cluster.</translation>
+    </message>
+</context>
+<context>
+    <name>HookForm</name>
+    <message>
+        <source>Create the hook</source>
+        <translation>Hook anlegen</translation>
+    </message>
+    <message>
+        <source>Change the hook</source>
+        <translation>Hook ändern</translation>
+    </message>
+    <message>
+        <source>New hook</source>
+        <translation>Neuer Hook</translation>
+    </message>
+    <message>
+        <source>Change the hook %1</source>
+        <translation>Hook %1 ändern</translation>
+    </message>
+    <message>
+        <source>The hook is created.</source>
+        <translation>Der Hook ist angelegt.</translation>
+    </message>
+    <message>
+        <source>The hook is changed.</source>
+        <translation>Der Hook ist geändert.</translation>
+    </message>
+    <message>
+        <source>The end of its address: letters, digits, - _ and dots.</source>
+        <translation>Das Ende seiner Adresse: Buchstaben, Ziffern, - _ und Punkte.</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>For a source that is not listed, take standard or hmac.</source>
+        <translation>Für eine nicht aufgeführte Quelle nehmen Sie standard oder hmac.</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Quelle</translation>
+    </message>
+    <message>
+        <source>Leave it empty to get a random one.</source>
+        <translation>Leer lassen, um ein zufälliges zu bekommen.</translation>
+    </message>
+    <message>
+        <source>Copy it from the source&apos;s settings of the webhook.</source>
+        <translation>Aus den Webhook-Einstellungen der Quelle kopieren.</translation>
+    </message>
+    <message>
+        <source>Public key of the source</source>
+        <translation>Öffentlicher Schlüssel der Quelle</translation>
+    </message>
+    <message>
+        <source>Secret</source>
+        <translation>Geheimnis</translation>
+    </message>
+    <message>
+        <source>A queue or a topic. If empty, the name of the hook.</source>
+        <translation>Eine Warteschlange oder ein Topic. Leer: der Name des Hooks.</translation>
+    </message>
+    <message>
+        <source>Recipient of the events</source>
+        <translation>Empfänger der Ereignisse</translation>
+    </message>
+    <message>
+        <source>Header with the signature</source>
+        <translation>Header mit der Signatur</translation>
+    </message>
+    <message>
+        <source>Hash</source>
+        <translation>Hash</translation>
+    </message>
+    <message>
+        <source>The source signs it. Needed if a proxy changes the host or the path.</source>
+        <translation>Die Quelle signiert sie. Nötig, wenn ein Proxy Host oder Pfad ändert.</translation>
+    </message>
+    <message>
+        <source>Public address</source>
+        <translation>Öffentliche Adresse</translation>
+    </message>
+    <message>
+        <source>A text of your choice. Enter the same one at the source.</source>
+        <translation>Ein Text Ihrer Wahl. Geben Sie denselben bei der Quelle ein.</translation>
+    </message>
+    <message>
+        <source>Leave it empty to keep it.</source>
+        <translation>Leer lassen, um es zu behalten.</translation>
+    </message>
+    <message>
+        <source>Verify token</source>
+        <translation>Prüftoken</translation>
+    </message>
+    <message>
+        <source>header:NAME or body:PATH. If empty, the source&apos;s own id.</source>
+        <translation>header:NAME oder body:PFAD. Leer: die Id der Quelle.</translation>
+    </message>
+    <message>
+        <source>Id of an event</source>
+        <translation>Id eines Ereignisses</translation>
+    </message>
+    <message>
+        <source>header:NAME or body:PATH. Events with the same key stay in order.</source>
+        <translation>header:NAME oder body:PFAD. Gleiche Schlüssel bleiben in Reihenfolge.</translation>
+    </message>
+    <message>
+        <source>Key of an event</source>
+        <translation>Schlüssel eines Ereignisses</translation>
+    </message>
+    <message>
+        <source>Refuse the previous secret from now on</source>
+        <translation>Das vorige Geheimnis ab jetzt abweisen</translation>
+    </message>
+</context>
+<context>
+    <name>HookHeader</name>
+    <message>
+        <source>Pause the queue of this hook?</source>
+        <translation>Die Warteschlange dieses Hooks anhalten?</translation>
+    </message>
+    <message>
+        <source>The hook still accepts and stores events. The workers of the queue get no jobs, from any sender, until you resume it. Endpoints and subscribers still get the events.</source>
+        <translation>Der Hook nimmt weiter Ereignisse an und speichert sie. Die Worker der Warteschlange bekommen keine Aufträge, von keinem Absender, bis Sie sie fortsetzen. Endpunkte und Abonnenten bekommen die Ereignisse weiterhin.</translation>
+    </message>
+    <message>
+        <source>Pause the queue</source>
+        <translation>Warteschlange anhalten</translation>
+    </message>
+    <message>
+        <source>Remove the hook %1?</source>
+        <translation>Hook %1 entfernen?</translation>
+    </message>
+    <message>
+        <source>Its address answers 404 from now on, and its secret is forgotten. The events that it has stored stay.</source>
+        <translation>Seine Adresse antwortet ab jetzt mit 404, und sein Geheimnis wird vergessen. Die gespeicherten Ereignisse bleiben.</translation>
+    </message>
+    <message>
+        <source>Remove it</source>
+        <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>All hooks</source>
+        <translation>Alle Hooks</translation>
+    </message>
+    <message>
+        <source>The hook is removed.</source>
+        <translation>Der Hook ist entfernt.</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>Fortsetzen</translation>
+    </message>
+    <message>
+        <source>Pause…</source>
+        <translation>Anhalten …</translation>
+    </message>
+    <message>
+        <source>Change…</source>
+        <translation>Ändern …</translation>
+    </message>
+    <message>
+        <source>Rotate the secret…</source>
+        <translation>Geheimnis erneuern …</translation>
+    </message>
+    <message>
+        <source>Remove the hook…</source>
+        <translation>Hook entfernen …</translation>
+    </message>
+</context>
+<context>
+    <name>HookTable</name>
+    <message>
+        <source>Hook</source>
+        <translation>Hook</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Quelle</translation>
+    </message>
+    <message>
+        <source>Stored</source>
+        <translation>Gespeichert</translation>
+    </message>
+    <message>
+        <source>Refused</source>
+        <translation>Abgewiesen</translation>
+    </message>
+    <message>
+        <source>Waiting</source>
+        <translation>Wartend</translation>
+    </message>
+    <message>
+        <source>Last event</source>
+        <translation>Letztes Ereignis</translation>
+    </message>
+    <message>
+        <source>A hook is an address for a source such as GitHub or Stripe. It checks the signature of each event, and stores it once.</source>
+        <translation>Ein Hook ist eine Adresse für eine Quelle wie GitHub oder Stripe. Er prüft die Signatur jedes Ereignisses und speichert es einmal.</translation>
+    </message>
+    <message>
+        <source>No hook yet</source>
+        <translation>Noch kein Hook</translation>
+    </message>
+    <message>
+        <source>Nothing found</source>
+        <translation>Nichts gefunden</translation>
+    </message>
+    <message>
+        <source>The counts of %1 are missing: no answer.</source>
+        <translation>Die Zahlen von %1 fehlen: keine Antwort.</translation>
+    </message>
+    <message>
+        <source>List of hooks</source>
+        <translation>Liste der Hooks</translation>
+    </message>
+</context>
+<context>
+    <name>HookView</name>
+    <message>
+        <source>The source is %1.</source>
+        <translation>Die Quelle ist %1.</translation>
+    </message>
+    <message>
+        <source>Its events go to “%1”. No queue has this name: to hold them back, pause the endpoint or the queue that gets them.</source>
+        <translation>Seine Ereignisse gehen an „%1“. Keine Warteschlange heißt so: Um sie zurückzuhalten, halten Sie den Endpunkt oder die Warteschlange an, die sie bekommt.</translation>
+    </message>
+    <message>
+        <source>Its events go to “%1”.</source>
+        <translation>Seine Ereignisse gehen an „%1“.</translation>
+    </message>
+    <message>
+        <source>The previous secret works until %1.</source>
+        <translation>Das vorige Geheimnis gilt bis %1.</translation>
+    </message>
+    <message>
+        <source>The counts of %1 are missing: no answer.</source>
+        <translation>Die Zahlen von %1 fehlen: keine Antwort.</translation>
+    </message>
+    <message>
+        <source>Events with nothing at %1: %2. Check that setting.</source>
+        <translation>Ereignisse ohne Wert bei %1: %2. Prüfen Sie diese Einstellung.</translation>
+    </message>
+    <message>
+        <source>Its queue is paused. The hook still accepts events, and they wait.</source>
+        <translation>Seine Warteschlange ist angehalten. Der Hook nimmt weiter Ereignisse an, und sie warten.</translation>
+    </message>
+    <message>
+        <source>Show all hooks</source>
+        <translation>Alle Hooks zeigen</translation>
+    </message>
+    <message>
+        <source>The hook “%1” does not exist</source>
+        <translation>Den Hook „%1“ gibt es nicht</translation>
+    </message>
+    <message>
+        <source>Every node takes this path. Behind a proxy, give the source the public host.</source>
+        <translation>Jeder Knoten nimmt diesen Pfad an. Hinter einem Proxy nennen Sie der Quelle den öffentlichen Host.</translation>
+    </message>
+    <message>
+        <source>Address of the hook</source>
+        <translation>Adresse des Hooks</translation>
+    </message>
+    <message>
+        <source>Copy the address</source>
+        <translation>Adresse kopieren</translation>
+    </message>
+    <message>
+        <source>The address is in the clipboard.</source>
+        <translation>Die Adresse ist in der Zwischenablage.</translation>
+    </message>
+    <message>
+        <source>Open the queue</source>
+        <translation>Warteschlange öffnen</translation>
+    </message>
+    <message>
+        <source>Show the events</source>
+        <translation>Ereignisse zeigen</translation>
+    </message>
+    <message>
+        <source>stored</source>
+        <translation>gespeichert</translation>
+    </message>
+    <message>
+        <source>repeated by the source</source>
+        <translation>von der Quelle wiederholt</translation>
+    </message>
+    <message>
+        <source>refused</source>
+        <translation>abgewiesen</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>wartend</translation>
+    </message>
+    <message>
+        <source>last event</source>
+        <translation>letztes Ereignis</translation>
     </message>
 </context>
 <context>
@@ -2585,6 +3660,69 @@
         <source>Set</source>
         <translation>Setzen</translation>
     </message>
+    <message>
+        <source>Job #%1 runs again.</source>
+        <translation>Auftrag #%1 läuft noch einmal.</translation>
+    </message>
+    <message>
+        <source>Run job #%1 again?</source>
+        <translation>Auftrag #%1 noch einmal ausführen?</translation>
+    </message>
+    <message>
+        <source>A worker gets it again, with all its attempts.</source>
+        <translation>Ein Worker bekommt ihn wieder, mit allen Versuchen.</translation>
+    </message>
+    <message>
+        <source>Run it again</source>
+        <translation>Noch einmal ausführen</translation>
+    </message>
+    <message>
+        <source>The worker of job #%1 is told to stop.</source>
+        <translation>Der Worker von Auftrag #%1 soll aufhören.</translation>
+    </message>
+    <message>
+        <source>Its worker is told to stop. If it succeeds all the same, the job is done.</source>
+        <translation>Sein Worker soll aufhören. Hat er trotzdem Erfolg, ist der Auftrag erledigt.</translation>
+    </message>
+    <message>
+        <source>Run again…</source>
+        <translation>Noch einmal …</translation>
+    </message>
+</context>
+<context>
+    <name>JobAttempt</name>
+    <message>
+        <source>Done</source>
+        <translation>Erledigt</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Gescheitert</translation>
+    </message>
+    <message>
+        <source>Ran too long</source>
+        <translation>Lief zu lange</translation>
+    </message>
+    <message>
+        <source>Lease ended</source>
+        <translation>Frist abgelaufen</translation>
+    </message>
+    <message>
+        <source>Postponed</source>
+        <translation>Verschoben</translation>
+    </message>
+    <message>
+        <source>Cancelled</source>
+        <translation>Storniert</translation>
+    </message>
+    <message>
+        <source>At work</source>
+        <translation>In Arbeit</translation>
+    </message>
+    <message>
+        <source>Attempt %1</source>
+        <translation>Versuch %1</translation>
+    </message>
 </context>
 <context>
     <name>JobDrawer</name>
@@ -2627,6 +3765,41 @@
     <message>
         <source>no reason was given</source>
         <translation>kein Grund genannt</translation>
+    </message>
+    <message>
+        <source>%1 jobs of this queue have the id “%2”. Choose one.</source>
+        <translation>%1 Aufträge dieser Warteschlange haben die Id „%2“. Wählen Sie einen.</translation>
+    </message>
+    <message>
+        <source>It is cancelled, unless this attempt succeeds.</source>
+        <translation>Er wird storniert, wenn dieser Versuch nicht gelingt.</translation>
+    </message>
+    <message>
+        <source>Next attempt</source>
+        <translation>Nächster Versuch</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>Fortschritt</translation>
+    </message>
+    <message>
+        <source>Last progress</source>
+        <translation>Letzter Fortschritt</translation>
+    </message>
+</context>
+<context>
+    <name>JobHistory</name>
+    <message>
+        <source>Only the first attempt and the latest %1 are kept.</source>
+        <translation>Nur der erste Versuch und die letzten %1 werden aufbewahrt.</translation>
+    </message>
+    <message>
+        <source>Its first attempt succeeded and reported nothing, so no details were kept.</source>
+        <translation>Der erste Versuch gelang und meldete nichts. Darum gibt es keine Einzelheiten.</translation>
     </message>
 </context>
 <context>
@@ -2710,6 +3883,46 @@
         <source>These are the first %1 jobs. Find any other one by its id.</source>
         <translation>Das sind die ersten %1 Aufträge. Jeden anderen finden Sie über seine Id.</translation>
     </message>
+    <message>
+        <source>Progress</source>
+        <translation>Fortschritt</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Grund</translation>
+    </message>
+    <message>
+        <source>Id</source>
+        <translation>Id</translation>
+    </message>
+    <message>
+        <source>Sent</source>
+        <translation>Gesendet</translation>
+    </message>
+    <message>
+        <source>closed without a success</source>
+        <translation>ohne Erfolg geschlossen</translation>
+    </message>
+    <message>
+        <source>Not all of this long queue was searched. Find a job by its id.</source>
+        <translation>Diese lange Warteschlange wurde nicht ganz durchsucht. Ein Auftrag lässt sich über seine Id finden.</translation>
+    </message>
+    <message>
+        <source>Here are the jobs that were sent for later, rescheduled, or put off by a worker.</source>
+        <translation>Hier stehen Aufträge, die für später gesendet, neu geplant oder von einem Worker verschoben wurden.</translation>
+    </message>
+    <message>
+        <source>No such job was found</source>
+        <translation>Kein solcher Auftrag gefunden</translation>
+    </message>
+    <message>
+        <source>These are the latest %1 jobs. Find any other one by its id.</source>
+        <translation>Das sind die letzten %1 Aufträge. Jeder andere lässt sich über seine Id finden.</translation>
+    </message>
 </context>
 <context>
     <name>JobWords</name>
@@ -2760,6 +3973,30 @@
     <message>
         <source>A job is dead when all its attempts have failed, or a worker has given it up.</source>
         <translation>Ein Auftrag ist tot, wenn alle Versuche gescheitert sind oder ein Worker ihn aufgegeben hat.</translation>
+    </message>
+    <message>
+        <source>Retrying</source>
+        <translation>Wird wiederholt</translation>
+    </message>
+    <message>
+        <source>Closed</source>
+        <translation>Geschlossen</translation>
+    </message>
+    <message>
+        <source>After a failed attempt, a job waits for the next one.</source>
+        <translation>Nach einem gescheiterten Versuch wartet ein Auftrag auf den nächsten.</translation>
+    </message>
+    <message>
+        <source>A done job is listed as long as its message is kept.</source>
+        <translation>Ein erledigter Auftrag steht hier, solange seine Nachricht aufbewahrt wird.</translation>
+    </message>
+    <message>
+        <source>No attempt is known to have succeeded. The job was purged, or it was done under release 1.0, which kept no attempts.</source>
+        <translation>Kein gelungener Versuch ist bekannt. Der Auftrag wurde entfernt, oder unter Version 1.0 erledigt, die keine Versuche aufbewahrte.</translation>
+    </message>
+    <message>
+        <source>A job is cancelled by a person, by a newer job of its unique name, or by its time to live.</source>
+        <translation>Ein Auftrag wird von Hand storniert, durch einen neueren mit demselben eindeutigen Namen oder durch seine Lebensdauer.</translation>
     </message>
 </context>
 <context>
@@ -3621,20 +4858,42 @@
         <source>No message has this text</source>
         <translation>Keine Nachricht enthält diesen Text</translation>
     </message>
+    <message>
+        <source>The first %1 messages with this id</source>
+        <translation>Die ersten %1 Nachrichten mit dieser Id</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 message(s) with this id</source>
+        <translation>
+            <numerusform>%1 Nachricht mit dieser Id</numerusform>
+            <numerusform>%1 Nachrichten mit dieser Id</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>MessageAsJob</name>
+    <message>
+        <source>in %1</source>
+        <translation>in %1</translation>
+    </message>
+    <message>
+        <source>Show the job in %1</source>
+        <translation>Auftrag in %1 zeigen</translation>
+    </message>
+    <message>
+        <source>Show the job</source>
+        <translation>Auftrag zeigen</translation>
+    </message>
+    <message>
+        <source>Further queues have this message, too.</source>
+        <translation>Weitere Warteschlangen haben diese Nachricht auch.</translation>
+    </message>
 </context>
 <context>
     <name>MessageDrawer</name>
     <message>
         <source>Message</source>
         <translation>Nachricht</translation>
-    </message>
-    <message>
-        <source>Delivered</source>
-        <translation>Ausgeliefert</translation>
-    </message>
-    <message>
-        <source>Waits for delivery</source>
-        <translation>Wartet auf Auslieferung</translation>
     </message>
     <message>
         <source>Late</source>
@@ -3647,10 +4906,6 @@
     <message>
         <source>to</source>
         <translation>an</translation>
-    </message>
-    <message>
-        <source>Life</source>
-        <translation>Leben</translation>
     </message>
     <message>
         <source>Complete. Times since the leader received it.</source>
@@ -3755,6 +5010,22 @@
     <message>
         <source>no time to live</source>
         <translation>keine Lebensdauer</translation>
+    </message>
+    <message>
+        <source>Stored</source>
+        <translation>Gespeichert</translation>
+    </message>
+    <message>
+        <source>Stored, not yet ordered</source>
+        <translation>Gespeichert, nicht eingeordnet</translation>
+    </message>
+    <message>
+        <source>Way into the log</source>
+        <translation>Weg ins Log</translation>
+    </message>
+    <message>
+        <source>Its place in the order by time. It does not say that anybody has read the message.</source>
+        <translation>Ihr Platz in der Reihenfolge nach Zeit. Er sagt nicht, dass jemand die Nachricht gelesen hat.</translation>
     </message>
 </context>
 <context>
@@ -3921,10 +5192,6 @@
         <translation>Ihre Stelle in der Reihenfolge der Festschreibung</translation>
     </message>
     <message>
-        <source>Delivery</source>
-        <translation>Auslieferung</translation>
-    </message>
-    <message>
         <source>Time</source>
         <translation>Zeit</translation>
     </message>
@@ -3945,8 +5212,12 @@
         <translation>Inhalt</translation>
     </message>
     <message>
-        <source>Its place in the order of delivery</source>
-        <translation>Ihr Platz in der Reihenfolge der Auslieferung</translation>
+        <source>Order</source>
+        <translation>Reihenfolge</translation>
+    </message>
+    <message>
+        <source>Its delivery seq: its place in the order by time</source>
+        <translation>Ihr Platz in der Reihenfolge nach Zeit</translation>
     </message>
 </context>
 <context>
@@ -4191,10 +5462,6 @@
         <translation>Nachrichten</translation>
     </message>
     <message>
-        <source>%1 committed, %2 delivered on %3</source>
-        <translation>%1 festgeschrieben, %2 ausgeliefert auf %3</translation>
-    </message>
-    <message>
         <source>%1 new</source>
         <translation>%1 neu</translation>
     </message>
@@ -4221,6 +5488,10 @@
     <message>
         <source>Older messages were removed by retention</source>
         <translation>Ältere Nachrichten hat die Aufbewahrungsregel entfernt</translation>
+    </message>
+    <message>
+        <source>%1 committed, %2 ordered by time on %3</source>
+        <translation>%1 festgeschrieben, %2 nach Zeit eingeordnet auf %3</translation>
     </message>
 </context>
 <context>
@@ -4390,6 +5661,18 @@
     <message>
         <source>List all %1 queues that match</source>
         <translation>Alle %1 passenden Warteschlangen auflisten</translation>
+    </message>
+    <message>
+        <source>List all messages with the id %1</source>
+        <translation>Alle Nachrichten mit der Id %1 zeigen</translation>
+    </message>
+    <message>
+        <source>Job</source>
+        <translation>Auftrag</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>Nachricht</translation>
     </message>
 </context>
 <context>
@@ -4699,17 +5982,6 @@
     <message>
         <source>Nodes speak http and https, not %1.</source>
         <translation>Knoten sprechen http und https, nicht %1.</translation>
-    </message>
-</context>
-<context>
-    <name>NodeClients</name>
-    <message>
-        <source>MQTT: %1, WebSocket: %2, event streams: %3, HTTP: %4</source>
-        <translation>MQTT: %1, WebSocket: %2, Ereignisströme: %3, HTTP: %4</translation>
-    </message>
-    <message>
-        <source>Further clients: %1. A search finds them.</source>
-        <translation>Weitere Clients: %1. Eine Suche findet sie.</translation>
     </message>
 </context>
 <context>
@@ -5806,10 +7078,6 @@
         <translation>Alle Ereignisse, auf der Zeitachse</translation>
     </message>
     <message>
-        <source>Last deliveries</source>
-        <translation>Letzte Auslieferungen</translation>
-    </message>
-    <message>
         <source>All messages</source>
         <translation>Alle Nachrichten</translation>
     </message>
@@ -5832,6 +7100,10 @@
     <message>
         <source>only those that this token may read</source>
         <translation>nur die, die dieses Token lesen darf</translation>
+    </message>
+    <message>
+        <source>Latest messages</source>
+        <translation>Letzte Nachrichten</translation>
     </message>
 </context>
 <context>
@@ -5963,6 +7235,14 @@
     <message>
         <source>Topics</source>
         <translation>Topics</translation>
+    </message>
+    <message>
+        <source>Hooks and endpoints: refusals, attempts, replay</source>
+        <translation>Hooks und Endpunkte: Abweisungen, Versuche, Wiederholung</translation>
+    </message>
+    <message>
+        <source>Webhooks</source>
+        <translation>Webhooks</translation>
     </message>
 </context>
 <context>
@@ -6224,20 +7504,63 @@
         <translation>Reihenfolge und Position</translation>
     </message>
     <message>
-        <source>Delivered</source>
-        <translation>Ausgeliefert</translation>
-    </message>
-    <message>
-        <source>Committed</source>
-        <translation>Festgeschrieben</translation>
-    </message>
-    <message>
         <source>Order</source>
         <translation>Reihenfolge</translation>
     </message>
     <message>
         <source>Messages per request</source>
         <translation>Nachrichten je Anfrage</translation>
+    </message>
+    <message>
+        <source>By time</source>
+        <translation>Nach Zeit</translation>
+    </message>
+    <message>
+        <source>As committed</source>
+        <translation>Wie festgeschrieben</translation>
+    </message>
+</context>
+<context>
+    <name>PlaygroundBar</name>
+    <message>
+        <source>Things to try</source>
+        <translation>Zum Ausprobieren</translation>
+    </message>
+    <message>
+        <source>The example runs. Its names begin with “example”.</source>
+        <translation>Das Beispiel läuft. Seine Namen beginnen mit „example“.</translation>
+    </message>
+    <message>
+        <source>These nodes are yours to try out.</source>
+        <translation>Diese Knoten sind zum Ausprobieren da.</translation>
+    </message>
+    <message>
+        <source>Stop the example</source>
+        <translation>Beispiel anhalten</translation>
+    </message>
+    <message>
+        <source>Run the example</source>
+        <translation>Beispiel starten</translation>
+    </message>
+    <message>
+        <source>Queues, webhooks and MQTT devices at work</source>
+        <translation>Warteschlangen, Webhooks und MQTT-Geräte bei der Arbeit</translation>
+    </message>
+    <message>
+        <source>Take the tour</source>
+        <translation>Rundgang machen</translation>
+    </message>
+    <message>
+        <source>Break it</source>
+        <translation>Stören</translation>
+    </message>
+    <message>
+        <source>Takes the leader away under load, and checks that no message is lost</source>
+        <translation>Lässt den Leader unter Last ausfallen und prüft, dass keine Nachricht verloren geht</translation>
+    </message>
+    <message>
+        <source>Hide this bar</source>
+        <translation>Diese Leiste ausblenden</translation>
     </message>
 </context>
 <context>
@@ -6261,6 +7584,14 @@
     <message>
         <source>Disconnect</source>
         <translation>Trennen</translation>
+    </message>
+    <message>
+        <source>Stop the example</source>
+        <translation>Beispiel anhalten</translation>
+    </message>
+    <message>
+        <source>Run the example</source>
+        <translation>Beispiel starten</translation>
     </message>
 </context>
 <context>
@@ -6362,6 +7693,49 @@
     <message>
         <source>Panel on the right</source>
         <translation>Bereich rechts</translation>
+    </message>
+</context>
+<context>
+    <name>PublishPopover</name>
+    <message>
+        <source>A topic cannot contain + or #.</source>
+        <translation>Ein Topic darf weder + noch # enthalten.</translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>Topic</translation>
+    </message>
+    <message>
+        <source>An empty text deletes the retained value.</source>
+        <translation>Ein leerer Text löscht den gehaltenen Wert.</translation>
+    </message>
+    <message>
+        <source>Subscribers get this text as it is.</source>
+        <translation>Abonnenten erhalten diesen Text unverändert.</translation>
+    </message>
+    <message>
+        <source>Text to publish</source>
+        <translation>Zu sendender Text</translation>
+    </message>
+    <message>
+        <source>Quality of service</source>
+        <translation>Dienstgüte</translation>
+    </message>
+    <message>
+        <source>Retain</source>
+        <translation>Halten</translation>
+    </message>
+    <message>
+        <source>These nodes are too old to publish for the monitor. Upgrade them.</source>
+        <translation>Diese Knoten sind zu alt, um für den Monitor zu senden. Aktualisieren Sie sie.</translation>
+    </message>
+    <message>
+        <source>Published in %1.</source>
+        <translation>In %1 gesendet.</translation>
+    </message>
+    <message>
+        <source>Publish now</source>
+        <translation>Jetzt senden</translation>
     </message>
 </context>
 <context>
@@ -6750,6 +8124,21 @@
         <source>The others were no longer dead, or you have stopped it.</source>
         <translation>Die übrigen waren nicht mehr tot, oder der Vorgang wurde angehalten.</translation>
     </message>
+    <message numerus="yes">
+        <source>%1 job(s) due now.</source>
+        <translation>
+            <numerusform>%1 Auftrag ist jetzt fällig.</numerusform>
+            <numerusform>%1 Aufträge sind jetzt fällig.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The others no longer awaited a retry, or you have stopped it.</source>
+        <translation>Die anderen warteten nicht mehr auf einen Versuch, oder Sie haben abgebrochen.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 jobs are due.</source>
+        <translation>%1 von %2 Aufträgen sind fällig.</translation>
+    </message>
 </context>
 <context>
     <name>QuickSend</name>
@@ -6903,6 +8292,10 @@
     <message>
         <source>last on %1</source>
         <translation>zuletzt am %1</translation>
+    </message>
+    <message>
+        <source>next on %1</source>
+        <translation>wieder am %1</translation>
     </message>
 </context>
 <context>
@@ -7098,6 +8491,104 @@
     </message>
 </context>
 <context>
+    <name>RefusalList</name>
+    <message>
+        <source>Rotate the secret here, so that the hook and the source have the same one. Then have the source deliver the events again.</source>
+        <translation>Erneuern Sie hier das Geheimnis, damit Hook und Quelle dasselbe haben. Lassen Sie die Quelle die Ereignisse dann erneut senden.</translation>
+    </message>
+    <message>
+        <source>Have the source deliver the event again, if it does not do so by itself.</source>
+        <translation>Lassen Sie die Quelle das Ereignis erneut senden, wenn sie es nicht von selbst tut.</translation>
+    </message>
+    <message>
+        <source>the last 20 different ones of each node</source>
+        <translation>die letzten 20 verschiedenen jedes Knotens</translation>
+    </message>
+    <message>
+        <source>Refusals</source>
+        <translation>Abweisungen</translation>
+    </message>
+    <message>
+        <source>%1 ×</source>
+        <translation>%1 ×</translation>
+    </message>
+    <message>
+        <source>%1, from %2, at %3</source>
+        <translation>%1, von %2, bei %3</translation>
+    </message>
+    <message>
+        <source>What to do: %1</source>
+        <translation>Was zu tun ist: %1</translation>
+    </message>
+    <message>
+        <source>No request was refused</source>
+        <translation>Keine Anfrage wurde abgewiesen</translation>
+    </message>
+</context>
+<context>
+    <name>ReplayForm</name>
+    <message>
+        <source>Send them again</source>
+        <translation>Erneut senden</translation>
+    </message>
+    <message>
+        <source>Replay the events of %1</source>
+        <translation>Ereignisse von %1 wiederholen</translation>
+    </message>
+    <message>
+        <source>Events that will be sent again: %1</source>
+        <translation>Ereignisse, die erneut gesendet werden: %1</translation>
+    </message>
+    <message>
+        <source>The failed events</source>
+        <translation>Die fehlgeschlagenen Ereignisse</translation>
+    </message>
+    <message>
+        <source>All events since a time</source>
+        <translation>Alle Ereignisse seit einer Zeit</translation>
+    </message>
+    <message>
+        <source>Which events</source>
+        <translation>Welche Ereignisse</translation>
+    </message>
+    <message>
+        <source>The dead events, and those that await a retry, are sent at once. Each gets all its attempts again.</source>
+        <translation>Die toten Ereignisse und die, die auf einen neuen Versuch warten, werden sofort gesendet. Jedes bekommt wieder alle Versuche.</translation>
+    </message>
+    <message>
+        <source>The delivered events are sent again too, as far as retention has kept them. They have the same ids, so a receiver may skip them.</source>
+        <translation>Auch die zugestellten Ereignisse werden erneut gesendet, soweit sie noch aufbewahrt sind. Sie haben dieselben Ids, ein Empfänger kann sie also übergehen.</translation>
+    </message>
+    <message>
+        <source>Write a time such as 2027-03-28 14:30.</source>
+        <translation>Schreiben Sie eine Zeit wie 2027-03-28 14:30.</translation>
+    </message>
+    <message>
+        <source>When the event was sent to the cluster, in your time zone.</source>
+        <translation>Wann das Ereignis in den Cluster kam, in Ihrer Zeitzone.</translation>
+    </message>
+    <message>
+        <source>Since</source>
+        <translation>Seit</translation>
+    </message>
+    <message>
+        <source>any time</source>
+        <translation>jederzeit</translation>
+    </message>
+    <message>
+        <source>An hour ago</source>
+        <translation>Vor einer Stunde</translation>
+    </message>
+    <message>
+        <source>A day ago</source>
+        <translation>Vor einem Tag</translation>
+    </message>
+    <message>
+        <source>A week ago</source>
+        <translation>Vor einer Woche</translation>
+    </message>
+</context>
+<context>
     <name>RequestRow</name>
     <message>
         <source>Cancel</source>
@@ -7117,6 +8608,69 @@
     <message>
         <source>%1: names</source>
         <translation>%1: Namen</translation>
+    </message>
+</context>
+<context>
+    <name>RotationForm</name>
+    <message>
+        <source>Rotate the secret</source>
+        <translation>Geheimnis erneuern</translation>
+    </message>
+    <message>
+        <source>Rotate the secret of %1</source>
+        <translation>Geheimnis von %1 erneuern</translation>
+    </message>
+    <message>
+        <source>The secret is rotated.</source>
+        <translation>Das Geheimnis ist erneuert.</translation>
+    </message>
+    <message>
+        <source>The hook accepts both secrets for a while. Enter the new one at the source before that time ends.</source>
+        <translation>Der Hook nimmt eine Zeit lang beide Geheimnisse an. Geben Sie das neue bei der Quelle ein, bevor diese Zeit endet.</translation>
+    </message>
+    <message>
+        <source>Requests are signed with both secrets for a while. Give the new one to the receiver before that time ends.</source>
+        <translation>Anfragen werden eine Zeit lang mit beiden Geheimnissen signiert. Geben Sie dem Empfänger das neue, bevor diese Zeit endet.</translation>
+    </message>
+    <message>
+        <source>The secret from before the last rotation still works. Another rotation ends it at once.</source>
+        <translation>Das Geheimnis von vor der letzten Erneuerung gilt noch. Eine weitere Erneuerung beendet es sofort.</translation>
+    </message>
+    <message>
+        <source>A request of this kind has only one signature. The receiver needs the new secret at once.</source>
+        <translation>Eine Anfrage dieser Art hat nur eine Signatur. Der Empfänger braucht das neue Geheimnis sofort.</translation>
+    </message>
+    <message>
+        <source>Leave it empty to get a random one.</source>
+        <translation>Leer lassen, um ein zufälliges zu bekommen.</translation>
+    </message>
+    <message>
+        <source>Copy it from the source&apos;s settings of the webhook.</source>
+        <translation>Aus den Webhook-Einstellungen der Quelle kopieren.</translation>
+    </message>
+    <message>
+        <source>New secret</source>
+        <translation>Neues Geheimnis</translation>
+    </message>
+    <message>
+        <source>The previous secret works</source>
+        <translation>Das vorige Geheimnis gilt</translation>
+    </message>
+    <message>
+        <source>for a day</source>
+        <translation>einen Tag</translation>
+    </message>
+    <message>
+        <source>for an hour</source>
+        <translation>eine Stunde</translation>
+    </message>
+    <message>
+        <source>for a week</source>
+        <translation>eine Woche</translation>
+    </message>
+    <message>
+        <source>no longer</source>
+        <translation>nicht mehr</translation>
     </message>
 </context>
 <context>
@@ -7493,6 +9047,14 @@
         <source>Copy this scenario and edit it</source>
         <translation>Dieses Szenario kopieren und bearbeiten</translation>
     </message>
+    <message>
+        <source>Break a local cluster instead</source>
+        <translation>Stattdessen einen lokalen Cluster stören</translation>
+    </message>
+    <message>
+        <source>Starts three nodes inside this application, and runs the scenario on them</source>
+        <translation>Startet drei Knoten in dieser Anwendung und führt das Szenario auf ihnen aus</translation>
+    </message>
 </context>
 <context>
     <name>Scenarios</name>
@@ -7845,6 +9407,53 @@
     </message>
 </context>
 <context>
+    <name>SecretOnce</name>
+    <message>
+        <source>Secret</source>
+        <translation>Geheimnis</translation>
+    </message>
+    <message>
+        <source>The secret is in the clipboard.</source>
+        <translation>Das Geheimnis ist in der Zwischenablage.</translation>
+    </message>
+    <message>
+        <source>Save the secret</source>
+        <translation>Geheimnis speichern</translation>
+    </message>
+    <message>
+        <source>The secret is saved. Only you can read the file.</source>
+        <translation>Das Geheimnis ist gespeichert. Nur Sie können die Datei lesen.</translation>
+    </message>
+    <message>
+        <source>Secrets (*.secret)</source>
+        <translation>Geheimnisse (*.secret)</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>Alle Dateien (*)</translation>
+    </message>
+    <message>
+        <source>It is shown only now. Copy it or save it before you go on; nobody can show it again.</source>
+        <translation>Es ist nur jetzt zu sehen. Kopieren oder speichern Sie es, bevor Sie weitermachen; niemand kann es noch einmal anzeigen.</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>Kopieren</translation>
+    </message>
+    <message>
+        <source>Save to a file…</source>
+        <translation>In Datei speichern…</translation>
+    </message>
+    <message>
+        <source>I have saved it</source>
+        <translation>Ich habe es gespeichert</translation>
+    </message>
+    <message>
+        <source>Hide the secret</source>
+        <translation>Geheimnis verbergen</translation>
+    </message>
+</context>
+<context>
     <name>SettingsPage</name>
     <message>
         <source>Settings</source>
@@ -7965,6 +9574,14 @@
     <message>
         <source>Supports every fault</source>
         <translation>Unterstützt jeden Fehler</translation>
+    </message>
+    <message>
+        <source>Start with an example</source>
+        <translation>Mit Beispiel starten</translation>
+    </message>
+    <message>
+        <source>Queues, webhooks and MQTT devices at work</source>
+        <translation>Warteschlangen, Webhooks und MQTT-Geräte bei der Arbeit</translation>
     </message>
 </context>
 <context>
@@ -8257,6 +9874,29 @@
     <message>
         <source>A moving dot that stands for messages between nodes. Nodes report how many messages they sent, not when: the dots are spread evenly, and move more slowly than the messages.</source>
         <translation>Ein bewegter Punkt, der für Nachrichten zwischen Knoten steht. Knoten melden, wie viele Nachrichten sie gesendet haben, nicht wann: Die Punkte sind gleichmäßig verteilt und langsamer als die Nachrichten.</translation>
+    </message>
+</context>
+<context>
+    <name>TestForm</name>
+    <message>
+        <source>Send the test</source>
+        <translation>Test senden</translation>
+    </message>
+    <message>
+        <source>Send a test event to %1</source>
+        <translation>Ein Testereignis an %1 senden</translation>
+    </message>
+    <message>
+        <source>This is not JSON.</source>
+        <translation>Das ist kein JSON.</translation>
+    </message>
+    <message>
+        <source>Only this endpoint gets it, signed as any event. It has one attempt.</source>
+        <translation>Nur dieser Endpunkt bekommt es, signiert wie jedes Ereignis. Es hat einen Versuch.</translation>
+    </message>
+    <message>
+        <source>Payload</source>
+        <translation>Inhalt</translation>
     </message>
 </context>
 <context>
@@ -8634,10 +10274,6 @@
         <translation>Token (*.token)</translation>
     </message>
     <message>
-        <source>All files (*)</source>
-        <translation>Alle Dateien (*)</translation>
-    </message>
-    <message>
         <source>Save the token</source>
         <translation>Token speichern</translation>
     </message>
@@ -8646,24 +10282,12 @@
         <translation>Das Token ist gespeichert. Nur Sie können die Datei lesen.</translation>
     </message>
     <message>
-        <source>It is shown only now. Copy it or save it before you go on; nobody can show it again.</source>
-        <translation>Es ist nur jetzt zu sehen. Kopieren oder speichern Sie es, bevor Sie weitermachen; niemand kann es noch einmal anzeigen.</translation>
-    </message>
-    <message>
         <source>Token</source>
         <translation>Token</translation>
     </message>
     <message>
-        <source>Copy</source>
-        <translation>Kopieren</translation>
-    </message>
-    <message>
         <source>The token is in the clipboard.</source>
         <translation>Das Token ist in der Zwischenablage.</translation>
-    </message>
-    <message>
-        <source>Save to a file…</source>
-        <translation>In Datei speichern…</translation>
     </message>
     <message>
         <source>This monitor uses it now, and keeps it in the keyring for &quot;%1&quot;.</source>
@@ -8680,10 +10304,6 @@
     <message>
         <source>This monitor uses it now. It can also enter its embedded cluster without it.</source>
         <translation>Dieser Monitor benutzt es jetzt. In seinen eingebetteten Cluster kommt er auch ohne es.</translation>
-    </message>
-    <message>
-        <source>I have saved it</source>
-        <translation>Ich habe es gespeichert</translation>
     </message>
 </context>
 <context>
@@ -8827,21 +10447,166 @@
     </message>
 </context>
 <context>
+    <name>TopicPanel</name>
+    <message>
+        <source>Open topic</source>
+        <translation>Geöffnetes Topic</translation>
+    </message>
+    <message>
+        <source>Copy the topic</source>
+        <translation>Topic kopieren</translation>
+    </message>
+    <message>
+        <source>Delete the retained values of this branch</source>
+        <translation>Gehaltene Werte dieses Zweigs löschen</translation>
+    </message>
+    <message>
+        <source>Close the topic</source>
+        <translation>Topic schließen</translation>
+    </message>
+    <message>
+        <source>The cluster has no message of this topic itself.</source>
+        <translation>Der Cluster hat keine Nachricht an dieses Topic selbst.</translation>
+    </message>
+    <message>
+        <source>No value</source>
+        <translation>Kein Wert</translation>
+    </message>
+    <message>
+        <source>New subscribers get the retained value of %1.</source>
+        <translation>Neue Abonnenten erhalten den gehaltenen Wert von %1.</translation>
+    </message>
+    <message>
+        <source>History: the newest %1 values</source>
+        <translation>Verlauf: die neuesten %1 Werte</translation>
+    </message>
+    <message numerus="yes">
+        <source>History: %1 value(s)</source>
+        <translation>
+            <numerusform>Verlauf: %1 Wert</numerusform>
+            <numerusform>Verlauf: %1 Werte</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Follow the newest</source>
+        <translation>Dem neuesten folgen</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>Verlauf</translation>
+    </message>
+</context>
+<context>
+    <name>TopicPlot</name>
+    <message>
+        <source>Number to plot</source>
+        <translation>Zahl für das Diagramm</translation>
+    </message>
+</context>
+<context>
     <name>TopicRow</name>
     <message>
         <source>retained</source>
         <translation>gehalten</translation>
     </message>
+    <message>
+        <source>Folded</source>
+        <translation>Zugeklappt</translation>
+    </message>
+    <message>
+        <source>Unfolded</source>
+        <translation>Aufgeklappt</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 topic(s)</source>
+        <translation>
+            <numerusform>%1 Topic</numerusform>
+            <numerusform>%1 Topics</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>last stored</source>
+        <translation>zuletzt gespeichert</translation>
+    </message>
+</context>
+<context>
+    <name>TopicWords</name>
+    <message>
+        <source>(deleted)</source>
+        <translation>(gelöscht)</translation>
+    </message>
+    <message>
+        <source>(empty)</source>
+        <translation>(leer)</translation>
+    </message>
+    <message>
+        <source>(no client id)</source>
+        <translation>(keine Client-ID)</translation>
+    </message>
+    <message>
+        <source>Away</source>
+        <translation>Abwesend</translation>
+    </message>
+    <message>
+        <source>Refused</source>
+        <translation>Abgewiesen</translation>
+    </message>
+    <message>
+        <source>Online</source>
+        <translation>Online</translation>
+    </message>
 </context>
 <context>
     <name>TopicsPage</name>
     <message>
-        <source>The last value of each topic, and the connected clients.</source>
-        <translation>Der letzte Wert jedes Topics, und die verbundenen Clients.</translation>
-    </message>
-    <message>
         <source>Topics</source>
         <translation>Topics</translation>
+    </message>
+    <message>
+        <source>This branch has no retained value.</source>
+        <translation>Dieser Zweig hat keinen gehaltenen Wert.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %1 retained value(s)?</source>
+        <translation>
+            <numerusform>%1 gehaltenen Wert löschen?</numerusform>
+            <numerusform>%1 gehaltene Werte löschen?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>They belong to &quot;%1&quot; and the topics below it. Subscribers get an empty message for each.</source>
+        <translation>Sie gehören zu „%1“ und den Topics darunter. Abonnenten erhalten für jeden eine leere Nachricht.</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Löschen</translation>
+    </message>
+    <message>
+        <source>The MQTT clients of all nodes, also those that are away or refused.</source>
+        <translation>Die MQTT-Clients aller Knoten, auch abwesende und abgewiesene.</translation>
+    </message>
+    <message>
+        <source>The last value of each topic, and its history.</source>
+        <translation>Der letzte Wert jedes Topics, und sein Verlauf.</translation>
+    </message>
+    <message>
+        <source>Devices</source>
+        <translation>Geräte</translation>
+    </message>
+    <message>
+        <source>Topics or devices</source>
+        <translation>Topics oder Geräte</translation>
+    </message>
+    <message>
+        <source>Publish…</source>
+        <translation>Senden …</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 retained value(s) deleted.</source>
+        <translation>
+            <numerusform>%1 gehaltener Wert gelöscht.</numerusform>
+            <numerusform>%1 gehaltene Werte gelöscht.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -8851,20 +10616,83 @@
         <translation>Letzte Werte</translation>
     </message>
     <message>
-        <source>Filter, such as home/+/lamp or home/#</source>
-        <translation>Filter, etwa home/+/lamp oder home/#</translation>
-    </message>
-    <message>
         <source>Topics</source>
         <translation>Topics</translation>
     </message>
-    <message>
-        <source>No message matches. Topics appear here when something is published to them.</source>
-        <translation>Keine Nachricht passt. Topics erscheinen hier, sobald etwas an sie gesendet wird.</translation>
+    <message numerus="yes">
+        <source>%1 topic(s)</source>
+        <translation>
+            <numerusform>%1 Topic</numerusform>
+            <numerusform>%1 Topics</numerusform>
+        </translation>
     </message>
     <message>
-        <source>There are more topics. A narrower filter shows them.</source>
-        <translation>Es gibt weitere Topics. Ein engerer Filter zeigt sie.</translation>
+        <source>%1 of %2 topics</source>
+        <translation>%1 von %2 Topics</translation>
+    </message>
+    <message>
+        <source>%1, still reading…</source>
+        <translation>%1, wird noch gelesen …</translation>
+    </message>
+    <message>
+        <source>%1, catching up with newer values…</source>
+        <translation>%1, neuere Werte werden nachgeholt …</translation>
+    </message>
+    <message>
+        <source>Search topics</source>
+        <translation>Topics suchen</translation>
+    </message>
+    <message>
+        <source>Part of a name, or a filter such as home/+/lamp</source>
+        <translation>Teil eines Namens, oder ein Filter wie home/+/lamp</translation>
+    </message>
+    <message>
+        <source>Unfold all</source>
+        <translation>Alle aufklappen</translation>
+    </message>
+    <message>
+        <source>Fold all</source>
+        <translation>Alle zuklappen</translation>
+    </message>
+    <message>
+        <source>A topic appears here when something is published to it.</source>
+        <translation>Ein Topic erscheint hier, sobald etwas an es gesendet wird.</translation>
+    </message>
+    <message>
+        <source>Search for a shorter part of the name.</source>
+        <translation>Suchen Sie nach einem kürzeren Teil des Namens.</translation>
+    </message>
+    <message>
+        <source>No topics yet</source>
+        <translation>Noch keine Topics</translation>
+    </message>
+    <message>
+        <source>No topic matches</source>
+        <translation>Kein Topic passt</translation>
+    </message>
+    <message>
+        <source>The values may be outdated. %1</source>
+        <translation>Die Werte können veraltet sein. %1</translation>
+    </message>
+    <message>
+        <source>There are more topics than the tree can hold. Search with a filter, such as home/#.</source>
+        <translation>Es gibt mehr Topics, als der Baum fasst. Suchen Sie mit einem Filter wie home/#.</translation>
+    </message>
+    <message>
+        <source>Old retained values may be missing, because the token reads only some topics. Search with a filter that it may read, such as home/#.</source>
+        <translation>Alte gehaltene Werte können fehlen, weil das Token nur manche Topics liest. Suchen Sie mit einem Filter, den es lesen darf, etwa home/#.</translation>
+    </message>
+    <message>
+        <source>Messages of QoS 0 without retain are not stored for %1, and do not show here.</source>
+        <translation>Für %1 werden nicht gehaltene Nachrichten mit QoS 0 nicht gespeichert und erscheinen hier nicht.</translation>
+    </message>
+    <message>
+        <source>%1: the retained ones, and all since %2</source>
+        <translation>%1: die gehaltenen, und alle seit %2</translation>
+    </message>
+    <message>
+        <source>Read further back</source>
+        <translation>Weiter zurück lesen</translation>
     </message>
 </context>
 <context>
@@ -8882,10 +10710,6 @@
         <translation>Eine Nachricht senden</translation>
     </message>
     <message>
-        <source>Watch it commit</source>
-        <translation>Zusehen, wie es festgeschrieben wird</translation>
-    </message>
-    <message>
         <source>Kill the leader</source>
         <translation>Leader abschießen</translation>
     </message>
@@ -8894,16 +10718,20 @@
         <translation>Das Urteil lesen</translation>
     </message>
     <message>
-        <source>Copy the curl line</source>
-        <translation>curl-Zeile kopieren</translation>
-    </message>
-    <message>
         <source>Start the tour</source>
         <translation>Rundgang beginnen</translation>
     </message>
     <message>
-        <source>Bring the node back</source>
-        <translation>Den Knoten zurückholen</translation>
+        <source>Run jobs</source>
+        <translation>Aufträge ausführen</translation>
+    </message>
+    <message>
+        <source>Take and deliver webhooks</source>
+        <translation>Webhooks annehmen und zustellen</translation>
+    </message>
+    <message>
+        <source>Connect devices by MQTT</source>
+        <translation>Geräte über MQTT verbinden</translation>
     </message>
 </context>
 <context>
@@ -8936,6 +10764,10 @@
         <source>Copy as curl</source>
         <translation>Als curl kopieren</translation>
     </message>
+    <message>
+        <source>Next</source>
+        <translation>Weiter</translation>
+    </message>
 </context>
 <context>
     <name>TypedPayload</name>
@@ -8957,6 +10789,53 @@
     <message>
         <source>Messages</source>
         <translation>Nachrichten</translation>
+    </message>
+</context>
+<context>
+    <name>ValueView</name>
+    <message>
+        <source>retained</source>
+        <translation>gehalten</translation>
+    </message>
+    <message>
+        <source>deletes the retained value</source>
+        <translation>löscht den gehaltenen Wert</translation>
+    </message>
+    <message>
+        <source>from %1</source>
+        <translation>von %1</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Wert</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <translation>Unterschied</translation>
+    </message>
+    <message>
+        <source>View of the value</source>
+        <translation>Ansicht des Werts</translation>
+    </message>
+    <message>
+        <source>No value before it</source>
+        <translation>Kein Wert davor</translation>
+    </message>
+    <message>
+        <source>Unchanged</source>
+        <translation>Unverändert</translation>
+    </message>
+    <message>
+        <source>Copy the value in base64</source>
+        <translation>Wert in Base64 kopieren</translation>
+    </message>
+    <message>
+        <source>Copy the value</source>
+        <translation>Wert kopieren</translation>
+    </message>
+    <message>
+        <source>Lines of the value</source>
+        <translation>Zeilen des Werts</translation>
     </message>
 </context>
 <context>
@@ -9159,6 +11038,159 @@
     </message>
 </context>
 <context>
+    <name>WebhookLists</name>
+    <message>
+        <source>Incoming</source>
+        <translation>Eingehend</translation>
+    </message>
+    <message>
+        <source>Outgoing</source>
+        <translation>Ausgehend</translation>
+    </message>
+    <message>
+        <source>Hooks or endpoints</source>
+        <translation>Hooks oder Endpunkte</translation>
+    </message>
+    <message>
+        <source>Find a hook</source>
+        <translation>Hook suchen</translation>
+    </message>
+    <message>
+        <source>Find an endpoint</source>
+        <translation>Endpunkt suchen</translation>
+    </message>
+    <message>
+        <source>Find an endpoint by the start of its name</source>
+        <translation>Endpunkt nach Namensanfang suchen</translation>
+    </message>
+    <message>
+        <source>Worst first</source>
+        <translation>Probleme zuerst</translation>
+    </message>
+    <message>
+        <source>By name</source>
+        <translation>Nach Name</translation>
+    </message>
+    <message>
+        <source>Order of the endpoints</source>
+        <translation>Reihenfolge der Endpunkte</translation>
+    </message>
+    <message>
+        <source>New hook…</source>
+        <translation>Neuer Hook …</translation>
+    </message>
+    <message>
+        <source>New endpoint…</source>
+        <translation>Neuer Endpunkt …</translation>
+    </message>
+    <message>
+        <source>Addresses, attempts and changes need the right “endpoint”, which this token does not have.</source>
+        <translation>Adressen, Versuche und Änderungen brauchen das Recht „endpoint“, das dieses Token nicht hat.</translation>
+    </message>
+</context>
+<context>
+    <name>WebhookWords</name>
+    <message>
+        <source>No deliverer runs, so no event goes out. Start a dsmsg-bridge with to = &quot;endpoints&quot;.</source>
+        <translation>Es läuft kein Zusteller, also geht kein Ereignis hinaus. Starten Sie eine dsmsg-bridge mit to = &quot;endpoints&quot;.</translation>
+    </message>
+    <message>
+        <source>Active</source>
+        <translation>Aktiv</translation>
+    </message>
+    <message>
+        <source>Failing</source>
+        <translation>Gestört</translation>
+    </message>
+    <message>
+        <source>Paused</source>
+        <translation>Angehalten</translation>
+    </message>
+    <message>
+        <source>Disabled</source>
+        <translation>Abgeschaltet</translation>
+    </message>
+    <message>
+        <source>No deliverer</source>
+        <translation>Kein Zusteller</translation>
+    </message>
+    <message>
+        <source>Accepting</source>
+        <translation>Nimmt an</translation>
+    </message>
+    <message>
+        <source>Refusing</source>
+        <translation>Weist ab</translation>
+    </message>
+    <message>
+        <source>Queue paused</source>
+        <translation>Angehalten</translation>
+    </message>
+    <message>
+        <source>No event yet</source>
+        <translation>Kein Ereignis</translation>
+    </message>
+    <message>
+        <source>No answer</source>
+        <translation>Keine Antwort</translation>
+    </message>
+    <message>
+        <source>Due</source>
+        <translation>Fällig</translation>
+    </message>
+    <message>
+        <source>Being sent</source>
+        <translation>Wird gesendet</translation>
+    </message>
+    <message>
+        <source>Awaits a retry</source>
+        <translation>Wird wiederholt</translation>
+    </message>
+    <message>
+        <source>Blocked</source>
+        <translation>Blockiert</translation>
+    </message>
+    <message>
+        <source>Dead</source>
+        <translation>Tot</translation>
+    </message>
+    <message>
+        <source>Given up</source>
+        <translation>Aufgegeben</translation>
+    </message>
+    <message>
+        <source>Delivered</source>
+        <translation>Zugestellt</translation>
+    </message>
+</context>
+<context>
+    <name>WebhooksPage</name>
+    <message>
+        <source>Hooks take the signed events of other services, and store each once.</source>
+        <translation>Hooks nehmen die signierten Ereignisse anderer Dienste an und speichern jedes einmal.</translation>
+    </message>
+    <message>
+        <source>Endpoints get the messages of their topics as signed webhooks.</source>
+        <translation>Endpunkte bekommen die Nachrichten ihrer Topics als signierte Webhooks.</translation>
+    </message>
+    <message>
+        <source>Webhooks</source>
+        <translation>Webhooks</translation>
+    </message>
+    <message>
+        <source>The secret of %1</source>
+        <translation>Das Geheimnis von %1</translation>
+    </message>
+    <message>
+        <source>Enter it at the source, which signs its events with it.</source>
+        <translation>Geben Sie es bei der Quelle ein, die ihre Ereignisse damit signiert.</translation>
+    </message>
+    <message>
+        <source>Give it to the receiver, which checks the signatures with it.</source>
+        <translation>Geben Sie es dem Empfänger, der die Signaturen damit prüft.</translation>
+    </message>
+</context>
+<context>
     <name>WelcomePage</name>
     <message>
         <source>Welcome</source>
@@ -9169,8 +11201,8 @@
         <translation>Nachrichten, die Ausfälle überstehen</translation>
     </message>
     <message>
-        <source>dsmsg keeps every acknowledged message on a majority of its nodes. Send messages, inject faults, and check that none is lost.</source>
-        <translation>dsmsg hält jede bestätigte Nachricht auf einer Mehrheit seiner Knoten. Senden Sie Nachrichten, speisen Sie Fehler ein und prüfen Sie, dass keine verloren geht.</translation>
+        <source>dsmsg runs work queues, takes and delivers webhooks, and is an MQTT broker. It keeps every acknowledged message on a majority of its nodes.</source>
+        <translation>dsmsg führt Warteschlangen, nimmt Webhooks an, stellt sie zu und ist ein MQTT-Broker. Jede bestätigte Nachricht liegt auf einer Mehrheit seiner Knoten.</translation>
     </message>
 </context>
 <context>
@@ -9812,6 +11844,17 @@
     </message>
 </context>
 <context>
+    <name>dsmsg::monitor::Example</name>
+    <message>
+        <source>The example cannot start: %1</source>
+        <translation>Das Beispiel kann nicht starten: %1</translation>
+    </message>
+    <message>
+        <source>The example delivers no webhooks while events for other receivers wait. Start dsmsg-bridge to deliver those.</source>
+        <translation>Das Beispiel stellt keine Webhooks zu, solange Ereignisse für andere Empfänger warten. Für diese dsmsg-bridge starten.</translation>
+    </message>
+</context>
+<context>
     <name>dsmsg::monitor::FaultLab</name>
     <message>
         <source>it was started without --fault-injection</source>
@@ -10105,16 +12148,16 @@
         <translation>Angewandt</translation>
     </message>
     <message>
-        <source>Delivered</source>
-        <translation>Ausgeliefert</translation>
-    </message>
-    <message>
         <source>%1 after %2 ms</source>
         <translation>%1 nach %2 ms</translation>
     </message>
     <message>
         <source>%1 unknown</source>
         <translation>%1 unbekannt</translation>
+    </message>
+    <message>
+        <source>Ordered</source>
+        <translation>Eingeordnet</translation>
     </message>
 </context>
 <context>
@@ -10604,10 +12647,6 @@
         <translation>Das war der Rundgang</translation>
     </message>
     <message>
-        <source>Three nodes start inside this application. Their data is on your disk.</source>
-        <translation>Drei Knoten starten in dieser Anwendung. Ihre Daten liegen auf dieser Festplatte.</translation>
-    </message>
-    <message>
         <source>Only nodes of a local cluster can be killed from here. On the Faults page, pause the leader instead: the others elect a new one just the same.</source>
         <translation>Von hier lassen sich nur Knoten eines lokalen Clusters abschießen. Auf der Seite Fehler stattdessen den Leader anhalten: Die anderen wählen genauso einen neuen.</translation>
     </message>
@@ -10654,6 +12693,34 @@
     <message>
         <source>Each button with the sign &gt;_ copies its request for a terminal. Press “Copy as curl”.</source>
         <translation>Jede Schaltfläche mit dem Zeichen &gt;_ kopiert ihre Anfrage für ein Terminal. „Als curl kopieren“ drücken.</translation>
+    </message>
+    <message>
+        <source>Run jobs</source>
+        <translation>Aufträge ausführen</translation>
+    </message>
+    <message>
+        <source>Take and deliver webhooks</source>
+        <translation>Webhooks annehmen und zustellen</translation>
+    </message>
+    <message>
+        <source>Connect devices by MQTT</source>
+        <translation>Geräte über MQTT verbinden</translation>
+    </message>
+    <message>
+        <source>A small example starts on three nodes of this machine. Their data is on your disk.</source>
+        <translation>Ein kleines Beispiel startet auf drei Knoten dieses Rechners. Ihre Daten liegen auf Ihrer Platte.</translation>
+    </message>
+    <message>
+        <source>A worker prints an invoice for each order, and another mails it. Some mails need a second attempt, and a wrong address makes a job dead.</source>
+        <translation>Ein Worker druckt zu jeder Bestellung eine Rechnung, ein anderer verschickt sie. Manche Mails brauchen einen zweiten Versuch, und bei einer falschen Adresse ist der Auftrag tot.</translation>
+    </message>
+    <message>
+        <source>A hook takes signed payments, and this endpoint gets each of them. When its receiver fails, the event is tried again.</source>
+        <translation>Ein Hook nimmt signierte Zahlungen an, und dieser Endpunkt erhält jede davon. Scheitert sein Empfänger, wird das Ereignis erneut versucht.</translation>
+    </message>
+    <message>
+        <source>A thermometer, a meter and a lamp keep their last values here. The sensor in the garden is away, and its will says so.</source>
+        <translation>Ein Thermometer, ein Zähler und eine Lampe halten hier ihre letzten Werte. Der Sensor im Garten ist abwesend, und sein Last Will meldet das.</translation>
     </message>
 </context>
 <context>

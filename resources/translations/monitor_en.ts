@@ -12,7 +12,24 @@
     </message>
 </context>
 <context>
-    <name>DeadActions</name>
+    <name>EventLane</name>
+    <message numerus="yes">
+        <source>and %n more at this moment</source>
+        <translation>
+            <numerusform>and %n more at this moment</numerusform>
+            <numerusform>and %n more at this moment</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>FailedActions</name>
+    <message numerus="yes">
+        <source>Run %1 job(s) now?</source>
+        <translation>
+            <numerusform>Run %1 job now?</numerusform>
+            <numerusform>Run %1 jobs now?</numerusform>
+        </translation>
+    </message>
     <message numerus="yes">
         <source>Revive %1 dead job(s)?</source>
         <translation>
@@ -28,27 +45,41 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 job(s) revived.</source>
-        <translation>
-            <numerusform>%1 job revived.</numerusform>
-            <numerusform>%1 jobs revived.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 job(s) removed.</source>
         <translation>
             <numerusform>%1 job removed.</numerusform>
             <numerusform>%1 jobs removed.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%1 job(s) due now.</source>
+        <translation>
+            <numerusform>%1 job due now.</numerusform>
+            <numerusform>%1 jobs due now.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 job(s) revived.</source>
+        <translation>
+            <numerusform>%1 job revived.</numerusform>
+            <numerusform>%1 jobs revived.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
-    <name>DeadHeading</name>
+    <name>FailedHeading</name>
     <message numerus="yes">
         <source>%1 job(s) with this reason</source>
         <translation>
             <numerusform>%1 job with this reason</numerusform>
             <numerusform>%1 jobs with this reason</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 job(s), the next one first</source>
+        <translation>
+            <numerusform>%1 job</numerusform>
+            <numerusform>%1 jobs, the next one first</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -60,22 +91,12 @@
     </message>
 </context>
 <context>
-    <name>DeadRow</name>
+    <name>FailedRow</name>
     <message numerus="yes">
         <source>%n attempt(s)</source>
         <translation>
             <numerusform>%n attempt</numerusform>
             <numerusform>%n attempts</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>EventLane</name>
-    <message numerus="yes">
-        <source>and %n more at this moment</source>
-        <translation>
-            <numerusform>and %n more at this moment</numerusform>
-            <numerusform>and %n more at this moment</numerusform>
         </translation>
     </message>
 </context>
@@ -86,6 +107,16 @@
         <translation>
             <numerusform>Skip %1 unread message?</numerusform>
             <numerusform>Skip %1 unread messages?</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>MatchList</name>
+    <message numerus="yes">
+        <source>%1 message(s) with this id</source>
+        <translation>
+            <numerusform>%1 message with this id</numerusform>
+            <numerusform>%1 messages with this id</numerusform>
         </translation>
     </message>
 </context>
@@ -169,6 +200,13 @@
             <numerusform>%1 jobs revived.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%1 job(s) due now.</source>
+        <translation>
+            <numerusform>%1 job due now.</numerusform>
+            <numerusform>%1 jobs due now.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>RuleLine</name>
@@ -177,6 +215,53 @@
         <translation>
             <numerusform>%n day</numerusform>
             <numerusform>%n days</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>TopicPanel</name>
+    <message numerus="yes">
+        <source>History: %1 value(s)</source>
+        <translation>
+            <numerusform>History: %1 value</numerusform>
+            <numerusform>History: %1 values</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>TopicRow</name>
+    <message numerus="yes">
+        <source>%1 topic(s)</source>
+        <translation>
+            <numerusform>%1 topic</numerusform>
+            <numerusform>%1 topics</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>TopicsPage</name>
+    <message numerus="yes">
+        <source>Delete %1 retained value(s)?</source>
+        <translation>
+            <numerusform>Delete %1 retained value?</numerusform>
+            <numerusform>Delete %1 retained values?</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 retained value(s) deleted.</source>
+        <translation>
+            <numerusform>%1 retained value deleted.</numerusform>
+            <numerusform>%1 retained values deleted.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>TopicsPanel</name>
+    <message numerus="yes">
+        <source>%1 topic(s)</source>
+        <translation>
+            <numerusform>%1 topic</numerusform>
+            <numerusform>%1 topics</numerusform>
         </translation>
     </message>
 </context>
