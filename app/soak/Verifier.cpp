@@ -135,9 +135,12 @@ void Verifier::readPage(quint64 after)
             nodeRead();
             return;
         }
-        for (const client::Message& message : page->messages)
-            take(message);
-        if (page->messages.isEmpty())
+        // Other clients may go on sending, so the nodes are compared only as far as all of them had come.
+        for (const client::Message& message : page->messages) {
+            if (message.seq <= until_)
+                take(message);
+        }
+        if (page->messages.isEmpty() || page->messages.last().seq > until_)
             nodeRead();
         else
             readPage(page->messages.last().seq);

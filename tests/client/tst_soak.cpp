@@ -98,6 +98,21 @@ private Q_SLOTS:
         QCOMPARE(verdict.messages, 8U);
     }
 
+    void aMessageThatComesDuringTheReadingIsNoDifference()
+    {
+        const Stock before = honest();
+        const Stock after = honest() << Stored{10, "a late will"};
+        FakeNode first(serve(before));
+        FakeNode second([&](const FakeRequest& request) {
+            return serve(request.target.startsWith("/status") ? before : after)(request);
+        });
+        Verifier verifier(patientOptions({first.url(), second.url()}), promises(), 1);
+        std::optional<Verifier::Verdict> verdict;
+        verifier.start(Milliseconds(300), [&verdict](const Verifier::Verdict& one) { verdict = one; });
+        QTRY_VERIFY(verdict.has_value());
+        QVERIFY2(verdict->clean(), qPrintable(verdict->problems.join(QLatin1Char('\n'))));
+    }
+
     void aMessageInDoubtMayBeStored()
     {
         Stock stock = honest();
