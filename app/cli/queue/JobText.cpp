@@ -130,8 +130,7 @@ QStringList jobInWords(const client::JobStatus& job)
         if (const quint64 first = std::exchange(expected, attempt.number + 1); first < attempt.number)
             add("attempt", filled("%1 to %2 are not kept", grouped(first), grouped(attempt.number - 1)));
         const QString reason = attempt.reason.trimmed();
-        const QString why =
-            reason.isEmpty() ? QString() : ": "_L1 + shortened(reason, reason.section(u'\n', 0, 0).size());
+        const QString why = reason.isEmpty() ? QString() : ": "_L1 + lastLineOf(reason);
         add("attempt", filled("%1 at %2 by %3, %4 after %5 s%6", grouped(attempt.number),
                               localTime(attempt.began), attempt.worker, attempt.outcome,
                               QString::number(attempt.ended - attempt.began, 'f', 2), why));

@@ -40,7 +40,13 @@ QStringView chooseLine(const QList<QStringView>& lines)
     if (cause != lines.rend())
         return cause->sliced(causedBy.size());
     const auto exception = std::ranges::find_if(lines, namesException);
-    return exception != lines.end() ? *exception : lines.front();
+    if (exception != lines.end())
+        return *exception;
+    // What a command has printed ends with its failure, or with some tidying up after it.
+    const auto complaint = std::find_if(lines.rbegin(), lines.rend(), [](QStringView line) {
+        return line.contains(u"error", Qt::CaseInsensitive) || line.contains(u"fatal", Qt::CaseInsensitive);
+    });
+    return complaint != lines.rend() ? *complaint : lines.back();
 }
 
 } // namespace

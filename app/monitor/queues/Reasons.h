@@ -8,8 +8,8 @@
 
 namespace dsmsg::monitor {
 
-/// The line of a reason that names the failure: of a stack trace its last exception, else the first line.
-/// It is cut to a length that a row can show.
+/// The line of a reason that names the failure: of a stack trace its last exception, else the last error or
+/// line. It is cut to a length that a row can show.
 QString tellingLine(QStringView reason);
 
 /// The line with "…" in place of numbers, ids and mail addresses. Equal patterns mean the same failure.

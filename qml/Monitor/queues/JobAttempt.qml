@@ -12,6 +12,10 @@ ColumnLayout {
     /// An element of a job's `history`. One that still runs has the outcome "leased", and no end.
     required property var attempt
 
+    readonly property string reason: (root.attempt.reason ?? "").trim()
+    readonly property string failure: QueueText.failure(root.reason)
+    property bool unfolded: false
+
     /// Its state for StateLook, and its name.
     readonly property var outcome: ({
             done: ["done", qsTr("Done")],
@@ -54,9 +58,24 @@ ColumnLayout {
         Layout.fillWidth: true
         horizontalAlignment: Text.AlignLeft // in every script
         kind: "mono"
-        maximumLineCount: 3
-        text: QueueText.failure(root.attempt.reason ?? "")
-        visible: text !== ""
+        text: root.failure
+        visible: text !== "" && !root.unfolded
         wrapMode: Text.Wrap
+    }
+    ActionButton {
+        kind: "quiet"
+        text: qsTr("Show the whole reason")
+        visible: root.failure !== root.reason && !root.unfolded
+
+        onClicked: root.unfolded = true
+    }
+    TextBox {
+        Layout.fillHeight: false
+        Layout.fillWidth: true
+        lines: Math.min(input.lineCount + 1, 12)
+        name: qsTr("Reason")
+        readOnly: true
+        text: root.unfolded ? root.reason : ""
+        visible: root.unfolded
     }
 }

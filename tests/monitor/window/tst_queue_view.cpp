@@ -68,6 +68,9 @@ private Q_SLOTS:
             << u"a.IOException: closed"_s;
         QTest::newRow("Node.js") << u"/app/a.js:3\n  x.y\n  ^\n\nTypeError: x is null\n    at f (a.js:3)"_s
                                  << u"TypeError: x is null"_s;
+        QTest::newRow("command") << u"Sending...\nERROR: mailbox full\nCleaning up"_s
+                                 << u"ERROR: mailbox full"_s;
+        QTest::newRow("plain") << u"Sending...\nmailbox full\n"_s << u"mailbox full"_s;
         QTest::newRow("long") << QString(4096, u'x') << QString(240, u'x') + u'…';
         QTest::newRow("none") << u" \n"_s << QString();
     }
