@@ -91,6 +91,13 @@ class ActionsTest(ClusterCommandTest):
         self.mqtt("clear", "r/a")
         self.assertEqual(self.objects("retained", "r/a"), [])
 
+    def test_a_retained_value_is_printed_as_it_was_sent_and_none_prints_nothing(self):
+        sent = '{"price":19.90,"id":123456789012345678901}'
+        self.admin(0).publish("exact/price", sent, retain=True)
+        await_that(lambda: sent in self.mqtt("retained", "exact/#").stdout)
+        self.assertIn(f'"payload":{sent}}}', self.mqtt("retained", "exact/#", "--json").stdout)
+        self.assertEqual(self.mqtt("retained", "exact/none").stdout, "")
+
     def test_a_payload_beyond_a_double_spoils_no_list(self):
         self.admin(0).publish("hex", "12e456", retain=True)
         self.assertIn("12e456", self.mqtt("retained").stdout)

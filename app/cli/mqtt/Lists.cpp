@@ -44,11 +44,7 @@ QString payloadCell(const QJsonObject& entry, const char* key)
     const bool isBody = body.size() == 2 && body.contains(u"content_type");
     if (isBody && body.contains(u"base64"))
         return phrase("(%1)", field(body, "content_type"));
-    return isBody && body.contains(u"text")
-               ? field(body, "text")
-               : QString::fromUtf8(QJsonDocument(QJsonArray{} << payload).toJson(QJsonDocument::Compact))
-                     .mid(1)
-                     .chopped(1);
+    return isBody && body.contains(u"text") ? field(body, "text") : textAt(entry, exactPayload);
 }
 
 QString payloadStartCell(const QJsonObject& entry, const char* key)
@@ -76,7 +72,7 @@ void show(const CommandLine& line, Remote& remote, const QJsonArray& entries,
     if (!entries.isEmpty())
         printShortened(jsonTable(entries, columns));
     else if (remote.ok())
-        print(phrase(ifNone));
+        complain(phrase(ifNone));
 }
 
 /// The `clients` of all members that have the member `idKey`, each with its `node`.
@@ -182,7 +178,16 @@ void listRetained(const CommandLine& line, const QStringList& words, Remote& rem
     const auto fetch = [&remote](const QStringList& filter) {
         return remote.list(retainedRoute, optionalParameter("filter", filter));
     };
-    show(line, remote, foundFor(line, words, remote, fetch), columns, "no retained message was found");
+    const QJsonArray messages = foundFor(line, words, remote, fetch);
+    if (!line.isSet("json") || messages.isEmpty())
+        return show(line, remote, messages, columns, "no retained message was found");
+    for (const auto& listed : messages) {
+        QJsonObject message = listed.toObject();
+        QByteArray payload = message.take(QLatin1String(exactPayload)).toString().toUtf8();
+        message.remove(u"payload");
+        payload.replace('\n', ' ').replace('\r', ' '); // in JSON they occur only between tokens
+        print(compact(message).chopped(1).append(",\"payload\":").append(payload).append('}'));
+    }
 }
 
 } // namespace dsmsg::cli::mqttParts

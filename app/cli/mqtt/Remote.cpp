@@ -20,7 +20,8 @@ client::Call::Request requestOf(Method method, const char* path, const QString& 
     return {method, phrase(path), query, body.isEmpty() ? QByteArray() : compact(body)};
 }
 
-/// Qt refuses some valid JSON, such as the number 1e999. A listed message gets such a payload as a text.
+/// Qt changes numbers, and refuses some, such as 1e999. So a listed message gets the JSON of its payload as
+/// the text `exactPayload`, and a payload that Qt refuses becomes that text, too.
 QJsonObject objectIn(const QByteArray& body)
 {
     constexpr std::uint32_t depthMax = 4096;
@@ -34,13 +35,16 @@ QJsonObject objectIn(const QByteArray& body)
     if (const JsonValue messages = memberOf(whole, "messages"); messages.kind == JsonKind::Array) {
         forEachElement(messages.raw, [&](const JsonValue& message) {
             const std::string_view payload = memberOf(message.raw, "payload").raw;
-            if (QJsonDocument::fromJson(QByteArray::fromStdString("[[[" + std::string(payload) + "]]]"))
-                    .isNull()) {
-                std::string text;
-                JsonWriter(text).value(payload);
-                readable.append(std::exchange(copied, payload.data() + payload.size()), payload.data())
-                    .append(text);
-            }
+            if (payload.empty())
+                return true;
+            std::string text;
+            JsonWriter(text).value(payload);
+            const bool isRefused =
+                QJsonDocument::fromJson(QByteArray::fromStdString("[[[" + std::string(payload) + "]]]"))
+                    .isNull();
+            readable.append(std::exchange(copied, payload.data() + payload.size()), payload.data());
+            readable.append(isRefused ? std::string_view(text) : payload);
+            readable.append(",\"").append(exactPayload).append("\":").append(text);
             return true;
         });
     }

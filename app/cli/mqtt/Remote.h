@@ -24,6 +24,8 @@ struct PagedRoute
 inline constexpr PagedRoute usersRoute{"/mqtt/users", "users", "after"};
 inline constexpr PagedRoute sessionsRoute{"/mqtt/sessions", "sessions", "after"};
 inline constexpr PagedRoute retainedRoute{"/retained", "messages", "from"};
+/// A member of each listed message: the JSON of its payload as it was sent.
+inline constexpr const char* exactPayload = "exact_payload";
 
 class Remote
 {
