@@ -267,7 +267,9 @@ int run(const CommandLine& line)
     const bool isNamed =
         line.isSet("id") || line.isSet("recipient") || line.isSet("sender") || line.isSet("filter");
     if (code == ExitCode::Ok && isNamed && !reader.hasShown() && !line.isSet("after"))
-        complain(u"there is no such message"_s);
+        complain(line.text("recipient").contains(u'#') || line.text("recipient").contains(u'+')
+                     ? u"there is no such message; + and # are wildcards only in --filter"_s
+                     : u"there is no such message"_s);
     return code;
 }
 

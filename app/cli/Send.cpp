@@ -165,6 +165,11 @@ int run(const CommandLine& line)
         return line.wrongUsage(u"--ttl takes a duration over 0"_s);
     if (!readForQueue(line, common) || !readHeaderOptions(line, common.headers))
         return ExitCode::Usage;
+    const QStringList words = line.positional();
+    if (!line.isSet("to") && words.size() > 1 &&
+        (words.first().contains(u'/') || ::isatty(STDERR_FILENO) != 0))
+        complain(filled("all words are the text, and it goes to everybody. For a queue or a topic: --to %1",
+                        printable(words.first().left(60))));
     ExitCode whyNot{};
     const auto source = sourceOf(line, common, whyNot);
     if (!source)

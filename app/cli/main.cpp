@@ -48,9 +48,9 @@ QString help()
 /// The command for a word that other programs use; else `word`.
 QString commandFor(const QString& word)
 {
-    for (const char* row :
-         {"send pub publish produce", "tail sub subscribe", "work worker consume", "hook webhook",
-          "mqtt topic user session client device", "cluster node member", "schedule cron"}) {
+    for (const char* row : {"send pub publish produce", "tail sub subscribe", "work worker consume",
+                            "hook webhook", "mqtt topic user session client device retained",
+                            "status health concern", "queue dlq", "cluster node member", "schedule cron"}) {
         const QStringList words = wordsOf(row);
         if (std::ranges::any_of(words, [&word](const QString& one) { return isNumberOf(word, one); }))
             return words.first();

@@ -236,3 +236,11 @@ class TokenTest(CommandTest):
                       self.dsmsg("token rm shpo --token-file root", code=1).stderr)
         self.dsmsg("token rm shop --token-file root")
         self.dsmsg("queue list --token-file shop", code=1)
+
+
+class GuessTest(CommandTest):
+    def test_a_topic_in_the_wrong_place_gets_a_hint(self):
+        self.assertIn("--to shop/x", self.dsmsg("send shop/x hello").stderr)
+        self.assertNotIn("--to", self.dsmsg("send --to shop/x a/b c").stderr)
+        self.assertIn("--filter", self.dsmsg("messages --recipient shop/#").stderr)
+        self.assertIn("'status'", self.dsmsg("health", code=2).stderr)

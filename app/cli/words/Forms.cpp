@@ -73,7 +73,7 @@ constexpr Form formRows[] = {
 };
 
 constexpr const char* verbRows[] = {"list ls",
-                                    "show info get status",
+                                    "show info get status stats",
                                     "create add new",
                                     "set change edit update",
                                     "remove rm delete del",
