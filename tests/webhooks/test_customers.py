@@ -123,7 +123,7 @@ class Customers(PoolTest):
     def test_wrong_settings_are_named(self):
         for word, values in {
             "url": ("", "example.com", "file:///x", "https://a b", "https://" + "a" * 2048),
-            "filters": ([], "a", [1], [""], ["a/#/b"], ["invoice.*"], ["a"] * 257),
+            "filters": ([], "a", [1], [""], ["a/#/b"], ["invoice.*"], ["a/+, b"], ["a"] * 257),
             "headers": ({"Host": "a"}, {"a b": ""}, {"a": "1\r\nb: 2"}, {"a": 1},
                         {"a": "x" * 9000}),
             "name": ("", "a/b", ".."), "concurrency": (0, 101), "secret": ("", "?"), "sign": ("x",),
