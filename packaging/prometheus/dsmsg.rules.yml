@@ -62,7 +62,7 @@ groups:
         expr: sum by (job) (increase(dsmsg_raft_elections_won_total[15m])) > 3
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.job }} elected {{ $value }} leaders within 15 minutes"
+          summary: "{{ $labels.job }} elected {{ $value | printf `%.0f` }} leaders within 15 minutes"
           description: "Links or disks are too slow for the election timeout, or a node starts again and again."
       - alert: DsmsgClocksApart
         expr: max by (job) (dsmsg_clock_bound_seconds) > 0.5
@@ -84,7 +84,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value }} jobs of the queue {{ $labels.queue }} are dead in {{ $labels.job }}"
+          summary: "dead jobs in the queue {{ $labels.queue }} of {{ $labels.job }}: {{ $value }}"
           description: "They failed too often. dsmsg queue NAME --dead says why; revive or purge them."
       - alert: DsmsgJobsWaitLong
         expr: >-
@@ -97,12 +97,12 @@ groups:
           description: "Its workers are too few, or one job blocks its key. dsmsg queue NAME shows both."
       - alert: DsmsgHookRefuses
         expr: >-
-          sum by (job, hook) (increase(dsmsg_hook_requests_total{outcome="refused"}[1h]))
+          sum by (job, hook) (dsmsg_hook_requests_total{outcome="refused"})
             and on (job, hook) label_replace(dsmsg_concern{kind="refusing_hook"}, "hook", "$1", "name", "(.*)")
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "the hook {{ $labels.hook }} takes no events, and has refused {{ $value | humanize }} within an hour"
+          summary: "the hook {{ $labels.hook }} takes no events; refused in all: {{ $value }}"
           description: "Its source may have another secret. dsmsg hook list shows the last refusal."
       - alert: DsmsgBridgeFails
         expr: max by (job, bridge) (label_replace(dsmsg_concern{kind="stuck_bridge"}, "bridge", "$1", "name", "(?s)(.*)"))

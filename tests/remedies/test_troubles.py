@@ -40,7 +40,7 @@ TROUBLES = [
         ("failing_endpoint", OTHER, '"ailing" has failed', "The endpoint ailing fails"),
         ("failed_events", OTHER, '"strict" has given up 1 event', "strict has given up events"),
         ("disabled_endpoint", OTHER, '"gone" is disabled', "The endpoint gone is disabled"),
-        ("no_deliverer", OTHER, "no deliverer has asked", "No deliverer sends"),
+        ("no_deliverer", OTHER, "no deliverer asks", "No deliverer sends"),
         ("stuck_bridge", "DsmsgBridgeFails", '"archive" is stuck: no database', "archive is stuck"),
         (
             "set_aside",
@@ -51,7 +51,7 @@ TROUBLES = [
         ("refusing_hook", "DsmsgHookRefuses", '"builds" has refused 3', "The hook builds refuses"),
         ("dead_jobs", "DsmsgDeadMessages", '"mail" has 1 dead job', "Dead jobs in mail"),
         ("failing_jobs", OTHER, '"thumbs" fail', "The jobs of thumbs fail"),
-        ("no_worker", OTHER, 'has asked the queue "left"', "left has no workers"),
+        ("no_worker", OTHER, 'no worker asks the queue "left"', "left has no workers"),
         ("growing_backlog", OTHER, '"rising" grows', "The backlog of rising grows"),
         ("old_jobs", "DsmsgJobsWaitLong", 'the oldest job of "slow"', "Jobs wait long in slow"),
         ("refused_devices", OTHER, "1 MQTT client is refused", "Devices are refused"),

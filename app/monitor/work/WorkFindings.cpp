@@ -34,7 +34,7 @@ constexpr auto findingWords = std::to_array<FindingWords>({
      QT_TRANSLATE_NOOP("WorkFindings", "%1 requests in a row."),
      QT_TRANSLATE_NOOP("WorkFindings", "1 hook that refuses"), QT_TRANSLATE_NOOP("WorkFindings", "%1 hooks that refuse")},
     {"no_deliverer", "unplug", QT_TRANSLATE_NOOP("WorkFindings", "No deliverer sends the events of endpoints"),
-     QT_TRANSLATE_NOOP("WorkFindings", "Waiting: %1. No dsmsg-bridge has asked for %2."),
+     QT_TRANSLATE_NOOP("WorkFindings", "Waiting: %1, the oldest for %2. Start dsmsg-bridge."),
      QT_TRANSLATE_NOOP("WorkFindings", "no deliverer"), ""},
     {"disabled_endpoint", "circle-slash", QT_TRANSLATE_NOOP("WorkFindings", "The endpoint %1 is disabled"),
      QT_TRANSLATE_NOOP("WorkFindings", "Waiting: %1."),
@@ -49,10 +49,10 @@ constexpr auto findingWords = std::to_array<FindingWords>({
      QT_TRANSLATE_NOOP("WorkFindings", "Dead: %1. They do not run again until they are revived."),
      QT_TRANSLATE_NOOP("WorkFindings", "1 dead job"), QT_TRANSLATE_NOOP("WorkFindings", "%1 dead jobs"), true},
     {"failing_jobs", "repeat", QT_TRANSLATE_NOOP("WorkFindings", "The jobs of %1 fail"),
-     QT_TRANSLATE_NOOP("WorkFindings", "%1 attempts more have failed than succeeded."),
+     QT_TRANSLATE_NOOP("WorkFindings", "At least %1 attempts have failed."),
      QT_TRANSLATE_NOOP("WorkFindings", "1 queue with failing jobs"), QT_TRANSLATE_NOOP("WorkFindings", "%1 queues with failing jobs")},
     {"no_worker", "users", QT_TRANSLATE_NOOP("WorkFindings", "%1 has no workers"),
-     QT_TRANSLATE_NOOP("WorkFindings", "Waiting: %1. No worker has asked for %2."),
+     QT_TRANSLATE_NOOP("WorkFindings", "Waiting: %1. The oldest is %2 old."),
      QT_TRANSLATE_NOOP("WorkFindings", "1 queue without workers"), QT_TRANSLATE_NOOP("WorkFindings", "%1 queues without workers")},
     {"growing_backlog", "chart-line", QT_TRANSLATE_NOOP("WorkFindings", "The backlog of %1 grows"),
      QT_TRANSLATE_NOOP("WorkFindings", "%1 more jobs wait each minute."),
@@ -138,7 +138,8 @@ Concern concernOf(const Finding& finding, const FindingWords* words)
     if (finding.subject == u"device" && !finding.name.isEmpty())
         details.append(quoted(finding.name) + u':');
     if (!finding.reason.isEmpty())
-        details.append(quoted(finding.reason, reasonLettersMax));
+        details.append(
+            quoted(finding.reason.first(1).toUpper() + finding.reason.sliced(1), reasonLettersMax));
     concern.detail = details.join(u' ').trimmed();
     leadToCause(concern, finding);
     return concern;

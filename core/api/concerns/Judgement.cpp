@@ -66,14 +66,15 @@ void judgeQueues(const front::QueueSurvey& survey, std::vector<Concern>& all)
             all.push_back({Trouble::DeadJobs, queue.queue, queue.dead});
         if (!isEndpoint && !queue.rule.paused && trend.failures >= failedAttemptsMin)
             all.push_back({Trouble::FailingJobs, queue.queue, trend.failures});
-        if (!survey.unattended.contains(queue.queue)) {
+        // Only the age of the jobs is the same after an election, and right for a queue that is new.
+        if (!survey.unattended.contains(queue.queue) || queue.oldestAge < front::WorkSurvey::idleMax) {
             if (!isExplained)
                 judgeBacklog(queue, trend.growth, all);
         } else if (isEndpoint) {
             undelivered.count += waitingIn(queue);
-            undelivered.time = queue.idle;
+            undelivered.time = std::max(undelivered.time, queue.oldestAge);
         } else {
-            all.push_back({Trouble::NoWorker, queue.queue, waitingIn(queue), queue.idle});
+            all.push_back({Trouble::NoWorker, queue.queue, waitingIn(queue), queue.oldestAge});
         }
     }
     if (undelivered.count > 0)

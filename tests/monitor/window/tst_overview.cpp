@@ -142,7 +142,7 @@ private Q_SLOTS:
         for (int refusal = 0; refusal < 3; ++refusal)
             ask("POST", "/hooks/payments", QStringLiteral("{}"), 403);
         QVERIFY(shows("1 hook that refuses"));
-        QVERIFY(shows("the request has no signature"));
+        QVERIFY(shows("request has no signature"));
         QVERIFY(window_->settle());
         QVERIFY(screen().click(QStringLiteral("refuses its events")));
         QCOMPARE(window_->shell().property("page").toString(), QStringLiteral("webhooks"));

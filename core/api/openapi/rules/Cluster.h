@@ -36,7 +36,7 @@ Each kind lists its worst 20. The leader judges these:
 
 - `dead_jobs`, `failed_events`: a queue or an endpoint has dead ones.
 - `failing_jobs`: 3 attempts more have failed than succeeded. It ends when jobs succeed for 2 s, or none is left.
-- `no_worker`, `no_deliverer`: jobs or events are ready, and nobody has asked for 60 s.
+- `no_worker`, `no_deliverer`: a job or an event has been ready for 60 s, and nobody has asked that long.
 - `growing_backlog`: it rose by 10 or more in each half of the last minute.
 - `old_jobs`: a job has been due for 15 minutes. `paused`, a note: jobs wait in a paused queue.
 - `failing_endpoint`: its last 2 attempts have failed. `disabled_endpoint`: the cluster has paused it.
