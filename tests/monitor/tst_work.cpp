@@ -84,7 +84,9 @@ private Q_SLOTS:
         view.queues.count = 2;
         view.queues.totals.waiting = 1200;
         const Verdict verdict = judge(view);
-        QCOMPARE(plain(verdict.text), "The work is being done. 1 200 jobs wait, and none is dead.");
+        QCOMPARE(
+            plain(verdict.text),
+            "The work is being done. 1 200 jobs wait in the queues with a worker or settings, and none is dead.");
         QCOMPARE(verdict.severity, VerdictSeverity::Good);
         QVERIFY(verdict.concerns.isEmpty());
     }

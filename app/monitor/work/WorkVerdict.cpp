@@ -45,7 +45,10 @@ Sentence calm(const View& view, const QList<Concern>& concerns)
         queues.totals.waiting == 0
             ? Wording::tr("No job waits")
             : counted(queues.totals.waiting, Wording::tr("1 job waits"), Wording::tr("%1 jobs wait"));
-    return {Wording::tr("The work is being done. %1, and none is dead.").arg(waiting), VerdictSeverity::Good};
+    return {
+        Wording::tr("The work is being done. %1 in the queues with a worker or settings, and none is dead.")
+            .arg(waiting),
+        VerdictSeverity::Good};
 }
 
 } // namespace

@@ -31,7 +31,7 @@ RowLayout {
         else
             root.queue.shell.confirmationWanted({
                 title: root.retries ? runs : qsTr("Revive %1 dead job(s)?", "", root.count).arg(Format.count(root.count)),
-                text: root.retries ? qsTr("They get no further attempts: a job that fails its last one is dead. Jobs that were sent for later keep their times.") : qsTr("Workers get them again, with all their attempts."),
+                text: root.retries ? qsTr("Each makes its next attempt now, and that attempt counts. Jobs that were sent for later keep their times.") : qsTr("Workers get them again, with all their attempts."),
                 detail: QueueText.isolated(queue),
                 action: root.retries ? qsTr("Run them") : qsTr("Revive them"),
                 curl: root.all ? reviveAll.curl : "",

@@ -48,7 +48,7 @@ Page {
         }
         root.shell.confirmationWanted({
             title: qsTr("Delete %1 retained value(s)?", "", count).arg(Format.count(count)),
-            text: qsTr("They belong to \"%1\" and the topics below it. Subscribers get an empty message for each.").arg(Format.isolated(branch)),
+            text: qsTr("They belong to \"%1\" and all topics below it, also those that a search hides. Subscribers get an empty message for each.").arg(Format.isolated(branch)),
             action: qsTr("Delete"),
             danger: true,
             accept: () => retained.remove()

@@ -88,7 +88,7 @@ QtObject {
     }
 
     function took(attempt: var): string {
-        return Format.ms(1000 * (attempt.answer?.duration ?? attempt.ended - attempt.began));
+        return Format.ms(Math.round(1000 * (attempt.answer?.duration ?? attempt.ended - attempt.began)));
     }
 
     function isTest(attempt: var): bool {
