@@ -214,7 +214,8 @@ QVariantMap Tour::pageArguments() const
     case Webhooks:
         return {{QStringLiteral("endpoint"), QString(exampleNames::endpoint)}};
     case Topics:
-        return {{QStringLiteral("topic"), QString(exampleNames::temperature)}};
+        return {{QStringLiteral("topic"), QString(exampleNames::temperature)},
+                {QStringLiteral("search"), QStringLiteral("example/home")}};
     default:
         return {};
     }

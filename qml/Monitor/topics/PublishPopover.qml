@@ -11,11 +11,14 @@ Popover {
 
     required property ClusterMonitor cluster
 
+    /// The topic that the form was last filled from. What is typed stays until another one is open.
+    property string source: ""
     readonly property bool valid: topicField.text !== "" && topicField.error === ""
 
     /// `shown`: the open value as TopicHistory has it, and `text` all of it.
     function begin(topic: string, shown: var, text: string): void {
-        if (topic !== "" && topic !== topicField.text) {
+        if (topic !== "" && topic !== root.source) {
+            root.source = topic;
             topicField.text = topic;
             payload.text = shown.binaryType ? "" : text;
             // A command that is retained by mistake would be repeated at every reconnection of its device.

@@ -26,7 +26,7 @@ Page {
         root.opened = true;
     }
 
-    /// From another page: {topic}, {show: "devices"} or {show: "devices", device}.
+    /// From another page: {topic}, {topic, search}, {show: "devices"} or {show: "devices", device}.
     function takeArguments(): void {
         const given = root.shell.pageArguments;
         if (root.shell.page !== "topics" || (given?.topic ?? given?.show) === undefined)
@@ -34,7 +34,7 @@ Page {
         root.shell.pageArguments = {};
         tabs.currentIndex = given.show === "devices" ? 1 : 0;
         if (given.topic !== undefined) {
-            tree.find(given.topic);
+            tree.find(given.search ?? given.topic);
             root.open(given.topic);
         } else if (root.showsDevices) {
             (devices.item as DevicesView).show(given.device);

@@ -40,6 +40,14 @@ Panel {
         return changes;
     }
 
+    function submit(): void {
+        if (!root.complete || request.busy)
+            return;
+        root.sending = true;
+        request.run();
+        root.sending = false;
+    }
+
     Keys.onEscapePressed: root.desk.formClosed()
 
     ApiCall {
@@ -73,11 +81,7 @@ Panel {
         call: request
         complete: root.complete
 
-        onAccepted: {
-            root.sending = true;
-            request.run();
-            root.sending = false;
-        }
+        onAccepted: root.submit()
         onCancelled: root.desk.formClosed()
     }
     Item {

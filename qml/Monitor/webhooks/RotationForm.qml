@@ -50,6 +50,8 @@ RequestForm {
             echoMode: TextInput.Password
             hint: !root.ofHook || root.madeSecret !== "" ? qsTr("Leave it empty to get a random one.") : qsTr("Copy it from the source's settings of the webhook.")
             label: qsTr("New secret")
+
+            onAccepted: root.submit()
         }
         SelectField {
             id: overlap
