@@ -1029,8 +1029,8 @@
         <translation>Zu einer Seite, Warteschlange, Id oder einem Knoten gehen, oder Befehl ausführen</translation>
     </message>
     <message>
-        <source>No page, queue, inbox, message, node or command has this name.</source>
-        <translation>Keine Seite, Warteschlange oder Nachricht, kein Posteingang, Knoten oder Befehl heißt so.</translation>
+        <source>No page, queue, inbox, node or command has this name, and no message that you may read has this id. Topics and Webhooks have their own search.</source>
+        <translation>Keine Seite, keine Warteschlange, kein Posteingang, kein Knoten und kein Befehl heißt so, und keine für Sie lesbare Nachricht hat diese ID. Topics und Webhooks haben ihre eigene Suche.</translation>
     </message>
 </context>
 <context>
@@ -2412,10 +2412,6 @@
         </translation>
     </message>
     <message>
-        <source>They get no further attempts: a job that fails its last one is dead. Jobs that were sent for later keep their times.</source>
-        <translation>Sie bekommen keine zusätzlichen Versuche: Scheitert der letzte, ist der Auftrag tot. Aufträge für später behalten ihre Zeiten.</translation>
-    </message>
-    <message>
         <source>Workers get them again, with all their attempts.</source>
         <translation>Worker bekommen sie wieder, mit allen Versuchen.</translation>
     </message>
@@ -2494,6 +2490,10 @@
     <message>
         <source>Remove %1…</source>
         <translation>%1 entfernen …</translation>
+    </message>
+    <message>
+        <source>Each makes its next attempt now, and that attempt counts. Jobs that were sent for later keep their times.</source>
+        <translation>Jeder macht seinen nächsten Versuch sofort, und dieser Versuch zählt. Für später gesendete Aufträge behalten ihre Zeiten.</translation>
     </message>
 </context>
 <context>
@@ -3722,6 +3722,14 @@
     <message>
         <source>Attempt %1</source>
         <translation>Versuch %1</translation>
+    </message>
+    <message>
+        <source>Show the whole reason</source>
+        <translation>Den ganzen Grund zeigen</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Grund</translation>
     </message>
 </context>
 <context>
@@ -10574,10 +10582,6 @@
         </translation>
     </message>
     <message>
-        <source>They belong to &quot;%1&quot; and the topics below it. Subscribers get an empty message for each.</source>
-        <translation>Sie gehören zu „%1“ und den Topics darunter. Abonnenten erhalten für jeden eine leere Nachricht.</translation>
-    </message>
-    <message>
         <source>Delete</source>
         <translation>Löschen</translation>
     </message>
@@ -10607,6 +10611,10 @@
             <numerusform>%1 gehaltener Wert gelöscht.</numerusform>
             <numerusform>%1 gehaltene Werte gelöscht.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>They belong to &quot;%1&quot; and all topics below it, also those that a search hides. Subscribers get an empty message for each.</source>
+        <translation>Sie gehören zu „%1“ und allen Topics darunter, auch denen, die eine Suche verbirgt. Abonnenten bekommen für jeden eine leere Nachricht.</translation>
     </message>
 </context>
 <context>
@@ -11310,10 +11318,6 @@
         <translation>Kein Zusteller sendet die Ereignisse der Endpunkte</translation>
     </message>
     <message>
-        <source>Waiting: %1. No dsmsg-bridge has asked for %2.</source>
-        <translation>Wartend: %1. Seit %2 hat keine dsmsg-bridge gefragt.</translation>
-    </message>
-    <message>
         <source>no deliverer</source>
         <translation>kein Zusteller</translation>
     </message>
@@ -11386,10 +11390,6 @@
         <translation>Die Aufträge von %1 schlagen fehl</translation>
     </message>
     <message>
-        <source>%1 attempts more have failed than succeeded.</source>
-        <translation>Es sind %1 Versuche mehr fehlgeschlagen als gelungen.</translation>
-    </message>
-    <message>
         <source>1 queue with failing jobs</source>
         <translation>1 Warteschlange mit fehlschlagenden Aufträgen</translation>
     </message>
@@ -11400,10 +11400,6 @@
     <message>
         <source>%1 has no workers</source>
         <translation>%1 hat keine Worker</translation>
-    </message>
-    <message>
-        <source>Waiting: %1. No worker has asked for %2.</source>
-        <translation>Wartend: %1. Seit %2 hat kein Worker gefragt.</translation>
     </message>
     <message>
         <source>1 queue without workers</source>
@@ -11525,6 +11521,14 @@
         <source>more than %1</source>
         <translation>mehr als %1</translation>
     </message>
+    <message>
+        <source>Waiting: %1, the oldest for %2. Start dsmsg-bridge.</source>
+        <translation>Wartend: %1, das älteste seit %2. Starten Sie dsmsg-bridge.</translation>
+    </message>
+    <message>
+        <source>At least %1 attempts have failed.</source>
+        <translation>Mindestens %1 Versuche sind fehlgeschlagen.</translation>
+    </message>
 </context>
 <context>
     <name>WorkVerdict</name>
@@ -11565,10 +11569,6 @@
         <translation>%1 Aufträge warten</translation>
     </message>
     <message>
-        <source>The work is being done. %1, and none is dead.</source>
-        <translation>Die Arbeit wird erledigt. %1, und keiner ist tot.</translation>
-    </message>
-    <message>
         <source>The work needs attention: %1.</source>
         <translation>Die Arbeit braucht Aufmerksamkeit: %1.</translation>
     </message>
@@ -11583,6 +11583,10 @@
     <message>
         <source>Nothing is wrong with queues, webhooks or devices.</source>
         <translation>Mit Warteschlangen, Webhooks und Geräten ist alles in Ordnung.</translation>
+    </message>
+    <message>
+        <source>The work is being done. %1 in the queues with a worker or settings, and none is dead.</source>
+        <translation>Die Arbeit wird erledigt. %1 in den Warteschlangen mit Worker oder Einstellungen, und keiner ist tot.</translation>
     </message>
 </context>
 <context>
