@@ -39,7 +39,8 @@ bool asksForMqtt(const HttpConnection& connection, const Request& request)
 {
     if (!request.asksForWebSocket || request.method != Method::Get)
         return false;
-    const bool isPathFree = connection.isAtMqttPort() || (!request.route && request.path != "/peer");
+    const bool isPathFree =
+        connection.isAtMqttPort() || request.path == "/" || (!request.route && request.path != "/peer");
     return request.path == mqttPath || (isPathFree && offersMqtt(request));
 }
 
