@@ -305,6 +305,7 @@ def the_node(s: Session) -> None:
         "kind": "delay", "peers": ["n2"], "direction": "out", "value": 1, "for_s": HOUR})["fault"]
     s.ask("POST /time/sync")
     for path in (
+        "", "concerns",
         "faults", "status", "heartbeat", "openapi.json", "livez", "readyz", "metrics", "time",
         "clock", "time/stats", "observe/history?from=1&to=4e9&step=1", "cluster/state?after=0",
     ):
