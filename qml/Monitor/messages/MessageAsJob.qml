@@ -35,40 +35,48 @@ ColumnLayout {
 
         onDue: jobs.look([root.seq])
     }
-    Repeater {
-        // By count, so that a button keeps the focus when the states are read again.
-        model: root.sorted.length
+    Rows {
+        id: rows
 
-        RowLayout {
-            id: line
+        Layout.minimumHeight: Math.max(Theme.row, implicitHeight)
+        spacing: Theme.s1
 
-            required property int index
+        Repeater {
+            // By count, so that a button keeps the focus when the states are read again.
+            model: root.sorted.length
 
-            readonly property var job: root.sorted[line.index]
-            readonly property string queue: line.job?.queue ?? ""
+            RowLayout {
+                id: line
 
-            spacing: Theme.s2
+                required property int index
 
-            JobTag {
-                message: ({
-                        jobs: [line.job]
+                readonly property var job: root.sorted[line.index]
+                readonly property string queue: line.job?.queue ?? ""
+
+                spacing: Theme.s2
+                width: rows.width
+
+                JobTag {
+                    message: ({
+                            jobs: [line.job]
+                        })
+                }
+                Label {
+                    Layout.fillWidth: true
+                    kind: "dim"
+                    text: qsTr("in %1").arg(QueueText.isolated(line.queue))
+                }
+                ActionButton {
+                    Accessible.name: qsTr("Show the job in %1").arg(QueueText.isolated(line.queue))
+                    iconName: "arrow-up-right"
+                    implicitHeight: Theme.row
+                    text: qsTr("Show the job")
+
+                    onClicked: root.shell.select("job", {
+                        queue: line.queue,
+                        seq: root.seq
                     })
-            }
-            Label {
-                Layout.fillWidth: true
-                kind: "dim"
-                text: qsTr("in %1").arg(QueueText.isolated(line.queue))
-            }
-            ActionButton {
-                Accessible.name: qsTr("Show the job in %1").arg(QueueText.isolated(line.queue))
-                iconName: "arrow-up-right"
-                implicitHeight: Theme.row
-                text: qsTr("Show the job")
-
-                onClicked: root.shell.select("job", {
-                    queue: line.queue,
-                    seq: root.seq
-                })
+                }
             }
         }
     }
