@@ -49,7 +49,7 @@ class Layout(unittest.TestCase):
         self.assertEqual(found, allowed)
 
     def test_the_monitor_builds_no_url(self):
-        first_levels = {path.split("/")[1] for _, _, path in routes_of_the_node()}
+        first_levels = {path.split("/")[1] for _, _, path in routes_of_the_node()} - {""}
         literal = re.compile(f'"/({"|".join(first_levels)})[/"?]')
         found = {path for path, code in code_in("app/monitor", "qml").items()
                  if literal.search(code)}

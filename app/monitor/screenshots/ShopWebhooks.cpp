@@ -66,7 +66,7 @@ void ShopWebhooks::addHooks()
         ask(client::Route("createHook").request(),
             uR"({"name":"%1","from":"%2","secret":"whsec_shop"})"_s.arg(name, from));
     const auto post = [this](const QString& hook, const QString& body, int status) {
-        ask({client::HttpRequest::Method::Post, u"/hooks/"_s + hook, {}, {}}, body, status);
+        ask(client::Route("takeSigned").request(hook), body, status);
     };
     for (int event = 0; event < 40; ++event)
         post(event % 3 == 0 ? u"replies"_s : u"bounces"_s, mailgunEvent(event, "whsec_shop"), 200);
