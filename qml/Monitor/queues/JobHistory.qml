@@ -31,13 +31,21 @@ ColumnLayout {
 
     Divider {
     }
-    Repeater {
-        model: root.attempts.length
+    Rows {
+        id: rows
 
-        JobAttempt {
-            required property int index
+        Layout.minimumHeight: Math.max(Theme.line, implicitHeight)
+        spacing: Theme.s3
 
-            attempt: root.attempts[index] ?? ({})
+        Repeater {
+            model: root.attempts.length
+
+            JobAttempt {
+                required property int index
+
+                attempt: root.attempts[index] ?? ({})
+                width: rows.width
+            }
         }
     }
     Label {
