@@ -68,7 +68,7 @@ void ExampleWebhooks::pay(int beat)
         bool othersWait = false;
         int undelivered = 0;
         const QJsonArray endpoints = QJsonDocument::fromJson(*answer).object().value(u"endpoints").toArray();
-        for (const QJsonValue& endpoint : endpoints) {
+        for (const auto& endpoint : endpoints) {
             const int ready = endpoint[u"ready"].toInt();
             if (endpoint[u"name"].toString() == exampleNames::endpoint)
                 undelivered = ready + endpoint[u"delayed"].toInt() + endpoint[u"dead"].toInt();

@@ -2,6 +2,7 @@
 #include "app/monitor/topics/TopicHistory.h"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 #include "app/monitor/queues/PolledRows.h"
@@ -196,9 +197,9 @@ void TopicHistory::plot()
         return;
     }
     std::vector<ui::ChartPoint> points;
-    for (auto value = rows_.all().rbegin(); value != rows_.all().rend(); ++value)
-        if (hasPlotted(*value) && (points.empty() || value->at >= points.back().time))
-            points.push_back({.time = value->at, .value = value->numbers.value(plotted_)});
+    for (const auto& value : rows_.all() | std::views::reverse)
+        if (hasPlotted(value) && (points.empty() || value.at >= points.back().time))
+            points.push_back({.time = value.at, .value = value.numbers.value(plotted_)});
     series_.setPast(std::move(points));
 }
 

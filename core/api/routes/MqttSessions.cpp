@@ -146,7 +146,10 @@ void listClosedClients(const Request& request, const Caller& caller)
         .key("clients")
         .beginArray();
     for (const mqtt::Incident& one : caller.services.broker.incidents().all()) {
-        if (one.client != id.value_or(one.client) || matching++ < *offset || matching - *offset > limit)
+        if (one.client != id.value_or(one.client))
+            continue;
+        ++matching;
+        if (matching <= *offset || matching - *offset > limit)
             continue;
         json.beginObject().field("id", one.client).field("user", one.user).field("address", one.address);
         json.field("at", one.at).field("what", one.kind).field("reason", one.reason);

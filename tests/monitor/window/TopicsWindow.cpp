@@ -47,7 +47,7 @@ QByteArray MqttDevice::received()
     if (packet.isEmpty())
         return {};
     const int qos = (packet[0] >> 1) & 3;
-    const int topicBytes = packet[3];
+    const int topicBytes = static_cast<unsigned char>(packet[3]);
     return packet.mid(4, topicBytes) + ' ' + QByteArray::number(qos) + ' ' +
            packet.mid(4 + topicBytes + (qos > 0 ? 2 : 0));
 }

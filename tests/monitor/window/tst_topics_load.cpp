@@ -54,7 +54,7 @@ class TestTopicsLoad : public QObject
     static double makeTraffic(const QString& node)
     {
         HttpClient http(node);
-        std::minstd_rand random(1);
+        std::minstd_rand random(1); // NOLINT(bugprone-random-generator-seed): each run is the same
         const auto start = std::chrono::steady_clock::now();
         for (int batch = 0; batch < 10 * trafficSeconds; ++batch) {
             const bool retains = batch % 2 == 0;
