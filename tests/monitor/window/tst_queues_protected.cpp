@@ -70,7 +70,7 @@ private:
     {
         page_->window().goTo(u"overview"_s);
         const int dead = page_->figure(queue, "dead");
-        const bool shown = page_->clickText(u"dead jobs in \u2068"_s + queue) &&
+        const bool shown = page_->clickText(u"Dead jobs in \u2068"_s + queue) &&
                            page_->clickText(u"1 attempt, "_s) && await([&] {
                                const QQuickItem* box = page_->screen().control(u"Reason"_s);
                                return box != nullptr && box->property("text").toString().contains(reason);
