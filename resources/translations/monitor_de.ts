@@ -2021,6 +2021,10 @@
         <source>Stop signing with the previous secret</source>
         <translation>Nicht mehr mit dem vorigen Geheimnis signieren</translation>
     </message>
+    <message>
+        <source>A comma is part of the topic. For several filters, write one in each line.</source>
+        <translation>Ein Komma gehört zum Topic. Für mehrere Filter: einer je Zeile.</translation>
+    </message>
 </context>
 <context>
     <name>EndpointHeader</name>

@@ -33,6 +33,11 @@ void readWords(const CommandLine& line, QJsonObject& body)
         put(body, "paused", true);
     if (line.isSet("filter"))
         put(body, "filters", QJsonArray::fromStringList(line.texts("filter")));
+    for (const QString& filter : line.texts("filter")) {
+        if (filter.contains(u','))
+            complain(filled("\"%1\" is one filter, for topics with a comma. For several, repeat --filter",
+                            printable(filter)));
+    }
     if (line.isSet("pass-headers")) {
         const QString names = line.texts("pass-headers").join(u',').remove(u' ');
         put(body, "pass_headers", QJsonArray::fromStringList(names.split(u',', Qt::SkipEmptyParts)));

@@ -131,8 +131,6 @@ std::string flawOf(const Endpoint& endpoint, const QueueRule& rule)
     for (const std::string& text : rule.filters) {
         if (const auto filter = TopicFilter::parse(text); !filter)
             return "the filter \"" + text + "\" is wrong: " + filter.error().text;
-        if (text.find(',') != std::string::npos)
-            return "a comma does not separate filters; give each by itself, and write + for a level that has a comma";
         if (text.find('*') != std::string::npos)
             return "* is no wildcard in a filter; separate the levels of topics by /, and write + for one level or # for the rest";
     }

@@ -83,7 +83,7 @@ RequestForm {
             Layout.fillHeight: false
             Layout.fillWidth: true
             Layout.preferredWidth: 1
-            hint: qsTr("One in each line. + stands for one level, and # for the rest.")
+            hint: filters.text.includes(",") ? qsTr("A comma is part of the topic. For several filters, write one in each line.") : qsTr("One in each line. + stands for one level, and # for the rest.")
             label: qsTr("Topic filters")
             lines: 2
             placeholder: "orders/+/paid"

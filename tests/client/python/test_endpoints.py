@@ -106,10 +106,12 @@ class TestEndpoints(ClosedTest):
 
     def test_the_command_sets_an_endpoint_up(self) -> None:
         self.root.send(1, "a,b")
-        first = self.dsmsg(
+        created = self.dsmsg(
             f"endpoint create shop --url {URL} --filter a,b --filter c/+ -H x-a:1 --header x-b=2 "
             "--pass-headers ce-*,trace --rate 100/5m --concurrency 3 --attempts 4 --backoff 5,2h "
-            "--on-dead hold --keep-done 7d --disable-after never --from-first --pause").stdout
+            "--on-dead hold --keep-done 7d --disable-after never --from-first --pause")
+        self.assertEqual(re.findall(r'"(.*)" is one filter', created.stderr), ["a,b"])
+        first = created.stdout
         self.assertEqual(self.dsmsg("endpoint secret shop").stdout, first)
         shown = re.sub(" +", " ", self.dsmsg("endpoint show shop").stdout).splitlines()
         self.assertEqual({

@@ -75,6 +75,9 @@ private Q_SLOTS:
     {
         page_->visit(u"{'show':'endpoints'}"_s);
         QVERIFY(page_->shows(u"No endpoint yet"_s) && page_->click(u"New endpoint…"_s));
+        QVERIFY(page_->fill(u"Topic filters"_s, u"acme/a, acme/b"_s));
+        QVERIFY(page_->shows(u"A comma is part of the topic"_s));
+        QCOMPARE(page_->flaws(u"endpoint-form-comma"_s), QStringList());
         QVERIFY(page_->fill(u"Name"_s, u"acme.shop"_s) && page_->fill(u"Topic filters"_s, u"acme/#"_s));
         QVERIFY(page_->fill(u"Address"_s, receiver_->url().replace(u"//"_s, u"//shop:hunter2@"_s)));
         QVERIFY(page_->fill(u"Headers"_s, u"X-Team: a: b"_s) && page_->fill(u"Seconds between"_s, u"3600"_s));
