@@ -9,6 +9,9 @@ namespace dsmsg::test {
 
 namespace {
 
+/// A node closes a connection that is idle for a minute, and a request that crosses the close is lost.
+constexpr std::chrono::seconds idleTimeMax{30};
+
 int remaining(QDeadlineTimer deadline)
 {
     return static_cast<int>(std::max<qint64>(deadline.remainingTime(), 0));
@@ -71,11 +74,14 @@ HttpReply HttpClient::request(const QByteArray& method, const QByteArray& target
                               Milliseconds patience)
 {
     const QDeadlineTimer deadline(patience);
+    if (reusable_.hasExpired())
+        abort();
     if (!write(format(method, target, body), deadline))
         return failed(error_);
     HttpReply reply = receive(deadline, method == "HEAD");
     if (reply.status == 0)
         abort();
+    reusable_.setRemainingTime(idleTimeMax);
     return reply;
 }
 

@@ -64,6 +64,7 @@ private:
     QTcpSocket socket_;
     QByteArray input_;
     QString error_;
+    QDeadlineTimer reusable_{QDeadlineTimer::Forever}; ///< after it request() opens a new connection
 };
 
 } // namespace dsmsg::test
