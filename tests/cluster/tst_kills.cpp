@@ -124,7 +124,7 @@ void TestKills::aMinuteWithoutAnElection()
     const QDeadlineTimer end(minute);
     QVERIFY(await(minute * 2, [&] { return end.hasExpired(); }));
     qInfo("%d messages a second.", load.acknowledged() / 60);
-    QCOMPARE(cluster().leader(), leader);
+    QCOMPARE(cluster().awaitLeader(), leader);
     QCOMPARE(watch.termsWithLeader(), 1);
     conclude(load, watch);
     QCOMPARE(cluster().status(leader)->term, term);
