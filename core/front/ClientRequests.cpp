@@ -197,12 +197,18 @@ void Client::take(replica::TakeJobs request, Then<replica::TakenJobs> then) cons
 {
     if (!request.cancelled)
         request.cancelled = front_.cancellations_.watch(connection_.id, principal_);
-    toLeader(std::move(request), expecting<replica::TakenJobs>([client = *this, then = std::move(then)](
-                                                                   Outcome<replica::TakenJobs> taken) {
-                 auto dismissal =
-                     std::holds_alternative<Failure>(taken) ? std::nullopt : client.dismissalAfterLeader();
-                 then(dismissal ? std::move(*dismissal) : std::move(taken));
-             }));
+    auto answer = [client = *this, cancelled = request.cancelled,
+                   then = std::move(then)](Outcome<replica::TakenJobs> taken) {
+        const auto* jobs = std::get_if<replica::TakenJobs>(&taken);
+        if (jobs == nullptr)
+            return then(std::move(taken));
+        // A cancelled take ends without jobs, even if no leader has seen it and checked its token.
+        auto dismissal = jobs->messages.empty() && cancelled->load()
+                             ? client.front_.authenticator_.dismissal(*client.principal_)
+                             : client.dismissalAfterLeader();
+        then(dismissal ? std::move(*dismissal) : std::move(taken));
+    };
+    toLeader(std::move(request), expecting<replica::TakenJobs>(std::move(answer)));
 }
 
 /// A node that does not know the tokens relies on the leader, which has checked them when it answered.
