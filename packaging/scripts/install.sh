@@ -6,6 +6,7 @@
 
 DSMSG_PACKAGE_LIST=$DSMSG_ROOT/packaging/packages/debian.list
 DSMSG_APT_LOCK_SECONDS=600
+DSMSG_CONDA_PYTHON=3.14 # for an environment that needs a later Python than the system has
 
 # packages_for ROLE...: the names of the packages with one of the roles.
 packages_for() {
@@ -142,5 +143,31 @@ install_from_npm() {
         command -v npm >/dev/null || fail "npm is not installed; it comes with Node.js, or as the package npm."
         npm install --loglevel error --no-audit --no-fund --ignore-scripts --prefix "$folder" "${names[@]}" || return
         printf '%s\n' "${names[*]}" >"$folder/installed"
+    done
+}
+
+# make_python FOLDER OLDEST: an environment with bin/python and pip, of that version of Python or a later one.
+make_python() {
+    if /usr/bin/python3 -c "import sys; sys.exit(sys.version_info < (${2/./, }))" 2>/dev/null; then
+        /usr/bin/python3 -m venv "$1" || fail "Python could not make the environment $1; install the package python3-venv."
+    elif command -v micromamba >/dev/null; then
+        micromamba create --quiet --yes --prefix "$1" --override-channels --channel conda-forge "python=$DSMSG_CONDA_PYTHON" pip
+    else
+        fail "$1 needs Python $2 or later, and /usr/bin/python3 is not that. Install micromamba, which fetches one from conda-forge."
+    fi
+}
+
+# install_from_pypi FOLDER...: what packaging/packages/pypi.list names for each, into an environment with build/FOLDER/bin/python.
+install_from_pypi() {
+    local folder line
+    for folder in "$@"; do
+        read -r -a line < <(sed -n "s/^$folder  *//p" "$DSMSG_ROOT/packaging/packages/pypi.list") ||
+            fail "packaging/packages/pypi.list has no line for '$folder'."
+        folder=$DSMSG_ROOT/build/$folder
+        if [ -x "$folder/bin/python" ] && [ "$(cat "$folder/installed" 2>/dev/null)" = "${line[*]}" ]; then continue; fi
+        rm -rf "$folder"
+        make_python "$folder" "${line[0]}" || return
+        "$folder/bin/python" -I -m pip install --quiet --disable-pip-version-check --root-user-action ignore "${line[@]:1}" || return
+        printf '%s\n' "${line[*]}" >"$folder/installed"
     done
 }

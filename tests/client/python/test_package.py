@@ -10,28 +10,17 @@ import tempfile
 import unittest
 from pathlib import Path
 
-SOURCE = Path(__file__).parents[3] / "core/client/python"
+from installed import SOURCE, build_package
 
 
-def can_build():
-    probe = [sys.executable, "-I", "-c", "import build.__main__, setuptools, wheel"]
-    return subprocess.run(probe, capture_output=True, check=False).returncode == 0
-
-
-@unittest.skipUnless(can_build(), "python3-build, -setuptools or -wheel is not installed")
 class TestPackage(unittest.TestCase):
     def test_wheel_and_sdist(self):
-        python = sys.executable
         with tempfile.TemporaryDirectory() as folder:
-            source, made, target = (Path(folder) / name for name in ("source", "made", "target"))
-            shutil.copytree(SOURCE, source)
-            build = [python, "-I", "-m", "build", "--no-isolation", "--outdir", made, source]
-            built = subprocess.run(build, capture_output=True, text=True, check=False)
-            self.assertEqual(built.returncode, 0, built.stdout + built.stderr)
+            made, target = build_package(folder), Path(folder) / "target"
             (wheel,), (sdist,) = made.glob("*.whl"), made.glob("*.tar.gz")
             shutil.unpack_archive(wheel, target, "zip")
             files = {str(path.relative_to(target)) for path in target.rglob("*") if path.is_file()}
-            own = {f"dsmsg/{path.name}" for path in (SOURCE / "dsmsg").glob("*.*")}
+            own = {str(path.relative_to(SOURCE)) for path in (SOURCE / "dsmsg").rglob("*.py")}
             self.assertLessEqual(own, files)
             self.assertIn("dsmsg/py.typed", files)
             self.assertTrue([name for name in files if name.endswith("LICENSE.txt")])
