@@ -1,0 +1,2 @@
+# SPDX-License-Identifier: MIT
+"""Django looks for the commands of manage.py here."""
