@@ -6,7 +6,7 @@ import re
 import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-PAGES = [*ROOT.glob("*.md"), *(ROOT / "core/client").glob("*/README.md"),
+PAGES = [*ROOT.glob("*.md"), *(ROOT / "core/client").glob("*/*.md"),
          *(ROOT / "docs").glob("*.md")]
 
 

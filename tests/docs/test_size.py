@@ -14,7 +14,7 @@ class Size(unittest.TestCase):
 
     def test_no_line_runs_past_160_characters(self):
         pages = [*WRITTEN, ROOT / "CHANGELOG.md", *(ROOT / "docs/reference").glob("*.md"),
-                 *(ROOT / "core/client").glob("*/README.md")]
+                 *(ROOT / "core/client").glob("*/*.md")]
         self.assertEqual([f"{page.relative_to(ROOT)}:{number}" for page in pages
                           for number, line in enumerate(page.read_text().splitlines(), 1)
                           if len(line) > 160], [])
