@@ -45,6 +45,8 @@ class Draft:
     #: when workers get it, instead of a delay; a number is seconds since 1970
     at: Moment | None = field(default=None, kw_only=True)
     job: JobOptions | None = field(default=None, kw_only=True)
+    #: the id is forgotten when the message is removed, because nothing will repeat it then
+    brief_id: bool | None = field(default=None, kw_only=True)
 
     @property
     def has_id(self) -> bool:

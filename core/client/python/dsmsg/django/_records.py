@@ -8,7 +8,6 @@ that were retried. Its result has either `return_value` or `error`.
 import json
 import re
 from bisect import bisect_right
-from dataclasses import dataclass
 from datetime import datetime, timezone
 from traceback import format_exception
 from typing import Any
@@ -31,11 +30,6 @@ class NoTaskCall(Exception):
     """The payload of a job is not that of a task."""
 
 
-@dataclass(frozen=True)
-class TaskDraft(Draft):
-    brief_id: bool = True  #: no call repeats the id, so the cluster forgets it with the message
-
-
 def draft_of(result: TaskResult, queue: str, retries: int) -> Draft:
     task = result.task
     payload = {
@@ -45,10 +39,10 @@ def draft_of(result: TaskResult, queue: str, retries: int) -> Draft:
         "enqueued_at": result.enqueued_at.timestamp(),
     }
     step = bisect_right(PRIORITY_STEPS, abs(task.priority))
-    return TaskDraft(
+    return Draft(
         payload, queue, msg_id=result.id, priority=step if task.priority > 0 else -step,
         at=task.run_after and max(task.run_after.timestamp(), 1),
-        job={"attempts": 1 + retries + LOST_ATTEMPTS} if retries else None,
+        job={"attempts": 1 + retries + LOST_ATTEMPTS} if retries else None, brief_id=True,
     )
 
 
