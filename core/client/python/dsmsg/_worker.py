@@ -6,8 +6,8 @@ import asyncio
 import math
 import os
 from collections import deque
-from collections.abc import Callable, Coroutine
-from contextlib import suppress
+from collections.abc import Callable, Coroutine, Iterator
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from socket import gethostname
 from typing import Any
@@ -70,7 +70,8 @@ class Worker:
         self._stuck: set[Job] = set()  # the first job of each handler that was abandoned
         self._settlements: deque[tuple[Job, Settlement]] = deque()  # not sent yet
         self._held = 0  # jobs that are asked for, or taken and not settled
-        self._ahead = 0  # of those, the ones that are asked for in advance
+        self._asked = 0  # of those, the ones that are asked for
+        self._ahead = 0  # and of those, the ones that are asked for in advance
         self._pace = 10 * QUICK  # the moving average of a handler's seconds
         self._warned: set[str] = set()
         self._has_room = asyncio.Event()
@@ -182,6 +183,20 @@ class Worker:
         count = 0 if self.is_stopping else max(0, min(BATCH_COUNT, most - self._held))
         return count, max(0, count - max(0, slots - self._held + self._ahead))
 
+    @contextmanager
+    def _asking(self, held: int, count: int, ahead: int) -> Iterator[None]:
+        """Counts the jobs of a request while it is in flight."""
+        def add(sign: int) -> None:
+            self._held += sign * held
+            self._asked += sign * count
+            self._ahead += sign * ahead
+
+        add(1)
+        try:
+            yield
+        finally:
+            add(-1)
+
     def _take_body(self, count: int, ahead: int) -> dict[str, Any]:
         # The same take_id gives the same messages: a lost answer costs no attempt.
         body = {"max": count, "lease": self._lease, "take_id": new_id(), "worker": self._name}
@@ -197,12 +212,9 @@ class Worker:
             if count == ahead:  # no slot is free
                 await self._has_room.wait()
                 continue
-            self._held, self._ahead = self._held + count, self._ahead + ahead
-            try:
+            with self._asking(count, count, ahead):
                 body = self._take_body(count, ahead) | wait
                 taken = self._accept(await self._post("/take", body))
-            finally:
-                self._held, self._ahead = self._held - count, self._ahead - ahead
             if self.plan.drain and not taken:
                 if not self._held and not self._has_room.is_set():
                     return self.stop()
@@ -240,9 +252,8 @@ class Worker:
             # The request also takes the jobs that replace these.
             self._held -= len(batch)
             count, ahead = self._room()
-            self._held, self._ahead = self._held + max(count, len(batch)), self._ahead + ahead
-            await self._settle(batch, self._take_body(count, ahead) if count else None)
-            self._held, self._ahead = self._held - max(count, len(batch)), self._ahead - ahead
+            with self._asking(max(count, len(batch)), count, ahead):
+                await self._settle(batch, self._take_body(count, ahead) if count else None)
             for _ in batch:
                 self._settlements.popleft()
             self._has_room.set()
