@@ -62,7 +62,7 @@ class Backend(BaseTaskBackend):
         id = f"{task.queue_name}-{get_random_string(RANDOM_LENGTH)}"
         result = new_result(task, id, args, kwargs, timezone.now())
         draft = draft_of(result, self.settings.prefix + task.queue_name, self.settings.retries)
-        self.client.send_many([draft], timeout=self.settings.timeout)
+        self.client.send_many([draft], "quorum", self.settings.timeout)
         signals.task_enqueued.send(type(self), task_result=result)
         return result
 
