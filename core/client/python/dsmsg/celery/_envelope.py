@@ -1,0 +1,86 @@
+# SPDX-License-Identifier: MIT
+"""A message of kombu as a message of dsmsg, and back."""
+
+from base64 import b64decode, b64encode
+from contextlib import suppress
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any
+
+import kombu
+from kombu.utils.json import dumps, loads
+
+from .._messages import Draft, Message
+from ._site import DAY
+
+JSON = "application/json"
+TRANSIENT = 1  #: a delivery mode of AMQP
+HIGHEST_PRIORITY = 9
+
+
+@dataclass
+class Envelope:
+    id: str  #: the same when Celery repeats the sending
+    body: str | bytes
+    content_type: str | None
+    content_encoding: str | None
+    headers: dict[str, Any]
+    properties: dict[str, Any]
+
+    @property
+    def is_task(self) -> bool:
+        return "task" in self.headers and "id" in self.headers
+
+    def payload(self, exchange: str, routing_key: str) -> bytes:
+        """JSON, in which the monitor shows the task and its arguments."""
+        fields = {
+            "headers": self.headers, "properties": self.properties,
+            "content_type": self.content_type, "content_encoding": self.content_encoding,
+            "exchange": exchange, "routing_key": routing_key,
+        }
+        data = self.body.encode() if isinstance(self.body, str) else bytes(self.body)
+        try:
+            fields["body"] = data.decode("ascii")
+        except UnicodeDecodeError:
+            fields["base64"] = b64encode(data).decode()
+        return str(dumps(fields)).encode()
+
+    def expiration(self) -> float | None:
+        """Seconds. An expired task still goes to a worker, which marks it as revoked."""
+        milliseconds = self.properties.get("expiration")
+        if milliseconds is None or self.is_task and self.headers.get("expires"):
+            return None
+        return max(float(milliseconds) / 1000, 0.001)
+
+    def due(self) -> float | None:
+        with suppress(KeyError, TypeError, ValueError, OverflowError):
+            eta = datetime.fromisoformat(self.headers["eta"])
+            return max(eta.timestamp(), 1) if eta.tzinfo and self.is_task else None
+        return None
+
+    def job(self, queue: str, payload: bytes, number: int, longest_wait: float | None) -> Draft:
+        """`number` tells the copies for several queues apart."""
+        due, ttl = self.due(), self.expiration()
+        if not ttl and not self.is_task and self.properties.get("delivery_mode") == TRANSIENT:
+            ttl = DAY
+        ttl = ttl or longest_wait
+        if ttl and due:
+            ttl += max(0, due - datetime.now().timestamp())
+        priority = min(int(self.properties.get("priority") or 0), HIGHEST_PRIORITY)
+        return Draft(
+            payload, queue, msg_id=f"{self.id}.{number}", ttl=ttl, at=due,
+            priority=max(priority, -HIGHEST_PRIORITY) or None, content_type=JSON,
+        )
+
+
+def opened(stored: Message, channel: Any, tag: int, consumer_tag: str | None) -> kombu.Message:
+    fields = loads(stored.body().data)
+    body = fields["body"].encode() if "body" in fields else b64decode(fields["base64"])
+    info = {
+        "exchange": fields["exchange"], "routing_key": fields["routing_key"],
+        "redelivered": getattr(stored, "attempt", 1) > 1, "consumer_tag": consumer_tag,
+    }
+    return kombu.Message(
+        body, tag, fields["content_type"], fields["content_encoding"], info,
+        dict(fields["properties"]), dict(fields["headers"]), channel=channel,
+    )

@@ -1,0 +1,121 @@
+# SPDX-License-Identifier: MIT
+"""Takes the jobs of a channel's queues, up to its prefetch count, and holds their leases until
+Celery acknowledges them. The client's worker does that in the background thread, so a task that
+blocks Celery's own loop keeps its lease."""
+
+import asyncio
+import math
+from collections.abc import Callable
+from typing import Any
+
+from .._background import Call, background
+from .._clock import monotonic
+from .._outbox import BATCH_COUNT
+from .._settlements import Job, Settlement
+from .._worker import Plan, Worker
+from ._site import Site
+
+UNLIMITED_BATCH = 100  #: jobs that wait for a channel without a prefetch count
+
+
+class Window:
+    """The prefetch count of a channel, which its queues share."""
+
+    def __init__(self) -> None:
+        self.size = 0  #: 0: no limit
+        self.feeds: dict[str, Feed] = {}
+
+    def free(self) -> float:
+        """How many more jobs Celery may get."""
+        used = sum(len(feed.handed) for feed in list(self.feeds.values()))
+        return self.size - used if self.size else math.inf
+
+    def changed_by(self, cause: "Feed | None") -> None:
+        """The cause itself looks for room with its next request."""
+        for feed in list(self.feeds.values()):
+            if feed is not cause:
+                feed.look_for_room()
+
+
+class Feed(Worker):
+    """The jobs of one queue. Every queue asks for all the room of the window, because none knows
+    which has jobs. The worker returns what Celery has not begun within half a second."""
+
+    def __init__(self, site: Site, queue: str, window: Window, wake: Callable[[], object]):
+        super().__init__(site.cluster, Plan(site.queue(queue), 1, None, ""), lambda _: wake())
+        self.handed: set[Job] = set()  #: Celery has them; only Celery's threads change this
+        self.is_wanted = False  #: a consumer listens, and is not known to be busy
+        self._site = site
+        self._window = window
+        self._is_passed_over = False
+        site.session.enlist(self)
+
+    def has_jobs(self) -> bool:
+        return bool(self._ready)
+
+    def hand_over(self) -> Job | None:
+        job = next(iter(self.begin()), None)
+        if job:
+            self.handed.add(job)
+        return job
+
+    def settle(self, job: Job, settlement: Settlement) -> None:
+        self.handed.discard(job)
+        self.finish([job], [settlement], 0)
+        self._window.changed_by(self)
+
+    def want(self) -> None:
+        if not self.is_wanted:
+            self.is_wanted = True
+            self.look_for_room()
+
+    def cancel(self) -> None:
+        self.is_wanted = False
+        background().post(self._return_ready, math.inf)
+
+    def fetch(self) -> None:
+        """Takes one job, after the settlements so far, which may bring a job back."""
+        Call(self._take_one, self._site.timeout).wait()
+
+    def look_for_room(self) -> None:
+        if not self._has_room.is_set():
+            background().post(self._has_room.set)
+
+    def close(self) -> Call[None]:
+        self.stop()
+        return self._site.session.dismiss(self)
+
+    async def _take_one(self, timeout: float) -> None:
+        end = monotonic() + timeout
+        while self._settlements and monotonic() < end:
+            await asyncio.sleep(0.001)
+        if not self._ready:
+            super()._accept(await self._post("/take", self._take_body(1, 0), timeout))
+
+    def _room(self) -> tuple[int, int]:
+        if not self.is_wanted or self.is_stopping:
+            return 0, 0
+        room = min(self._window.free(), BATCH_COUNT) if self._window.size else UNLIMITED_BATCH
+        for feed in list(self._window.feeds.values()):
+            room -= len(feed._ready)
+            # A queue whose job has found no place goes first, or a busier one would always win.
+            room -= feed._is_passed_over and feed.is_wanted and not self._is_passed_over
+        return max(0, int(room) - self._asked), 0
+
+    def _accept(self, answer: Any) -> int:
+        count = super()._accept(answer)
+        if not self.is_wanted:
+            self._return_ready(math.inf)
+        elif self._is_passed_over and "messages" in answer:
+            self._is_passed_over = False
+            self._window.changed_by(self)
+        return count
+
+    def _return_ready(self, taken_before: float) -> None:
+        waiting = len(self._ready)
+        super()._return_ready(taken_before)
+        if len(self._ready) < waiting:
+            # Celery may be busy, so the feed takes no more until Celery comes for a job again.
+            self._is_passed_over, self.is_wanted = True, False
+            self._window.changed_by(self)
+            self._wake(1)

@@ -1,0 +1,141 @@
+# SPDX-License-Identifier: MIT
+"""One namespace of one cluster, as the broker and the result backend use it.
+
+| recipient                     | has                                                       |
+| NAMESPACE.QUEUE               | the tasks of a queue, as jobs                             |
+| NAMESPACE.exchanges/NAME/WORD | commands, replies and events, which every listener gets   |
+| NAMESPACE.bindings/NAME/...   | which queues an exchange has, as retained messages        |
+| NAMESPACE.revoked/TASK        | that a task is revoked                                    |
+| NAMESPACE.results/KEY         | the values of a key, of which the newest counts           |
+| NAMESPACE.chords/GROUP/...    | how far a chord is, and the results of its parts          |
+"""
+
+import asyncio
+import os
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from functools import cache
+from hashlib import sha256
+from pathlib import Path
+from typing import Any
+from urllib.parse import quote
+
+from celery._state import get_current_worker_task
+from celery.exceptions import ImproperlyConfigured
+
+from .._background import Call
+from .._client import Client
+from .._cluster import Cluster, read_nodes
+from .._errors import Refused
+from .._messages import Draft, Message, Receipt
+from .._queues import query
+from .._reading import messages_of
+from ._url import Url
+
+DAY = 86400
+END = 2**53 - 1  #: a position behind every message
+TIMEOUT = 10  #: seconds
+#: A task that cannot store its result or send its successor would break its chain or chord.
+TASK_TIMEOUT = 600
+AT_ONCE = 16  #: requests in flight for many recipients
+LEVEL_BYTES = 64
+
+
+class Site:
+    def __init__(self, url: Url):
+        self.namespace = url.namespace
+        self._timeout = float(url.timeout or TIMEOUT)
+        try:
+            nodes = read_nodes(url.hosts or os.getenv("DSMSG_NODES") or "8000,8001,8002")
+            if url.uses_tls:
+                nodes = [node.replace("http://", "https://") for node in nodes]
+            token: Any = Path(url.token_file).read_text if url.token_file else url.token
+            self.client = Client(nodes, token, url.ca)
+        except (OSError, ValueError) as error:
+            raise ImproperlyConfigured(f"the URL of dsmsg cannot be used: {error}") from None
+        self.session = self.client._session
+
+    @property
+    def timeout(self) -> float:
+        return self.timeout_for(self._timeout)
+
+    def timeout_for(self, usual: float | None) -> float:
+        seconds = usual or self._timeout
+        return max(seconds, TASK_TIMEOUT) if get_current_worker_task() else seconds
+
+    @property
+    def cluster(self) -> Cluster:
+        return self.session.state.cluster
+
+    def queue(self, name: str) -> str:
+        return f"{self.namespace}.{name}"
+
+    def topic(self, kind: str, *levels: str) -> str:
+        return "/".join([f"{self.namespace}.{kind}", *map(level_of, levels)])
+
+    def ask(self, method: str, path: str, body: Any = None) -> Any:
+        return self.client.request(method, path, body, self.timeout)
+
+    def ask_queue(self, method: str, name: str, body: Any = None, rest: str = "") -> Any:
+        return self.ask(method, f"/queue/{quote(self.queue(name), safe='')}{rest}", body)
+
+    def send(self, *drafts: Draft) -> list[Receipt]:
+        """The ids are forgotten with their messages, so that they need no rule of retention."""
+        brief = [replace(draft, brief_id=True) for draft in drafts]
+        try:
+            return self.client.send_many(brief, "quorum", self.timeout)
+        except Refused as refusal:
+            if refusal.status != 413:
+                raise
+            advice = "compress it, pass a reference, or raise the nodes' --max-payload-bytes"
+            raise Refused(f"{refusal}; {advice}", 413, code=refusal.code) from None
+
+    def last_seq(self) -> int:
+        return int(self.ask("GET", f"/inbox/{self.topic('exchanges')}?limit=1")["last_seq"])
+
+    def read(self, recipient: str, after: int, fresh_to: int) -> Iterator[Message]:
+        """The messages after a seq, from a node that has those up to `fresh_to`."""
+        while True:
+            asked = query(recipient=recipient, after=after, min_seq=fresh_to, limit=1000)
+            page = self.ask("GET", "/messages" + asked)
+            yield from messages_of(page)
+            if page["next_after"] == after or page["next_after"] >= fresh_to:
+                return
+            after = page["next_after"]
+
+    def newest(self, filters: Sequence[str], timeout: float | None = None) -> list[Message | None]:
+        """The last message that each filter matches, of all that were acknowledged."""
+        return Call(self._newest_of_all, filters, timeout or self.timeout).wait()
+
+    async def _newest_of_all(self, filters: Sequence[str], timeout: float) -> list[Message | None]:
+        found: list[Message | None] = []
+        for start in range(0, len(filters), AT_ONCE):
+            some = filters[start:start + AT_ONCE]
+            found += await asyncio.gather(*(self._newest(one, timeout) for one in some))
+        return found
+
+    async def _newest(self, filter: str, timeout: float) -> Message | None:
+        before = END
+        while True:
+            asked = query(**selecting(filter), before=before, limit=1, consistency="linearizable")
+            page = await self.cluster.request("GET", "/messages" + asked, None, timeout)
+            if page["messages"] or page["next_before"] in (before, None):
+                return next(iter(messages_of(page)), None)
+            before = page["next_before"]
+
+
+@cache
+def site_at(url: Url) -> Site:
+    """All connections of a process share one client, whose requests carry several sends."""
+    return Site(url)
+
+
+def selecting(filter: str) -> dict[str, str]:
+    """The parameter of GET /messages for a recipient, or for a topic whose last level is +."""
+    return {"filter" if filter.endswith("/+") else "recipient": filter}
+
+
+def level_of(text: str) -> str:
+    """Any text as one level of a topic, without a wildcard."""
+    level = quote(text, safe="@:", errors="backslashreplace") or "%"
+    return level if len(level) <= LEVEL_BYTES else sha256(level.encode()).hexdigest()[:40]

@@ -1,0 +1,89 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Runs celery_app.py from the installed wheel: its workers, and programs that send its tasks."""
+
+import contextlib
+import json
+import os
+import shutil
+import signal
+import subprocess
+import tempfile
+import textwrap
+import unittest
+from pathlib import Path
+from uuid import uuid4
+
+from cluster import await_that
+from installed import Installed
+
+IMPORTS = "from celery import chain, chord, group\nfrom celery_app import *\n"
+
+
+class CeleryTest(unittest.TestCase):
+    """Each test has a folder and a namespace. A subclass sets `url`."""
+
+    url = ""
+
+    @classmethod
+    def setUpClass(cls):
+        cls.installed = cls.enterClassContext(Installed("celery"))
+
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="dsmsg-")))
+        shutil.copy(Path(__file__).with_name("celery_app.py"), self.folder)
+        self.namespace = "t" + uuid4().hex[:8]
+        self.settings = {}
+        self.workers = 0
+
+    def use(self, cluster, query=""):
+        hosts = cluster.addresses.replace("http://", "")
+        self.url = f"dsmsg://{hosts}/{self.namespace}{query}"
+
+    def environment(self):
+        own = {"BROKER": self.url, "SETTINGS": json.dumps(self.settings), "C_FORCE_ROOT": "1"}
+        return self.installed.environment | own
+
+    def launch(self, program):
+        return subprocess.run(
+            [self.installed.python, "-c", program], cwd=self.folder, env=self.environment(),
+            capture_output=True, text=True, timeout=300, check=False)
+
+    def evaluate(self, program):
+        """The value of its last line, which must be JSON."""
+        *steps, last = textwrap.dedent(program).strip().splitlines()
+        ran = self.launch(IMPORTS + "\n".join([*steps, f"print(json.dumps(({last})))"]))
+        self.assertEqual(ran.returncode, 0, ran.stderr + self.logs())
+        self.said = ran.stderr
+        return json.loads(ran.stdout)
+
+    def start_worker(self, *options, app="celery_app", **environment):
+        self.workers += 1
+        log = self.folder / f"w{self.workers}.log"
+        command = ["-m", "celery", "-A", app, "worker", "-l", "info", "-n", f"w{self.workers}@test"]
+        with log.open("w") as output:
+            worker = subprocess.Popen(
+                [self.installed.python, *command, "-c", "2", *options], cwd=self.folder,
+                env=self.environment() | environment, stdout=output, stderr=output, process_group=0)
+        self.addCleanup(self.kill, worker)
+        await_that(lambda: " ready." in log.read_text() or worker.poll() is not None, self.logs)
+        self.assertIsNone(worker.poll(), self.logs())
+        return worker
+
+    def kill(self, worker):
+        with contextlib.suppress(ProcessLookupError):
+            os.killpg(worker.pid, signal.SIGKILL)
+        worker.wait()
+
+    def logs(self):
+        return "".join(log.read_text()[-3000:] for log in sorted(self.folder.glob("w*.log")))
+
+    def runs(self):
+        runs = self.folder / "runs"
+        return runs.read_text().splitlines() if runs.exists() else []
+
+    def await_runs(self, count):
+        await_that(lambda: len(self.runs()) >= count, lambda: f"{self.runs()[-9:]}\n{self.logs()}")
+        return self.runs()
+
+    def release(self, name):
+        (self.folder / name).touch()

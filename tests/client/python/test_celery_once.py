@@ -1,0 +1,90 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Celery with TLS and a narrow token loses no task when leaders and workers are killed."""
+
+import subprocess
+
+from celery_shop import CeleryTest
+from cluster import PROGRAMS, Cluster, await_that
+from dsmsg import Client
+
+ROOT = "a-token-for-tests-0123456789"
+TASKS = 600
+
+
+class TestCeleryOnce(CeleryTest):
+    def setUp(self):
+        super().setUp()
+        certs = [PROGRAMS / "dsmsg", "certs", self.folder, "localhost,127.0.0.1"]
+        subprocess.run(certs, check=True, capture_output=True)
+        (self.folder / "root.token").write_text(ROOT)
+        files = {
+            "--tls-cert": "localhost.pem", "--tls-key": "localhost-key.pem", "--tls-ca": "ca.pem",
+            "--admin-token-file": "root.token",
+        }
+        options = [word for name in files for word in (name, self.folder / files[name])]
+        options += ["--replication-mode", "async"]
+        self.cluster = self.enterContext(Cluster(*options, token=ROOT))
+        self.cluster.leader()
+        nodes = self.cluster.addresses.replace("http:", "https:")
+        self.root = self.enterContext(Client(nodes, ROOT, self.folder / "ca.pem"))
+        self.root.request("POST", "/tokens", {"name": "root", "allow": ["administer"]})
+        rights = [f"send:{self.namespace}.*", f"consume:{self.namespace}.*"]
+        made = self.root.request("POST", "/tokens", {"name": "shop", "allow": rights})
+        self.token = made["token"]
+        urls = [url.replace("http://", f"dsmsgs://:{self.token}@") for url in self.cluster.urls]
+        self.url = ";".join(f"{url}/{self.namespace}?ca=ca.pem" for url in urls)
+        self.queue = self.root.queue(f"{self.namespace}.celery")
+
+    def test_no_task_is_lost(self):
+        self.queue.configure(lease=3, keep_done=600)
+        first = self.start_worker()
+        id = self.evaluate(f"""
+            parts = [work.s(n) for n in range({TASKS})]
+            parts.insert({TASKS // 2}, hold.s("go") | add.si(0, 0))
+            chord(parts, total.s())().id
+        """)
+        self.cluster.restart(self.cluster.leader())
+        await_that(lambda: "go" in self.runs(), self.logs)
+        self.kill(first)
+        self.cluster.kill(self.cluster.leader())
+        self.start_worker()
+        await_that(lambda: self.runs().count("go") == 2, self.logs)
+        self.release("go")
+        self.assertEqual(self.evaluate(f"app.AsyncResult({id!r}).get(120)"), sum(range(TASKS)))
+        self.assertEqual(set(self.runs()), {"go", "total", *map(str, range(TASKS))})
+        self.assertEqual(self.runs().count("total"), 1)
+        self.assertEqual(self.queue.numbers().dead, 0)
+
+    def test_a_chain_goes_on_after_an_outage_that_is_longer_than_the_timeout(self):
+        self.url = self.url.replace("?", "?timeout=2&")
+        self.start_worker()
+        id = self.evaluate("(hold.s('go') | echo.s()).delay().id")
+        self.await_runs(1)
+        for number in range(3):
+            self.cluster.kill(number)
+        self.release("go")
+        refusal = self.launch("from celery_app import *; add.apply_async([1, 1], retry=False)")
+        self.assertRegex(refusal.stderr, "OperationalError: no certain answer")
+        self.cluster.restart(0, 1, 2)
+        self.assertEqual(self.evaluate(f"app.AsyncResult({id!r}).get(120)"), "go")
+        self.assertEqual(self.runs(), ["go", "'go'"])
+
+    def test_tasks_get_a_ttl_until_the_queue_drops_done_ones(self):
+        self.evaluate("add.delay(1, 1).id")
+        self.assertIn(f"dsmsg queue {self.queue.name} --keep-done", self.said)
+        self.queue.configure(keep_done=600)
+        self.evaluate("add.delay(1, 1).id")
+        self.assertEqual(self.said, "")
+        ttls = [getattr(job, "ttl", None) for job in self.queue.jobs("ready")]
+        self.assertEqual(ttls, [14 * 86400, None])
+
+    def test_the_token_is_shown_nowhere_and_a_wrong_one_is_refused(self):
+        self.start_worker()
+        shown = self.evaluate("""
+            inspect = app.control.inspect(timeout=60, limit=1)
+            repr([inspect.stats(), inspect.conf(), inspect.report(), app.connection()])
+        """)
+        self.assertIn("w1@test", shown)
+        self.assertNotIn(self.token, shown + self.logs())
+        self.url = self.url.replace(self.token, "wrong")
+        self.assertIn("HTTP 401", self.launch("from celery_app import *; add.delay(1, 1)").stderr)
