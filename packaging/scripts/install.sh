@@ -171,3 +171,30 @@ install_from_pypi() {
         printf '%s\n' "${line[*]}" >"$folder/installed"
     done
 }
+
+# maven_project ARTIFACT...: a pom.xml that depends on each GROUP:NAME:VERSION.
+maven_project() {
+    local artifact group name version
+    echo '<project><modelVersion>4.0.0</modelVersion><groupId>dsmsg</groupId><artifactId>tests</artifactId><version>0</version><dependencies>'
+    for artifact in "$@"; do
+        IFS=: read -r group name version <<<"$artifact"
+        echo "<dependency><groupId>$group</groupId><artifactId>$name</artifactId><version>$version</version></dependency>"
+    done
+    echo '</dependencies></project>'
+}
+
+# install_from_maven FOLDER...: what packaging/packages/maven.list names for each, with all that it depends on, into build/FOLDER/libs.
+install_from_maven() {
+    local folder names
+    for folder in "$@"; do
+        read -r -a names < <(sed -n "s/^$folder  *//p" "$DSMSG_ROOT/packaging/packages/maven.list") || fail "maven.list has no line for $folder."
+        folder=$DSMSG_ROOT/build/$folder
+        [ "$(cat "$folder/installed" 2>/dev/null)" != "${names[*]}" ] || continue
+        command -v mvn >/dev/null || fail "mvn is not installed; it comes as the package maven."
+        rm -rf "$folder" # Java would load the jars of an earlier version too
+        mkdir -p "$folder"
+        maven_project "${names[@]}" >"$folder/pom.xml"
+        mvn --batch-mode --quiet --file "$folder/pom.xml" dependency:copy-dependencies -DoutputDirectory=libs || return
+        printf '%s\n' "${names[*]}" >"$folder/installed"
+    done
+}
