@@ -198,3 +198,12 @@ install_from_maven() {
         printf '%s\n' "${names[*]}" >"$folder/installed"
     done
 }
+
+# install_outside_programs: Celery, Django and Kafka. Each is tried, so that one failure does not cost the suites of the others.
+install_outside_programs() {
+    local folder status=0
+    (install_packages outside) || status=1
+    for folder in celery django django5; do (install_from_pypi "$folder") || status=1; done
+    (install_from_maven kafka) || status=1
+    return "$status"
+}

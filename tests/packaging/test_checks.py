@@ -25,7 +25,7 @@ include_directories(.)
 STUBS = {"test.sh": '#!/bin/sh\necho "test.sh $*"\nexit "${TESTS_EXIT:-0}"\n',
          "packaging/scripts/install.sh":
              "#!/bin/sh\ninstall_packages() { :; }\ninstall_from_npm() { :; }\n"
-             "install_from_pypi() { :; }\n",
+             "install_outside_programs() { :; }\n",
          "packaging/scripts/checking/translations.sh": "#!/bin/sh\n",
          "tests/budget/check.py": "import os\nexit(int(os.environ.get('BUDGET_EXIT', 0)))\n",
          "tests/docs/test_none.py": "from unittest import TestCase\n"
