@@ -54,7 +54,11 @@ class TestCelery(CeleryTest):
     def test_a_chord_fails_with_its_part_and_can_be_applied_again(self):
         self.start_worker()
         failure, sums = self.evaluate("""
-            failure = chord([add.s(1, 1), fail.s()], total.s())().get(60, propagate=False)
+            failed = chord([add.s(1, 1), fail.s().set(countdown=0.5)], total.s())()
+            try:
+                failed.get(60, interval=60)
+            except KeyError:
+                failure = failed.result
             frozen = chord([add.s(1, 1), add.s(2, 2)], total.s())
             frozen.freeze()
             repr(failure), [frozen.delay().get(60) for _ in range(2)]

@@ -93,6 +93,8 @@ class Backend(KeyValueStoreBackend):
         self._ensure_not_eager()
         ended = dict(self.get_many([result.id], timeout, interval, True, on_message, on_interval))
         result._maybe_set_cache(ended[result.id])
+        if on_interval and result.state in states.PROPAGATE_STATES:
+            on_interval()  # raises the error of a chord's part, and not ChordError, as with Redis
         return result.maybe_throw(propagate=propagate, callback=callback)
 
     def get_many(

@@ -40,13 +40,14 @@ class Count:
 
     def note(self, seq: int, kind: str, value: Any) -> None:
         self.seq = seq
-        if kind in ("begun", "called"):  # a chord may be applied again, with the same ids
+        # A chord may be applied again with the same ids, even before its last part has returned.
+        if kind == "begun" or (kind, value) == ("called", self.begun):
             self._begin()
         elif kind == "size":
             self.size = value
         elif kind == "added":
             self.added.add(value)
-        else:
+        elif kind == "ended":
             self.ended.add(value)
             if not self.caller and len(self.ended) >= self.size + len(self.added):
                 self.caller = value
@@ -97,7 +98,7 @@ class Chord:
             is_last, span, size = count.caller == id, (count.begun, count.seq), len(count.ended)
         if is_last:
             self._call_body(maybe_signature(request.chord, app=self._backend.app), span, size)
-            self._site.send(self._mark("called"))
+            self._site.send(self._mark("called", span[0]))
 
     def _call_body(self, body: Any, span: tuple[int, int], size: int) -> None:
         try:
