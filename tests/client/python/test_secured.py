@@ -57,6 +57,18 @@ class TestSecured(unittest.TestCase):
         self.cluster.kill(self.cluster.leader())
         self.assertEqual(client.send("hello", "bob").seq, 3)
 
+    def test_a_forked_process_has_its_own_tls_context(self):
+        client = self.client(token=TOKEN, ca=self.authority)
+        client.send("hello", "bob")
+        inherited = client._session.state.cluster.access.trust()
+        if not (child := os.fork()):
+            try:
+                inherited.wrap_bio = None  # as if another thread had held its lock during the fork
+                os._exit(client.send("hello", "bob", timeout=10).seq)
+            finally:
+                os._exit(1)
+        self.assertEqual(os.waitstatus_to_exitcode(os.waitpid(child, 0)[1]), 2)
+
     def test_tls_before_1_2_is_refused(self) -> None:
         def handshake(version: ssl.TLSVersion) -> str | None:
             context = ssl.create_default_context(cafile=self.authority)

@@ -19,9 +19,17 @@ class Access:
         self._last = self._read_token()  # a wrong token fails here, and not with the first request
         self._is_failing = False
         ca = ca or os.getenv("DSMSG_CA", "")
-        authority = Path(ca).read_text("ascii", "ignore") if ca else None
-        self.trust = ssl.create_default_context(cadata=authority)
-        self.trust.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN  # `ca` may be an intermediate
+        self._authority = Path(ca).read_text("ascii", "ignore") if ca else None
+        self._trusts: dict[int, ssl.SSLContext] = {}
+        self.trust()  # a wrong file fails here, too
+
+    def trust(self) -> ssl.SSLContext:
+        """Each process has its own. A context has a lock, which may be held during a fork."""
+        if (pid := os.getpid()) not in self._trusts:
+            context = ssl.create_default_context(cadata=self._authority)
+            context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN  # `ca` may be an intermediate
+            self._trusts[pid] = context
+        return self._trusts[pid]
 
     async def token(self, timeout: float) -> str:
         if not callable(self._token):

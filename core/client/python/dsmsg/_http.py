@@ -4,6 +4,7 @@
 import asyncio
 import re
 import ssl
+from collections.abc import Callable
 from typing import NamedTuple
 from urllib.parse import urlsplit
 
@@ -19,9 +20,9 @@ class Response(NamedTuple):
 class Connections:
     """The connections to one node. Each carries one request at a time."""
 
-    def __init__(self, url: str, trust: ssl.SSLContext):
+    def __init__(self, url: str, trust: Callable[[], ssl.SSLContext]):
         self._url = urlsplit(url)
-        self._trust = trust if self._url.scheme == "https" else None
+        self._trust = trust() if self._url.scheme == "https" else None
         self._idle: dict[asyncio.StreamWriter, tuple[asyncio.StreamReader, asyncio.Handle]] = {}
 
     async def exchange(self, method: str, path: str, body: bytes, token: str) -> Response:
