@@ -5,7 +5,7 @@ import threading
 import unittest
 
 from cluster import await_that
-from dsmsg import Client, Draft
+from dsmsg import Client, Draft, Unavailable
 from own_cluster import ClusterTest
 
 
@@ -51,6 +51,15 @@ class TestReading(ClusterTest):
             self.assertEqual(next(subscription).payload, "hello")
         helper.join()
         self.assertIn("asking again", logs.output[0])
+
+    def test_an_outage_is_logged_once_for_each_node(self):
+        for number in range(3):
+            self.cluster.kill(number)
+        with self.assertLogs("dsmsg") as logs:
+            with self.assertRaises(Unavailable):
+                self.client.request("GET", "/whoami", timeout=3)
+            await_that(lambda: len(logs.output) >= 3)
+        self.assertEqual(sum("Errno" in line for line in logs.output), 3)
 
     def test_subscription_goes_on_from_a_stored_position(self):
         self.client.send("first", "bob")

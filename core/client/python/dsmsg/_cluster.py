@@ -19,6 +19,8 @@ from ._errors import Limited, Refused, Unavailable, logger
 from ._http import Connections, Response
 from ._json import read_answer, to_json
 
+WARNING_PAUSE = 10  #: seconds until the same failure of a node is logged again
+
 
 class Attempts:
     """The deadline of a request, and the failures of its attempts so far."""
@@ -50,6 +52,13 @@ class Node:
         self._probes = Connections(url, access.trust)  # no token: probes must not use up its limits
         self._probe: asyncio.Task[None] | None = None
         self._heard = -math.inf  # when the last probe ended
+        self._warning = "", -math.inf  # the last one, and its time
+
+    def warn(self, text: str) -> None:
+        """In an outage every request of the client fails for the same reason, again and again."""
+        if text != self._warning[0] or monotonic() > self._warning[1] + WARNING_PAUSE:
+            self._warning = text, monotonic()
+            logger.warning("%s", text)
 
     def close(self) -> None:
         if self._probe:
@@ -120,7 +129,7 @@ class Cluster:
             except Unavailable as error:
                 # A redirect is no problem, and after the timeout the caller gets the error.
                 if error.status != 307 and attempts.left() > 0:
-                    logger.warning("%s; asking again", error)
+                    node.warn(f"{error}; asking again")
                 attempts.said.setdefault(node.url, str(error))
                 attempts.last, attempts.code = error, error.code or attempts.code
         attempts.silence = min(10, attempts.silence * 2)  # the network may be slow, not the nodes
