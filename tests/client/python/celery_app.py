@@ -12,7 +12,8 @@ from celery.exceptions import Reject
 from kombu import Exchange, Queue
 from kombu.common import Broadcast
 
-app = Celery("shop", broker=os.environ["BROKER"], backend=os.environ["BROKER"])
+app = Celery("shop")
+app.conf.broker_url = app.conf.result_backend = os.environ["BROKER"]
 app.conf.task_queues = [Queue("celery"), Queue("mail"), Broadcast("everybody")]
 if os.getenv("FEED"):  # only the worker knows this queue
     app.conf.task_queues += [Queue("feed", Exchange("news", "topic"), "sport.#")]
@@ -75,6 +76,12 @@ def reject_once(self):
     if not self.request.delivery_info["redelivered"]:
         raise Reject(requeue=True)
     return "again"
+
+
+@app.task(time_limit=3)
+def overrun():
+    note("overrun")
+    time.sleep(600)
 
 
 @app.task

@@ -33,11 +33,11 @@ class CeleryTest(unittest.TestCase):
         shutil.copy(Path(__file__).with_name("celery_app.py"), self.folder)
         self.namespace = "t" + uuid4().hex[:8]
         self.settings = {}
-        self.workers = 0
+        self.started = 0
 
-    def use(self, cluster, query=""):
+    def use(self, cluster):
         hosts = cluster.addresses.replace("http://", "")
-        self.url = f"dsmsg://{hosts}/{self.namespace}{query}"
+        self.url = f"dsmsg://{hosts}/{self.namespace}"
 
     def environment(self):
         own = {"BROKER": self.url, "SETTINGS": json.dumps(self.settings), "C_FORCE_ROOT": "1"}
@@ -56,15 +56,21 @@ class CeleryTest(unittest.TestCase):
         self.said = ran.stderr
         return json.loads(ran.stdout)
 
-    def start_worker(self, *options, app="celery_app", **environment):
-        self.workers += 1
-        log = self.folder / f"w{self.workers}.log"
-        command = ["-m", "celery", "-A", app, "worker", "-l", "info", "-n", f"w{self.workers}@test"]
-        with log.open("w") as output:
-            worker = subprocess.Popen(
-                [self.installed.python, *command, "-c", "2", *options], cwd=self.folder,
-                env=self.environment() | environment, stdout=output, stderr=output, process_group=0)
-        self.addCleanup(self.kill, worker)
+    def start(self, *command, app="celery_app", **environment):
+        """A command of Celery, with the next of the logs w1.log, w2.log, ..."""
+        self.started += 1
+        with (self.folder / f"w{self.started}.log").open("w") as log:
+            process = subprocess.Popen(
+                [self.installed.python, "-m", "celery", "-A", app, *command], cwd=self.folder,
+                env=self.environment() | environment, stdout=log, stderr=log, process_group=0)
+        self.addCleanup(self.kill, process)
+        return process
+
+    def start_worker(self, *options, **more):
+        name = f"w{self.started + 1}"
+        usual = ["-l", "info", "-n", f"{name}@test", "-c", "2"]
+        worker = self.start("worker", *usual, *options, **more)
+        log = self.folder / f"{name}.log"
         await_that(lambda: " ready." in log.read_text() or worker.poll() is not None, self.logs)
         self.assertIsNone(worker.poll(), self.logs())
         return worker
@@ -75,7 +81,7 @@ class CeleryTest(unittest.TestCase):
         worker.wait()
 
     def logs(self):
-        return "".join(log.read_text()[-3000:] for log in sorted(self.folder.glob("w*.log")))
+        return "".join(log.read_text()[-20_000:] for log in sorted(self.folder.glob("w*.log")))
 
     def runs(self):
         runs = self.folder / "runs"

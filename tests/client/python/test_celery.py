@@ -114,6 +114,31 @@ class TestCelery(CeleryTest):
         (letter,) = await_that(lambda: list(mail.jobs("done")))
         self.assertLessEqual(letter.attempts, 1)
 
+    def test_a_warm_shutdown_costs_a_prefetched_task_no_attempt(self):
+        self.queue.configure(attempts=1)
+        self.evaluate("hold.delay('go').id, echo.delay('prefetched').id")
+        worker = self.start_worker("-c", "1")
+        self.await_runs(1)
+        await_that(lambda: "celery_app.echo[" in self.logs(), self.logs)
+        worker.terminate()
+        await_that(lambda: "Warm shutdown" in self.logs(), self.logs)
+        self.release("go")
+        self.assertEqual(worker.wait(60), 0)
+        self.start_worker()
+        self.assertEqual(self.await_runs(2), ["go", "'prefetched'"])
+
+    def test_the_backend_rpc_gets_a_result_that_came_before_the_first_get(self):
+        self.settings = {"result_backend": "rpc://"}
+        self.start_worker("-c", "1")
+        found = self.evaluate("""
+            result = add.delay(1, 2)
+            echo.delay("later")
+            while not Path("runs").exists():
+                time.sleep(0.01)
+            type(app.backend).__name__, result.get(60)
+        """)
+        self.assertEqual(found, ["RPCBackend", 3])
+
     def test_inspect_events_and_terminate(self):
         self.start_worker("-E")
         self.start_worker("-E")
@@ -163,7 +188,7 @@ class TestCelery(CeleryTest):
         self.settings = {"accept_content": ["json", "pickle"]}
         self.start_worker()
         same, large, refusal = self.evaluate("""
-            values = [None, "", "Grüße \\udc80 \\0", 10**30, b"\\xff", "x" * 900_000]
+            values = [None, "", "Grüße \\udc80 \\0", 10**30, b"\\xff", ["x"] * 180_000]
             ways = [{}, {"serializer": "pickle", "compression": "zlib"}]
             same = [echo.apply_async([v], **way).get(60) == v for v in values for way in ways]
             same += [add.apply_async([1, 1], task_id="a/+#% ü" * 60).get(60) == 2]

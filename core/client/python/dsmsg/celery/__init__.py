@@ -1,11 +1,14 @@
 # SPDX-License-Identifier: MIT
 """Importing this module makes dsmsg:// and dsmsgs:// a broker and a result backend of Celery."""
 
+from typing import Any
+
 from celery import signals
 from celery.app.backends import BACKEND_ALIASES
 from kombu.transport import TRANSPORT_ALIASES
 
 from ._backend import Backend
+from ._channel import Channel
 from ._transport import Transport
 
 __all__ = ["Backend", "Transport"]
@@ -18,7 +21,13 @@ def _let_workers_mingle(**_: object) -> None:
     Mingle.compatible_transports.add(Transport.driver_type)
 
 
+def _guard(request: Any, **_: object) -> None:
+    if isinstance(channel := request.message.channel, Channel):
+        channel.deliveries.guard(request)
+
+
 for _scheme in ("dsmsg", "dsmsgs"):
     TRANSPORT_ALIASES[_scheme] = "dsmsg.celery:Transport"
     BACKEND_ALIASES[_scheme] = "dsmsg.celery:Backend"
 signals.worker_init.connect(_let_workers_mingle)
+signals.task_received.connect(_guard)

@@ -12,7 +12,7 @@ from typing import Any
 from celery import states
 from celery.backends.base import KeyValueStoreBackend
 from celery.exceptions import TimeoutError
-from kombu.utils.encoding import bytes_to_str
+from kombu.utils.encoding import bytes_to_str, ensure_bytes
 
 from .._clock import monotonic
 from .._errors import Unavailable
@@ -59,14 +59,11 @@ class Backend(KeyValueStoreBackend):
         return list(map(value_of, self.site.newest(list(map(self._topic, keys)))))
 
     def set(self, key: bytes, value: str | bytes | None) -> None:
-        self.site.send(self.draft(self._topic(key), value, self.expires))
+        payload = None if value is None else ensure_bytes(value)
+        self.site.send(Draft(payload, self._topic(key), ttl=self.expires or None))
 
     def delete(self, key: bytes) -> None:
         self.set(key, None)
-
-    def draft(self, topic: str, value: str | bytes | None, ttl: float | None) -> Draft:
-        content_type = self.content_type if isinstance(value, str) else None
-        return Draft(value, topic, ttl=ttl or None, content_type=content_type)
 
     def _topic(self, key: bytes) -> str:
         return self.site.topic("results", bytes_to_str(key))

@@ -11,10 +11,11 @@ from kombu.transport import base
 
 from .._outbox import new_id
 from .._settlements import DONE
+from ._bindings import Binding
 from ._deliveries import REQUEUE, Consumer, Deliveries, rejection
 from ._envelope import Envelope
 from ._revocations import revocations_in
-from ._routing import Binding, Declaration, router_of
+from ._routing import Declaration, router_of
 from ._site import Site
 
 ID = "dsmsg_id"  #: kept among the properties, which are the same object when kombu tries again
@@ -75,15 +76,15 @@ class Channel(base.StdChannel):
         if not declared.is_stream:
             if declared.auto_delete:
                 self._router.prepare(queue)
-            self._router.bind(binding)
+            self._router.bindings.add(binding)
         elif binding.kind == "fanout":
-            self._router.bind(binding._replace(key="", queue=""))
+            self._router.bindings.add(binding._replace(key="", queue=""))
 
     def queue_unbind(self, queue: str, exchange: str, routing_key: str = "", **_: Any) -> None:
         declared = self.connection.queues.get(queue) or Declaration()
         binding = self._binding(queue, exchange, routing_key)
         if not declared.is_stream:
-            self._router.unbind(binding)
+            self._router.bindings.remove(binding)
         if binding in declared.bindings:
             declared.bindings.remove(binding)
             self.connection.rebind(queue)
@@ -99,7 +100,7 @@ class Channel(base.StdChannel):
             if if_empty and self._site.ask_queue("GET", queue)["ready"]:
                 return
             for binding in declared.bindings:
-                self._router.unbind(binding)
+                self._router.bindings.remove(binding)
             self.queue_purge(queue)  # a queue that is forgotten would begin with its first job
         self.connection.forget(queue)
 
@@ -126,7 +127,10 @@ class Channel(base.StdChannel):
         exchange = exchange or ""
         kind = self.connection.exchanges.get(exchange)
         drafts = self._router.drafts(message, exchange, kind, routing_key or "")
-        self._site.send(*revocations_in(self._site, message, exchange), *drafts)
+        if message.is_transient and kind == "topic":  # an event
+            self._site.send_later(drafts)
+        else:
+            self._site.send(*revocations_in(self._site, message, exchange), *drafts)
 
     # Consuming
 

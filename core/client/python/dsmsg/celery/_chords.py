@@ -14,6 +14,7 @@ from celery import maybe_signature, states
 from celery.exceptions import ChordError
 from celery.result import GroupResult, allow_join_result, result_from_tuple
 from celery.utils.log import get_logger
+from kombu.utils.encoding import ensure_bytes
 
 from .._messages import Draft
 from ._site import DAY, Site
@@ -132,8 +133,7 @@ class Chord:
         return Draft([kind, value], self._marks, ttl=self._ttl or None)
 
     def _value(self, value: dict[str, Any]) -> Draft:
-        draft: Draft = self._backend.draft(self._values, self._backend.encode(value), self._ttl)
-        return draft
+        return Draft(ensure_bytes(self._backend.encode(value)), self._values, ttl=self._ttl or None)
 
 
 def caused(text: str, cause: BaseException | None) -> ChordError:

@@ -2,13 +2,16 @@
 """Hands a channel's jobs and streamed messages to its consumers, and takes their results."""
 
 import math
+import weakref
 from collections import deque
 from collections.abc import Callable
 from itertools import count
 from typing import Any, NamedTuple
 
 import kombu
+from celery.exceptions import TaskRevokedError
 
+from .._background import Call
 from .._clock import monotonic
 from .._errors import logger
 from .._messages import Message
@@ -40,6 +43,7 @@ class Deliveries:
         self._wake = wake
         self._tags = count(1)
         self._unacknowledged: dict[int, tuple[Feed, Job] | tuple[Stream, Message]] = {}
+        self._requests: dict[int, Any] = {}  # what a worker has made of them
         self._revocations = Revocations(site)
 
     def add(self, consumer: Consumer) -> None:
@@ -77,6 +81,7 @@ class Deliveries:
 
     def settle(self, tag: int, settlement: Settlement) -> None:
         """Any thread may call this."""
+        self._requests.pop(tag, None)
         match self._unacknowledged.pop(tag, None):
             case Feed() as feed, Job() as job:
                 feed.settle(job, settlement)
@@ -88,7 +93,26 @@ class Deliveries:
 
     def requeue_all(self) -> None:
         for tag in self.tags():
-            self.settle(tag, REQUEUE)
+            has_waited = (request := self._requests.get(tag)) and not request.time_start
+            self.settle(tag, RETURN if has_waited else REQUEUE)
+
+    def guard(self, request: Any) -> None:
+        """Keeps a prefetched task from beginning after its lease has ended, as in a partition."""
+        from celery.worker.state import task_ready  # only a worker loads it
+
+        def execute(*arguments: Any, **options: Any) -> Any:
+            waiting = weak()
+            if not job.message.lost:
+                return type(waiting).execute_using_pool(waiting, *arguments, **options)
+            task_ready(waiting)
+            self.settle(tag, RETURN)
+            raise TaskRevokedError(job.msg_id)  # it frees the slot, and changes no state
+
+        tag = request.message.delivery_tag
+        weak: Any = weakref.ref(request)
+        job: Any = self._unacknowledged.get(tag, (None, None))[1]
+        if isinstance(job, Job):  # and not a broadcast
+            self._requests[tag], request.execute_using_pool = request, execute
 
     def tags(self) -> list[int]:
         return list(self._unacknowledged)
@@ -98,8 +122,8 @@ class Deliveries:
         for consumer in list(self.consumers):
             self.cancel(str(consumer.tag))
         self.requeue_all()
-        for closing in [feed.close() for feed in self.window.feeds.values()]:
-            closing.wait()
+        if self.window.feeds:
+            Call(self.window.close).wait()
 
     def _source(self, queue: str) -> Feed | Stream:
         stream: Stream | None = self._channel.connection.stream(queue)

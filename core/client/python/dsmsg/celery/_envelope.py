@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: MIT
 """A message of kombu as a message of dsmsg, and back."""
 
-from base64 import b64decode, b64encode
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
@@ -13,7 +12,6 @@ from kombu.utils.json import dumps, loads
 from .._messages import Draft, Message
 from ._site import DAY
 
-JSON = "application/json"
 TRANSIENT = 1  #: a delivery mode of AMQP
 HIGHEST_PRIORITY = 9
 
@@ -31,19 +29,20 @@ class Envelope:
     def is_task(self) -> bool:
         return "task" in self.headers and "id" in self.headers
 
+    @property
+    def is_transient(self) -> bool:
+        """A task never is, whatever its delivery mode."""
+        return self.properties.get("delivery_mode") == TRANSIENT and not self.is_task
+
     def payload(self, exchange: str, routing_key: str) -> bytes:
-        """JSON, in which the monitor shows the task and its arguments."""
+        """A line of JSON, and then the body as it is. Within the JSON it would grow by escapes."""
         fields = {
             "headers": self.headers, "properties": self.properties,
             "content_type": self.content_type, "content_encoding": self.content_encoding,
             "exchange": exchange, "routing_key": routing_key,
         }
-        data = self.body.encode() if isinstance(self.body, str) else bytes(self.body)
-        try:
-            fields["body"] = data.decode("ascii")
-        except UnicodeDecodeError:
-            fields["base64"] = b64encode(data).decode()
-        return str(dumps(fields)).encode()
+        body = self.body.encode() if isinstance(self.body, str) else bytes(self.body)
+        return f"{dumps(fields)}\n".encode() + body
 
     def expiration(self) -> float | None:
         """Seconds. An expired task still goes to a worker, which marks it as revoked."""
@@ -61,7 +60,7 @@ class Envelope:
     def job(self, queue: str, payload: bytes, number: int, longest_wait: float | None) -> Draft:
         """`number` tells the copies for several queues apart."""
         due, ttl = self.due(), self.expiration()
-        if not ttl and not self.is_task and self.properties.get("delivery_mode") == TRANSIENT:
+        if not ttl and self.is_transient:
             ttl = DAY
         ttl = ttl or longest_wait
         if ttl and due:
@@ -69,13 +68,13 @@ class Envelope:
         priority = min(int(self.properties.get("priority") or 0), HIGHEST_PRIORITY)
         return Draft(
             payload, queue, msg_id=f"{self.id}.{number}", ttl=ttl, at=due,
-            priority=max(priority, -HIGHEST_PRIORITY) or None, content_type=JSON,
+            priority=max(priority, -HIGHEST_PRIORITY) or None,
         )
 
 
 def opened(stored: Message, channel: Any, tag: int, consumer_tag: str | None) -> kombu.Message:
-    fields = loads(stored.body().data)
-    body = fields["body"].encode() if "body" in fields else b64decode(fields["base64"])
+    line, _, body = stored.body().data.partition(b"\n")
+    fields = loads(line)
     info = {
         "exchange": fields["exchange"], "routing_key": fields["routing_key"],
         "redelivered": getattr(stored, "attempt", 1) > 1, "consumer_tag": consumer_tag,

@@ -36,6 +36,9 @@ class Window:
             if feed is not cause:
                 feed.look_for_room()
 
+    async def close(self) -> None:
+        await asyncio.gather(*(feed.close().result() for feed in self.feeds.values()))
+
 
 class Feed(Worker):
     """The jobs of one queue. Every queue asks for all the room of the window, because none knows

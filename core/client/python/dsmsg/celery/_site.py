@@ -11,6 +11,7 @@
 """
 
 import asyncio
+import math
 import os
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -23,10 +24,11 @@ from urllib.parse import quote
 from celery._state import get_current_worker_task
 from celery.exceptions import ImproperlyConfigured
 
-from .._background import Call
+from .._background import Call, background, finish_before_exit, spawn
 from .._client import Client
+from .._clock import monotonic
 from .._cluster import Cluster, read_nodes
-from .._errors import Refused
+from .._errors import Error, Refused, logger
 from .._messages import Draft, Message, Receipt
 from .._queues import query
 from .._reading import messages_of
@@ -37,6 +39,7 @@ END = 2**53 - 1  #: a position behind every message
 TIMEOUT = 10  #: seconds
 #: A task that cannot store its result or send its successor would break its chain or chord.
 TASK_TIMEOUT = 600
+LATER_TIMEOUT = 30
 AT_ONCE = 16  #: requests in flight for many recipients
 LEVEL_BYTES = 64
 
@@ -44,6 +47,7 @@ LEVEL_BYTES = 64
 class Site:
     def __init__(self, url: Url):
         self.namespace = url.namespace
+        self._warned_at = -math.inf
         self._timeout = float(url.timeout or TIMEOUT)
         try:
             nodes = read_nodes(url.hosts or os.getenv("DSMSG_NODES") or "8000,8001,8002")
@@ -80,15 +84,26 @@ class Site:
         return self.ask(method, f"/queue/{quote(self.queue(name), safe='')}{rest}", body)
 
     def send(self, *drafts: Draft) -> list[Receipt]:
-        """The ids are forgotten with their messages, so that they need no rule of retention."""
-        brief = [replace(draft, brief_id=True) for draft in drafts]
         try:
-            return self.client.send_many(brief, "quorum", self.timeout)
+            return self.client.send_many(brief(drafts), "quorum", self.timeout)
         except Refused as refusal:
             if refusal.status != 413:
                 raise
             advice = "compress it, pass a reference, or raise the nodes' --max-payload-bytes"
             raise Refused(f"{refusal}; {advice}", 413, code=refusal.code) from None
+
+    def send_later(self, drafts: Sequence[Draft]) -> None:
+        """Does not wait. A worker's loop sends events, and must keep time limits in an outage."""
+        async def send() -> None:
+            try:
+                await parcel.result()
+            except Error as error:
+                if monotonic() > self._warned_at + LATER_TIMEOUT:
+                    self._warned_at = monotonic()
+                    logger.warning("events are dropped: %s", error)
+
+        parcel = self.session.send(brief(drafts), "quorum", LATER_TIMEOUT)
+        background().post(lambda: finish_before_exit(spawn(send())))
 
     def last_seq(self) -> int:
         return int(self.ask("GET", f"/inbox/{self.topic('exchanges')}?limit=1")["last_seq"])
@@ -128,6 +143,11 @@ class Site:
 def site_at(url: Url) -> Site:
     """All connections of a process share one client, whose requests carry several sends."""
     return Site(url)
+
+
+def brief(drafts: Sequence[Draft]) -> list[Draft]:
+    """Their ids are forgotten with the messages, so that they need no rule of retention."""
+    return [replace(draft, brief_id=True) for draft in drafts]
 
 
 def selecting(filter: str) -> dict[str, str]:

@@ -21,8 +21,10 @@ class Stream:
             word = words.pop() if len(words) == 1 else None
             level = "+" if word is None else level_of(word)
             filters.append(f"{site.topic('exchanges', exchange)}/{level}")
+        # Only an exclusive queue begins with its connection. That of rpc:// is declared by several.
+        since = queue.since if filters or queue.exclusive else 0
         self._followers = [
-            Follower(site, filter, queue.since, wake) for filter in filters or [site.queue(name)]
+            Follower(site, filter, since, wake) for filter in filters or [site.queue(name)]
         ]
 
     def next(self) -> Message | None:

@@ -1,0 +1,61 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Celery while its cluster cannot be reached."""
+
+import os
+import signal
+
+from celery_shop import CeleryTest
+from cluster import Cluster, await_that
+from dsmsg import Client
+
+
+class TestCeleryOutages(CeleryTest):
+    def setUp(self):
+        super().setUp()
+        self.cluster = self.enterContext(Cluster(size=1))
+        self.cluster.leader()
+        self.use(self.cluster)
+        client = self.enterContext(Client(self.cluster.addresses))
+        self.queue = client.queue(f"{self.namespace}.celery")
+
+    def test_beat_goes_on_after_it_has_failed_to_send(self):
+        self.url += "?timeout=1"
+        self.settings = {
+            "beat_schedule": {"tick": {"task": "celery_app.add", "args": [1, 1], "schedule": 0.5}},
+            "broker_connection_timeout": 1, "task_publish_retry_policy": {"max_retries": 1},
+        }
+        self.start("beat", "-l", "info")
+        await_that(lambda: self.queue.numbers().ready, self.logs)
+        self.cluster.kill(0)
+        await_that(lambda: "apply scheduled task" in self.logs(), self.logs)
+        self.cluster.restart(0)
+        sent = self.queue.numbers().ready
+        await_that(lambda: self.queue.numbers().ready > sent + 2, self.logs)
+
+    def test_a_time_limit_holds_meanwhile(self):
+        self.url += "?timeout=600"
+        self.start_worker("-E", "--heartbeat-interval", "1")
+        self.evaluate("overrun.apply_async(ignore_result=True).id")
+        self.await_runs(1)
+        self.cluster.kill(0)
+        await_that(lambda: "Hard time limit" in self.logs(), self.logs)
+
+    def test_a_prefetched_task_whose_lease_has_ended_does_not_begin(self):
+        self.queue.configure(lease=2)
+        self.evaluate("hold.delay('go').id, echo.delay('prefetched').id")
+        first = self.start_worker("-c", "1")
+        await_that(lambda: self.runs() and "celery_app.echo[" in self.logs(), self.logs)
+        os.killpg(first.pid, signal.SIGSTOP)
+        self.start_worker()
+        await_that(lambda: "'prefetched'" in self.runs(), self.logs)
+        await_that(lambda: self.queue.numbers().totals["done"] == 1)
+        os.killpg(first.pid, signal.SIGCONT)
+        await_that(lambda: self.logs().count("has ended") == 2, self.logs)
+        self.release("go")
+        self.evaluate("""
+            inspect = app.control.inspect(["w1@test"], timeout=60)
+            while inspect.active()["w1@test"] or inspect.reserved()["w1@test"]:
+                time.sleep(0.05)
+            None
+        """)
+        self.assertEqual(self.runs().count("'prefetched'"), 1)
