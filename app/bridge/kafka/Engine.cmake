@@ -8,6 +8,7 @@ target_sources(dsmsg-bridge PRIVATE
   kafka/KafkaHistory.cpp kafka/KafkaHistory.h
   kafka/KafkaLimits.cpp kafka/KafkaLimits.h
   kafka/KafkaPosition.cpp kafka/KafkaPosition.h
+  kafka/KafkaReplicas.cpp kafka/KafkaReplicas.h
   kafka/KafkaSettings.cpp kafka/KafkaSettings.h
   kafka/KafkaTarget.cpp kafka/KafkaTarget.h
   kafka/KafkaTopics.cpp kafka/KafkaTopics.h

@@ -2,8 +2,10 @@
 #include "app/bridge/kafka/KafkaCreate.h"
 
 #include <QThread>
+#include <algorithm>
 #include <array>
 
+#include "app/bridge/kafka/KafkaReplicas.h"
 #include "app/bridge/kafka/KafkaSettings.h"
 #include "app/bridge/kafka/KafkaTopics.h"
 
@@ -12,7 +14,6 @@ namespace dsmsg::bridge {
 namespace {
 
 constexpr int brokersDefault = -1;
-constexpr int hostedReplicas = 3;
 constexpr Milliseconds untilTopicIsSoughtAgain{100};
 
 struct TopicForm
@@ -23,21 +24,38 @@ struct TopicForm
     KafkaProperties settings{};
 };
 
-/// The variants of a topic's settings, the preferred one first.
-std::vector<TopicForm> formsOfPositions(const std::string& name)
+/// The variants of a topic, the preferred one first. Replicas count more than `settings`, the last of which
+/// has only what the bridge needs. Kafka refuses more replicas than it has brokers, and counts those that are
+/// down.
+std::vector<TopicForm> formsOf(const TopicForm& topic, const KafkaReplicas& wanted,
+                               const std::vector<KafkaProperties>& settings)
+{
+    std::vector<int> counts = {KafkaReplicas::usual, 2, brokersDefault};
+    if (wanted.count > KafkaReplicas::usual)
+        counts.insert(counts.begin(), wanted.count);
+    std::vector<TopicForm> forms;
+    for (const int count : counts) {
+        for (KafkaProperties variant : settings) {
+            if (count >= KafkaReplicas::usual) // with two, no broker could be down
+                variant.emplace_back("min.insync.replicas",
+                                     std::to_string(std::min(wanted.inSync, count - 1)));
+            forms.push_back({topic.name, topic.partitions, count, variant});
+        }
+        if (count >= KafkaReplicas::usual)
+            forms.push_back({topic.name, topic.partitions, count, settings.back()});
+    }
+    return forms;
+}
+
+std::vector<TopicForm> formsOfPositions(const std::string& name, const KafkaReplicas& wanted)
 {
     const KafkaProperties plain = {{"cleanup.policy", "compact"}};
-    // A segment is compacted when the next one has begun. Confluent Cloud allows no smaller one.
+    // A segment is compacted when the next one has begun. Some providers allow no smaller one.
     KafkaProperties small = plain;
     small.emplace_back("segment.bytes", "52428800");
     KafkaProperties safe = small;
     safe.emplace_back("unclean.leader.election.enable", "false");
-    std::vector<TopicForm> forms;
-    for (const int replicas : {brokersDefault, hostedReplicas}) {
-        for (const KafkaProperties& settings : {safe, small, plain})
-            forms.push_back({name, 1, replicas, settings});
-    }
-    return forms;
+    return formsOf({name, 1}, wanted, {safe, small, plain});
 }
 
 QString commandFor(const TopicForm& topic, const QString& brokers)
@@ -130,7 +148,7 @@ Result<QString> provideTopic(const std::vector<TopicForm>& forms, const QString&
     return Error{Error::Kind::Invalid, "Kafka: cannot create topic " + name + ": " +
                                            reasons.join(u"; ").toStdString() +
                                            ". Create it with the tools of your provider, like this: " +
-                                           commandFor(forms.back(), brokers).toStdString()};
+                                           commandFor(forms.front(), brokers).toStdString()};
 }
 
 } // namespace
@@ -142,9 +160,13 @@ Result<QStringList> createTopics(const BridgeSettings& settings)
     if (auto opened = client.open(RD_KAFKA_CONSUMER, readerProperties(settings)); !opened)
         return opened.error();
     const std::string topic = settings.option("topic").toStdString();
-    const std::vector<TopicForm> formsOfMessages = {{topic}, {topic, brokersDefault, hostedReplicas}};
+    // Brokers that do not answer would use up the time in the optional questions.
+    if (const auto found = findTopic(topic, client); !found && found.error().kind != Error::Kind::NotFound)
+        return found.error();
+    const KafkaReplicas wanted = wantedReplicas(settings, client);
     QStringList commands;
-    for (const auto& forms : {formsOfMessages, formsOfPositions(kafkaName(settings))}) {
+    for (const auto& forms :
+         {formsOf({topic}, wanted, {KafkaProperties()}), formsOfPositions(kafkaName(settings), wanted)}) {
         const auto command = provideTopic(forms, settings.option("brokers"), client);
         if (!command)
             return command.error();
@@ -152,6 +174,8 @@ Result<QStringList> createTopics(const BridgeSettings& settings)
     }
     if (auto checked = onceVisible(client, [&] { return checkTopics(settings, client); }); !checked)
         return checked.error();
+    if (const std::string why = whyPositionIsWeak(settings, client); !why.empty())
+        commands << QString::fromStdString("-- Warning: " + why);
     return commands;
 }
 

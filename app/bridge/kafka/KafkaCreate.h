@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Creates the topics of a bridge. Hosted Kafka forbids some settings, which differ by provider, so the bridge
-// tries simpler variants of a topic until one is accepted.
+// Creates the topics of a bridge. A policy of the brokers may forbid settings or numbers of replicas, so the
+// bridge tries simpler variants of a topic until one is accepted.
 #pragma once
 
 #include <QStringList>

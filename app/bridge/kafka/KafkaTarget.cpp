@@ -6,6 +6,7 @@
 #include <QThread>
 
 #include "app/bridge/Fenced.h"
+#include "app/bridge/kafka/KafkaReplicas.h"
 #include "app/bridge/kafka/KafkaSettings.h"
 
 namespace dsmsg::bridge {
@@ -49,6 +50,10 @@ Result<std::optional<Position>> KafkaTarget::open()
     if (auto recovered = recover(); !recovered)
         return recovered.error();
     settle();
+    if (!std::exchange(hasOpened_, true)) {
+        if (const std::string why = whyPositionIsWeak(settings_, reader_); !why.empty())
+            qCWarning(lcBridge, "%s: %s.", qPrintable(settings_.name), why.c_str());
+    }
     return positionIn(stored_);
 }
 

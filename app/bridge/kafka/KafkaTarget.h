@@ -50,6 +50,7 @@ private:
     Stored stored_;                 ///< what Kafka has, as far as the bridge knows
     std::int64_t positionsEnd_ = 0; ///< the end of the positions' topic when stored_ was its last checkpoint
     qsizetype partitions_ = 0;      ///< of the topic of the messages; 0: not known yet
+    bool hasOpened_ = false;
 };
 
 } // namespace dsmsg::bridge

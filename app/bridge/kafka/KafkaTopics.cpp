@@ -9,7 +9,7 @@ namespace {
 
 using PartitionList =
     std::unique_ptr<rd_kafka_topic_partition_list_t, Destroyer<rd_kafka_topic_partition_list_destroy>>;
-using TopicSettings = QMap<QByteArray, QByteArray>;
+using KafkaMetadata = std::unique_ptr<const rd_kafka_metadata_t, Destroyer<rd_kafka_metadata_destroy>>;
 
 /// The answer is optional, so most of the call's time is left to other requests.
 constexpr Milliseconds describeMax{3000};
@@ -36,11 +36,10 @@ Result<void> lookUp(const PartitionList& list, const std::string& topic, Kafka& 
     return code ? notDescribed(code, topic, client) : Result<void>();
 }
 
-/// Empty: the brokers do not report the settings, as when the bridge lacks the permission to ask.
-TopicSettings describeTopic(const std::string& topic, Kafka& client)
+KafkaConfigs describeResource(rd_kafka_ResourceType_t type, const std::string& name, Kafka& client)
 {
     const std::unique_ptr<rd_kafka_ConfigResource_t, Destroyer<rd_kafka_ConfigResource_destroy>> resource(
-        rd_kafka_ConfigResource_new(RD_KAFKA_RESOURCE_TOPIC, topic.c_str()));
+        rd_kafka_ConfigResource_new(type, name.c_str()));
     const KafkaQueue queue(rd_kafka_queue_new(client.get()));
     rd_kafka_ConfigResource_t* one = resource.get();
     rd_kafka_DescribeConfigs(client.get(), &one, 1,
@@ -54,14 +53,14 @@ TopicSettings describeTopic(const std::string& topic, Kafka& client)
         rd_kafka_DescribeConfigs_result_resources(rd_kafka_event_DescribeConfigs_result(event.get()), &count);
     if (count == 0)
         return {};
-    TopicSettings settings;
+    KafkaConfigs settings;
     const auto* entries = rd_kafka_ConfigResource_configs(resources[0], &count);
     for (const auto* entry : std::span(entries, count))
         settings[rd_kafka_ConfigEntry_name(entry)] = rd_kafka_ConfigEntry_value(entry);
     return settings;
 }
 
-bool keepsLastRecord(const TopicSettings& settings)
+bool keepsLastRecord(const KafkaConfigs& settings)
 {
     const QByteArray policy = settings.value("cleanup.policy");
     const bool isForEver =
@@ -69,9 +68,8 @@ bool keepsLastRecord(const TopicSettings& settings)
     return !policy.contains("delete") || (policy.contains("compact") && isForEver);
 }
 
-} // namespace
-
-Result<QList<bool>> findTopic(const std::string& topic, Kafka& client)
+/// The answer has exactly one topic.
+Result<KafkaMetadata> metadataOf(const std::string& topic, Kafka& client)
 {
     const auto wanted = client.topic(topic);
     if (!wanted)
@@ -79,15 +77,43 @@ Result<QList<bool>> findTopic(const std::string& topic, Kafka& client)
     const rd_kafka_metadata_t* found = nullptr;
     if (const auto code = rd_kafka_metadata(client.get(), 0, wanted->get(), &found, client.waitMs()))
         return notDescribed(code, topic, client);
-    const std::unique_ptr<const rd_kafka_metadata_t, Destroyer<rd_kafka_metadata_destroy>> owner(found);
+    KafkaMetadata owner(found);
     const KafkaCode code = found->topic_cnt == 1 ? found->topics->err : RD_KAFKA_RESP_ERR__BAD_MSG;
     if (code == RD_KAFKA_RESP_ERR_UNKNOWN_TOPIC_OR_PART || code == RD_KAFKA_RESP_ERR_LEADER_NOT_AVAILABLE)
         return Error{Error::Kind::NotFound, notDescribed(code, topic, client).text};
     if (code)
         return notDescribed(code, topic, client);
-    QList<bool> hasLeader(found->topics->partition_cnt);
+    return owner;
+}
+
+} // namespace
+
+KafkaConfigs describeTopic(const std::string& topic, Kafka& client)
+{
+    return describeResource(RD_KAFKA_RESOURCE_TOPIC, topic, client);
+}
+
+KafkaConfigs describeAnyBroker(Kafka& client)
+{
+    const std::int32_t broker = rd_kafka_controllerid(client.get(), client.waitMs(describeMax));
+    return broker < 0 ? KafkaConfigs()
+                      : describeResource(RD_KAFKA_RESOURCE_BROKER, std::to_string(broker), client);
+}
+
+int replicasOf(const std::string& topic, Kafka& client)
+{
+    const auto found = metadataOf(topic, client);
+    return found && (*found)->topics->partition_cnt > 0 ? (*found)->topics->partitions->replica_cnt : 0;
+}
+
+Result<QList<bool>> findTopic(const std::string& topic, Kafka& client)
+{
+    const auto found = metadataOf(topic, client);
+    if (!found)
+        return found.error();
+    QList<bool> hasLeader((*found)->topics->partition_cnt);
     for (const auto& partition :
-         std::span(found->topics->partitions, static_cast<std::size_t>(hasLeader.size()))) {
+         std::span((*found)->topics->partitions, static_cast<std::size_t>(hasLeader.size()))) {
         if (partition.id >= 0 && partition.id < hasLeader.size())
             hasLeader[partition.id] = partition.leader >= 0;
     }
@@ -132,12 +158,12 @@ Result<std::optional<std::int64_t>> checkTopics(const BridgeSettings& settings, 
         if (auto found = findTopic(topic, client); !found)
             return found.error();
     }
-    if (const TopicSettings told = describeTopic(positions, client); !keepsLastRecord(told))
+    if (const KafkaConfigs told = describeTopic(positions, client); !keepsLastRecord(told))
         return Error{Error::Kind::Invalid,
                      "Kafka: topic " + positions +
                          " has cleanup.policy=" + told.value("cleanup.policy").toStdString() +
                          ", by which the bridge's position would be deleted one day. Set it to \"compact\""};
-    const TopicSettings told = describeTopic(messages, client);
+    const KafkaConfigs told = describeTopic(messages, client);
     std::optional<std::int64_t> batchMax;
     for (const char* limit : {"max.message.bytes", "segment.bytes"}) {
         if (const std::int64_t bytes = told.value(limit).toLongLong(); bytes > 0)

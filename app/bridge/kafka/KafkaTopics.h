@@ -9,6 +9,13 @@ namespace dsmsg::bridge {
 
 /// For each partition, the offset behind its last record. Negative: the partition has no leader.
 using KafkaEnds = QList<std::int64_t>;
+/// Settings by name. Empty: the brokers do not report them, as when the bridge lacks the permission to ask.
+using KafkaConfigs = QMap<QByteArray, QByteArray>;
+
+KafkaConfigs describeTopic(const std::string& topic, Kafka& client);
+KafkaConfigs describeAnyBroker(Kafka& client);
+/// The replication factor of the first partition; 0: the topic is not found.
+int replicasOf(const std::string& topic, Kafka& client);
 
 /// For each partition, whether it has a leader. Error::Kind::NotFound: there is no such topic.
 Result<QList<bool>> findTopic(const std::string& topic, Kafka& client);
