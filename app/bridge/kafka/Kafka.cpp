@@ -38,6 +38,17 @@ bool isSilence(KafkaCode code)
            code == RD_KAFKA_RESP_ERR__ALL_BROKERS_DOWN;
 }
 
+/// Kafka 4 refuses the proof that librdkafka sends before 2.6.1, with the words for a wrong password.
+std::string adviceOnScram(const std::string& said)
+{
+    constexpr int firstWithRightProof = 0x020601ff;
+    if (rd_kafka_version() >= firstWithRightProof ||
+        said.find("invalid credentials with SASL mechanism SCRAM") == std::string::npos)
+        return {};
+    return std::string(". SCRAM with Kafka 4 also needs librdkafka 2.6.1 or later, and this is ") +
+           rd_kafka_version_str() + ": install a later one, or use PLAIN or a certificate over TLS";
+}
+
 std::string adviceOn(KafkaCode code, const std::string& right)
 {
     if (isSilence(code))
@@ -107,8 +118,14 @@ Result<void> Kafka::open(rd_kafka_type_t type, const KafkaProperties& properties
     rd_kafka_conf_set_log_cb(configuration.get(), nullptr); // every important event also arrives as an error
     std::array<char, 512> why{};
     client_ = rd_kafka_new(type, configuration.get(), why.data(), why.size());
-    if (client_ == nullptr)
-        return Error{Error::Kind::Invalid, std::string("Kafka: ") + why.data()};
+    if (client_ == nullptr) {
+        const std::string said = why.data();
+        const char* advice =
+            said.starts_with("ssl.") && said.find(".location") != std::string::npos
+                ? ". See whether that file exists, has the right format, and may be read by the bridge"
+                : "";
+        return Error{Error::Kind::Invalid, "Kafka: " + said + advice};
+    }
     static_cast<void>(configuration.release()); // it belongs to the client now
     return {};
 }
@@ -132,9 +149,13 @@ void Kafka::close()
 void Kafka::noteTrouble(rd_kafka_t* /*client*/, int code, const char* reason, void* self)
 {
     const std::string text(reason);
-    if (code != RD_KAFKA_RESP_ERR__ALL_BROKERS_DOWN && code != RD_KAFKA_RESP_ERR__FATAL)
-        static_cast<Kafka*>(self)->trouble_ = {static_cast<KafkaCode>(code),
-                                               text.substr(0, text.find(" (after "))};
+    // With TLS 1.3 a broker refuses a certificate after the handshake, so it looks like a broken connection.
+    const KafkaCode cause =
+        text.find("SSL alert") != std::string::npos ? RD_KAFKA_RESP_ERR__SSL : static_cast<KafkaCode>(code);
+    auto& trouble = static_cast<Kafka*>(self)->trouble_;
+    const bool hidesCause = trouble && isSilence(cause) && !isSilence(trouble->first);
+    if (cause != RD_KAFKA_RESP_ERR__ALL_BROKERS_DOWN && cause != RD_KAFKA_RESP_ERR__FATAL && !hidesCause)
+        trouble = {cause, text.substr(0, text.find(" (after "))};
 }
 
 Result<KafkaTopic> Kafka::topic(const std::string& name) const
@@ -173,7 +194,8 @@ Error Kafka::errorOf(KafkaCode code, const std::string& action, const std::strin
     std::string said = rd_kafka_err2str(code);
     if (isSilence(code) && trouble_)
         std::tie(code, said) = *trouble_;
-    return {Error::Kind::Io, "Kafka: cannot " + action + ": " + said + ". " + adviceOn(code, right)};
+    return {Error::Kind::Io,
+            "Kafka: cannot " + action + ": " + said + ". " + adviceOn(code, right) + adviceOnScram(said)};
 }
 
 std::string kafkaName(const BridgeSettings& settings)
