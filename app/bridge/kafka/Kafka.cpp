@@ -84,6 +84,9 @@ std::string adviceOn(KafkaCode code, const std::string& right)
     case RD_KAFKA_RESP_ERR_NOT_ENOUGH_REPLICAS:
     case RD_KAFKA_RESP_ERR_NOT_ENOUGH_REPLICAS_AFTER_APPEND:
         return "Start the brokers that are down, or lower min.insync.replicas of the topic";
+    case RD_KAFKA_RESP_ERR_CONCURRENT_TRANSACTIONS:
+        return "The last transaction cannot end while a partition lacks its leader or min.insync.replicas. "
+               "Start the brokers that are down";
     case RD_KAFKA_RESP_ERR_COORDINATOR_NOT_AVAILABLE:
         return "See whether as many brokers run as transaction.state.log.replication.factor demands";
     case RD_KAFKA_RESP_ERR_OUT_OF_ORDER_SEQUENCE_NUMBER:

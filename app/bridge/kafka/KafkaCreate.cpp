@@ -50,7 +50,7 @@ std::vector<TopicForm> formsOf(const TopicForm& topic, const KafkaReplicas& want
 std::vector<TopicForm> formsOfPositions(const std::string& name, const KafkaReplicas& wanted)
 {
     const KafkaProperties plain = {{"cleanup.policy", "compact"}};
-    // A segment is compacted when the next one has begun. Some providers allow no smaller one.
+    // A segment is compacted when the next one has begun. Confluent Cloud allows no smaller one.
     KafkaProperties small = plain;
     small.emplace_back("segment.bytes", "52428800");
     KafkaProperties safe = small;
