@@ -144,6 +144,8 @@ Result<void> checkKafkaSettings(const BridgeSettings& settings)
                                               "__share_group_state", "__cluster_metadata"}))
         return Error{Error::Kind::Invalid,
                      "the topic " + topic.toStdString() + " is Kafka's own; choose another one"};
+    if (const QString field = settings.option("record-key"); field != u"recipient" && field != u"key")
+        return Error{Error::Kind::Invalid, R"(record-key must be "recipient" or "key")"};
     if (auto tried = tryTogether(RD_KAFKA_PRODUCER, producerProperties(settings, 1)); !tried)
         return tried;
     return tryTogether(RD_KAFKA_CONSUMER, readerProperties(settings));

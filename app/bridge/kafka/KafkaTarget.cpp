@@ -117,7 +117,7 @@ Result<void> KafkaTarget::seeEnds()
         before != 0 && before != partitions_)
         qCWarning(
             lcBridge,
-            "%s: topic %s has %lld partitions instead of %lld. Later messages to a recipient may be in another "
+            "%s: topic %s has %lld partitions instead of %lld. Later records of a key may be in another "
             "partition than earlier ones.",
             qPrintable(settings_.name), topic_.c_str(), partitions_, before);
     return {};

@@ -26,10 +26,8 @@ rd_kafka_vu_t headerField(const char* name, const QByteArray& value)
 
 /// Consumers take the last header of a name, so a message's header must not have the name of one of the
 /// bridge. librdkafka would end a name at the character 0; U+2400 is its symbol.
-QByteArray nameInRecord(QString name)
+QByteArray nameInRecord(QString name, const QRegularExpression& reserved)
 {
-    static const QRegularExpression reserved(
-        QStringLiteral(R"(^(header\.)*(msg_id|seq|sender|sent_at|key)\z)"));
     if (name.contains(reserved))
         name.prepend(QLatin1String("header."));
     return name.replace(QChar(0), QChar(0x2400)).toUtf8();
@@ -59,6 +57,7 @@ KafkaTransaction::KafkaTransaction(Kafka& producer, const BridgeSettings& settin
     : producer_(producer)
     , topic_(settings.option("topic").toStdString())
     , positions_(kafkaName(settings))
+    , prefersKey_(settings.option("record-key") == u"key")
     , records_(std::move(records))
 {
 }
@@ -142,7 +141,7 @@ KafkaCode KafkaTransaction::add(KafkaRecord& record)
         rd_kafka_vu_t{.vtype = RD_KAFKA_VTYPE_MSGFLAGS, .u = {.i = RD_KAFKA_MSG_F_COPY}},
         rd_kafka_vu_t{.vtype = RD_KAFKA_VTYPE_OPAQUE, .u = {.ptr = &record.receipt}},
         rd_kafka_vu_t{.vtype = RD_KAFKA_VTYPE_TIMESTAMP, .u = {.i64 = timestamp}},
-        bytesField(RD_KAFKA_VTYPE_KEY, recipient),
+        bytesField(RD_KAFKA_VTYPE_KEY, prefersKey_ && !key.isEmpty() ? key : recipient),
         bytesField(RD_KAFKA_VTYPE_VALUE, message.payload),
         headerField("msg_id", id),
         headerField("seq", seq),
@@ -151,9 +150,15 @@ KafkaCode KafkaTransaction::add(KafkaRecord& record)
     };
     if (!key.isEmpty())
         fields.push_back(headerField("key", key));
+    if (prefersKey_) // the record would not tell it otherwise
+        fields.push_back(headerField("recipient", recipient));
+    static const QRegularExpression reserved(
+        QStringLiteral(R"(^(header\.)*(msg_id|seq|sender|sent_at|key)\z)"));
+    static const QRegularExpression withRecipient(reserved.pattern() +
+                                                  QStringLiteral(R"(|^(header\.)*recipient\z)"));
     std::vector<std::pair<QByteArray, QByteArray>> headers; // the fields point into it
     for (const auto& [name, text] : message.headers)
-        headers.emplace_back(nameInRecord(name), text.toUtf8());
+        headers.emplace_back(nameInRecord(name, prefersKey_ ? withRecipient : reserved), text.toUtf8());
     for (const auto& [name, text] : headers)
         fields.push_back(headerField(name.constData(), text));
     const KafkaCode code = codeOf(rd_kafka_produceva(producer_.get(), fields.data(), fields.size()));

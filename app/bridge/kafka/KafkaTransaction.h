@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // One transaction: messages as records of a topic, and the checkpoint behind them. The key of a record is the
-// recipient, so all messages to one recipient are in one partition, in their order.
+// message's recipient or its key, so all messages that share it are in one partition, in their order.
 //
 // A transaction that is not committed closes its producer. When the next producer begins, Kafka aborts the
 // transaction, or completes it if its commit had got through. librdkafka's own abort would need a new epoch
@@ -50,6 +50,7 @@ private:
     Kafka& producer_;
     const std::string topic_;
     const std::string positions_;
+    const bool prefersKey_;            ///< to the recipient, as the key of a record
     std::vector<KafkaRecord> records_; ///< librdkafka points into it while the producer is open
     KafkaReceipt checkpoint_;
     bool isCommitted_ = false;
