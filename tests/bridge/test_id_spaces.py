@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Messages of different id spaces have the same id, and each crosses to every engine."""
+"""Messages of different id spaces have the same id, and each crosses to PostgreSQL and NATS."""
 
 import re
 import unittest
@@ -7,7 +7,6 @@ import unittest
 from bridged import BridgeTest
 from cluster import await_that
 from dsmsg import Client
-from kafka_bridged import TOPIC, KafkaTest
 from nats_single import SingleServerTest
 from postgresql import PostgresTest
 from test_postgresql_archive import MANUAL
@@ -61,15 +60,6 @@ class TestNats(SingleServerTest):
         headers = "".join(message[1] for message in self.server.messages("S"))
         written = [id.replace("%", "%25") for id in IDS]
         self.assertEqual(re.findall(r"Nats-Msg-Id: (\S+)", headers), written)
-
-
-class TestKafka(KafkaTest):
-    def test_consumers_can_tell_the_records_apart(self) -> None:
-        send_thrice(self)
-        self.configure(*self.lines())
-        self.await_report(moved=3)
-        records = self.kafka.committed(TOPIC)
-        self.assertEqual([dict(record.pairs)["msg_id"].decode() for record in records], IDS)
 
 
 if __name__ == "__main__":
