@@ -11,4 +11,4 @@ function(kafka_suite name)
 endfunction()
 
 kafka_suite(bridge_kafka create records refusals security)
-kafka_suite(bridge_kafka_once positions kills losses)
+kafka_suite(bridge_kafka_once positions kills losses example)
