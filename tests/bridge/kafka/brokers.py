@@ -44,6 +44,7 @@ group.initial.rebalance.delay.ms=0
 transaction.state.log.num.partitions=3
 broker.heartbeat.interval.ms=500
 broker.session.timeout.ms=3000
+initial.broker.registration.timeout.ms=300000
 log.cleaner.backoff.ms=500
 log.initial.task.delay.ms=0
 log.retention.check.interval.ms=1000

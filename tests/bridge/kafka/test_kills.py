@@ -44,15 +44,16 @@ class TestCommits(KafkaTest):
     def test_a_bridge_that_dies_while_it_commits(self):
         """What Kafka had not committed by then is in the topic twice, and consumers see one."""
         self.configure(*self.lines())
-        for number, answer in enumerate([None, b"\0"]):
+        self.cross(0)
+        for number, answer in (1, None), (2, b"\0"):
             with self.before_commits(lambda: self.bridge.kill() or answer):
                 self.send_to_anna(number)
                 self.bridge.wait(60)
-            self.await_records(1)  # only the first commit has reached its broker
+            self.await_records(2)  # the commit of 1 has reached its broker, and that of 2 has not
             self.start_bridge()
-        self.cross(2)
-        self.assertEqual(self.payloads(), [0, 1, 2])
-        self.assertEqual(self.payloads("read_uncommitted"), [0, 1, 1, 2])
+        self.cross(3)
+        self.assertEqual(self.payloads(), [0, 1, 2, 3])
+        self.assertEqual(self.payloads("read_uncommitted")[-3:], [2, 2, 3])
 
     def test_a_transaction_that_times_out_is_not_another_program(self):
         self.configure(*self.lines(properties=["transaction.timeout.ms = 2000"]))

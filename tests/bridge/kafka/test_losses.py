@@ -61,11 +61,12 @@ class TestLosses(KafkaTest):
 
     def test_too_few_replicas_are_named_and_pass_no_message(self):
         self.kafka.create(self.topic, {"min.insync.replicas": "3"})
-        self.configure(*self.lines())
-        self.cross(1)
         self.brokers.kill(BROKER)
         await_that(lambda: self.kafka.ask("partitions", self.topic)[0]["in_sync"] == 2)
-        self.send_to_anna(2)
+        # The broker that is down gets its replica of the position too.
+        self.configure(*self.lines())
+        self.assertEqual(self.kafka.ask("partitions", self.positions)[0]["replicas"], 3)
+        self.send_to_anna(1, 2)
         self.await_log("lower min.insync.replicas")
         self.brokers.start(BROKER)
         self.cross(3)
