@@ -216,6 +216,22 @@ class TestCelery(CeleryTest):
         """)
         self.assertEqual(found, [["HOLDING", "SUCCESS"], "PENDING"])
 
+    def test_reading_a_result_uses_the_index_and_skips_earlier_states(self):
+        found = self.evaluate("""
+            backend, paths = app.backend, []
+            for number in range(200):
+                backend.store_result("busy", number, "PROGRESS")
+            request = backend.site.cluster.request
+            async def counted(method, path, *rest):
+                answer = await request(method, path, *rest)
+                paths.append((path, len(answer["messages"])))
+                return answer
+            backend.site.cluster.request = counted
+            info = app.AsyncResult("busy").info
+            info, sum(count for _, count in paths), any("before" in path for path, _ in paths)
+        """)
+        self.assertEqual(found, [199, 2, False])
+
     def test_nothing_stays(self):
         self.settings = {"result_expires": 1, "result_chord_expires": 30}
         self.start_worker("--without-heartbeat", "--without-mingle")

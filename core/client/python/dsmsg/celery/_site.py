@@ -35,18 +35,19 @@ from .._reading import messages_of
 from ._url import Url
 
 DAY = 86400
-END = 2**53 - 1  #: a position behind every message
 TIMEOUT = 10  #: seconds
 #: A task that cannot store its result or send its successor would break its chain or chord.
 TASK_TIMEOUT = 600
 LATER_TIMEOUT = 30
 AT_ONCE = 16  #: requests in flight for many recipients
+REMEMBERED = 10_000  #: topics whose newest seq a process knows
 LEVEL_BYTES = 64
 
 
 class Site:
     def __init__(self, url: Url):
         self.namespace = url.namespace
+        self._found_at: dict[str, int] = {}
         self._warned_at = -math.inf
         self._timeout = float(url.timeout or TIMEOUT)
         try:
@@ -130,13 +131,27 @@ class Site:
         return found
 
     async def _newest(self, filter: str, timeout: float) -> Message | None:
-        before = END
+        """Reads forwards, because only that uses the node's index. It begins at the message that it
+        found last time, so a task that reports its progress does not read all its states again."""
+        after = self._found_at.pop(filter, 1) - 1
+        found = await self._last_after(filter, after, timeout)
+        if not found and after:  # it has expired, or the cluster was restored
+            found = await self._last_after(filter, 0, timeout)
+        if found:
+            self._found_at[filter] = found.seq
+            if len(self._found_at) > REMEMBERED:
+                del self._found_at[next(iter(self._found_at))]
+        return found
+
+    async def _last_after(self, filter: str, after: int, timeout: float) -> Message | None:
+        last = None
         while True:
-            asked = query(**selecting(filter), before=before, limit=1, consistency="linearizable")
+            asked = query(**selecting(filter), after=after, limit=1000, consistency="linearizable")
             page = await self.cluster.request("GET", "/messages" + asked, None, timeout)
-            if page["messages"] or page["next_before"] in (before, None):
-                return next(iter(messages_of(page)), None)
-            before = page["next_before"]
+            last = messages_of(page)[-1] if page["messages"] else last
+            if page["next_after"] == after:
+                return last
+            after = page["next_after"]
 
 
 @cache
