@@ -15,6 +15,7 @@ from ._errors import Unavailable, logger
 class Access:
     def __init__(self, nodes: list[str], token: str | Callable[[], str], ca: str | Path):
         self.nodes = nodes
+        self.minimal_routes: tuple[str, ...] = ()  #: ends of the paths whose answers may be short
         self._token = token or os.getenv("DSMSG_TOKEN") or ""
         self._last = self._read_token()  # a wrong token fails here, and not with the first request
         self._is_failing = False

@@ -161,7 +161,8 @@ class Cluster:
     ) -> Response:
         # Nodes take 5 s, and a slow line 100 kB a second.
         seconds = min(10 + len(request[2]) / 100_000, attempts.left())
-        exchange = spawn(node.requests.exchange(*request, token))
+        minimal = request[1].partition("?")[0].endswith(self.access.minimal_routes)
+        exchange = spawn(node.requests.exchange(*request, token, minimal=minimal))
         timer = asyncio.get_running_loop().call_later(seconds, exchange.cancel)
         try:
             # Leaving the only node would gain nothing.

@@ -25,9 +25,12 @@ class Connections:
         self._trust = trust() if self._url.scheme == "https" else None
         self._idle: dict[asyncio.StreamWriter, tuple[asyncio.StreamReader, asyncio.Handle]] = {}
 
-    async def exchange(self, method: str, path: str, body: bytes, token: str) -> Response:
+    async def exchange(
+        self, method: str, path: str, body: bytes, token: str, *, minimal: bool = False
+    ) -> Response:
         """Raises OSError, EOFError or ValueError if there is no complete answer."""
         shown = f"Authorization: Bearer {token}\r\n" if token else ""
+        shown += "Prefer: return=minimal\r\n" if minimal else ""
         head = (
             f"{method} {path} HTTP/1.1\r\nHost: {self._url.netloc}\r\n{shown}"
             f"Content-Type: application/json\r\nContent-Length: {len(body)}\r\n\r\n"

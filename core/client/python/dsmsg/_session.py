@@ -45,7 +45,7 @@ class Session:
         self.encoder = encoder
         self.is_stopped = False
         self.is_closed = False
-        self._access = access
+        self.access = access
         self._states: dict[int, State] = {}
         weakref.finalize(self, release, self._states).atexit = False
         background()  # Python starts no thread for a first call in an atexit function
@@ -53,7 +53,7 @@ class Session:
     @property
     def state(self) -> State:
         pid = os.getpid()
-        return self._states.get(pid) or self._states.setdefault(pid, State(self._access))
+        return self._states.get(pid) or self._states.setdefault(pid, State(self.access))
 
     def open_state(self) -> State:
         if self.is_closed:

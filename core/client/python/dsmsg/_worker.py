@@ -226,9 +226,10 @@ class Worker:
 
     def _accept(self, answer: Any) -> int:
         place = {"cluster_id": answer.get("cluster_id", self._cluster_id)}
+        known = {"recipient": self.plan.queue}  # a minimal answer leaves it out
         jobs = []
         for fields in answer.get("messages", ()):
-            jobs.append(Job(fields | place, self.plan.queue, self.warn_once))
+            jobs.append(Job(known | fields | place, self.plan.queue, self.warn_once))
             self._leases.add(jobs[-1], fields, self._lease)
             self._leases.is_cluster_current = "release" in answer
         self._held += len(jobs)

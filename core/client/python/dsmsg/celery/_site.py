@@ -59,6 +59,7 @@ class Site:
         except (OSError, ValueError) as error:
             raise ImproperlyConfigured(f"the URL of dsmsg cannot be used: {error}") from None
         self.session = self.client._session
+        self.session.access.minimal_routes = "/send/batch", "/take"  # a tenth less processor time
 
     @property
     def timeout(self) -> float:
