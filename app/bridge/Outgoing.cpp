@@ -36,7 +36,6 @@ Result<void> Outgoing::begin()
     if (!position)
         return position.error();
     position_ = position->value_or(Position());
-    report_.stands(position_.seq);
     if (auto looked = look(); !looked)
         return looked;
     readFrom(position_, {});
@@ -83,6 +82,7 @@ void Outgoing::take(const client::Page& page, Reading reading)
             lcBridge,
             "%s: the position is of another cluster, as after a restore from a backup. The bridge goes on after message %llu.",
             name().c_str(), *page.renumberedAfter);
+    report_.confirm(page.renumberedAfter.value_or(position_.seq));
     const Position next{page.clusterId, page.nextAfter.value_or(position_.seq)};
     const bool isNew = next != position_;
     // Prefetches the next page while the target stores this one.

@@ -14,6 +14,7 @@ namespace {
 constexpr Milliseconds interval{5'000};
 /// Nodes consider a bridge dead after three such intervals without a report (messaging::Bridge::works).
 constexpr Milliseconds unchangedInterval{30'000};
+constexpr Milliseconds confirmationLasts{12'000}; ///< two requests that wait for messages
 constexpr std::chrono::minutes untilUpgraded{5};
 constexpr qsizetype troubleMax = 300; ///< characters; within the cluster's limit in any alphabet
 
@@ -27,6 +28,12 @@ Report::Report(const BridgeSettings& settings, client::Client& client)
     sinceTaken_.start();
     connect(&timer_, &QTimer::timeout, this, &Report::tell);
     timer_.start(interval);
+}
+
+void Report::confirm(quint64 seq)
+{
+    count_ = seq;
+    confirmation_.setRemainingTime(confirmationLasts);
 }
 
 void Report::failed(const std::string& why)
@@ -127,9 +134,10 @@ QByteArray Report::textWith(quint64 perMinute) const
         {QStringLiteral("moved"), qint64(moved_)},
         {QStringLiteral("failures"), qint64(failures_)},
         {QStringLiteral("trouble"), trouble_}};
-    report.insert(settings_.outgoing && !settings_.worksOnQueue ? QStringLiteral("seq")
-                                                                : QStringLiteral("waiting"),
-                  qint64(count_));
+    if (settings_.outgoing && !settings_.worksOnQueue) // for 0, nodes keep the seq that they have
+        report.insert(QStringLiteral("seq"), confirmation_.hasExpired() ? 0 : qint64(count_));
+    else
+        report.insert(QStringLiteral("waiting"), qint64(count_));
     if (setAside_ > 0 && withoutSetAside_.hasExpired())
         report.insert(QStringLiteral("set_aside"), qint64(setAside_));
     return QJsonDocument(report).toJson(QJsonDocument::Compact);

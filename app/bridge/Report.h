@@ -28,6 +28,9 @@ public:
     /// Sets the progress. For an outgoing bridge it is the seq, or 0 if that is unknown. For an incoming
     /// bridge, and one that works on a queue, it is the number of waiting messages.
     void stands(quint64 count) { count_ = count; }
+    /// For an outgoing bridge: the cluster has just shown that it gave the seq. Without that, a report has
+    /// none, because retention would trust the position of another cluster, or one from before a restore.
+    void confirm(quint64 seq);
     void keeps(quint64 setAside) { setAside_ = setAside; }
     void failed(const std::string& why);
     /// The two halves of failed().
@@ -60,6 +63,7 @@ private:
     QTimer timer_;
     LogThrottle refusals_;
     quint64 count_ = 0; ///< see stands()
+    QDeadlineTimer confirmation_;
     quint64 setAside_ = 0;
     quint64 moved_ = 0;    ///< since the last report
     quint64 failures_ = 0; ///< same

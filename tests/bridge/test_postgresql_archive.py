@@ -209,6 +209,17 @@ class TestArchive(PostgresTest):
         self.await_trouble("another cluster")
         self.assertEqual(self.server.number("SELECT seq FROM dsmsg_positions"), 1)
 
+    def test_retention_does_not_follow_the_position_of_another_cluster(self):
+        self.configure(*self.archive("needed = true"))
+        self.send(range(3))
+        self.await_report(seq=3)
+        self.server.ask("UPDATE dsmsg_positions SET cluster_id = repeat('a', 32), seq = 5000")
+        self.send(range(100))
+        self.await_trouble("another cluster")
+        failures = self.report()["failures"]
+        await_that(lambda: self.report()["failures"] > failures + 1)
+        self.assertEqual(self.report()["seq"], 3)
+
     def test_a_lock_is_named_and_no_sessions_pile_up(self):
         self.configure(*self.archive())
         self.send([0])
