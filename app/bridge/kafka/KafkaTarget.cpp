@@ -83,8 +83,12 @@ Result<KafkaTarget::Stored> KafkaTarget::connect()
         return opened.error();
     if (auto seen = seeEnds(); !seen) // before markers of an aborted transaction move them
         return seen.error();
-    if (const auto code = codeOf(rd_kafka_init_transactions(producer_.get(), producer_.waitMs())))
-        return producer_.errorOf(code, "use the transactional id " + name_);
+    if (const auto code = codeOf(rd_kafka_init_transactions(producer_.get(), producer_.waitMs()))) {
+        Error error = producer_.errorOf(code, "use the transactional id " + name_);
+        if (code == RD_KAFKA_RESP_ERR__TIMED_OUT) // brokers have answered just before
+            error.text += ". Fewer than three brokers need a lower transaction.state.log.replication.factor";
+        return error;
+    }
     const auto end = offsetOf(name_, RD_KAFKA_OFFSET_END, producer_);
     if (!end)
         return end.error();
