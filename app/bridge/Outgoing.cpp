@@ -130,6 +130,10 @@ Result<void> Outgoing::store(const QList<client::Message>& messages, const Posit
         const qsizetype half = messages.size() / 2;
         const auto first = store(messages.first(half), {next.clusterId, messages[half - 1].seq}, time);
         return first && !time.hasExpired() ? store(messages.sliced(half), next, time) : first;
+    } else if (settings_.waitsIfRefused) {
+        return Error{Error::Kind::Invalid,
+                     "message " + std::to_string(messages.first().seq) +
+                         " is refused, and holds up the later ones: " + stored.error().text};
     } else {
         const QString reason = QString::fromStdString(stored.error().text);
         if (auto noted = target_->setAside(messages.first(), reason, next); !noted)

@@ -189,7 +189,8 @@ private:
                            {"filter", &filter},
                            {"sender", &bridge.sender},
                            {"needed", &bridge.needed},
-                           {"only-readable", &bridge.onlyReadable}});
+                           {"only-readable", &bridge.onlyReadable},
+                           {"wait-if-refused", &bridge.waitsIfRefused}});
         for (const EngineOption& option : engine->options) {
             QString* const place = &bridge.options[QLatin1String(option.name)];
             // An outgoing bridge has its own `recipient` already, which selects the messages.

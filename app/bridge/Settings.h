@@ -42,6 +42,7 @@ struct BridgeSettings
     bool isShared = false;             ///< several processes usually run it together
     bool needed = false;               ///< retention waits for it
     bool onlyReadable = false;         ///< skips the messages that the token may not read
+    bool waitsIfRefused = false;       ///< sets no message aside
     QString recipient;                 ///< selects the outgoing messages; empty: any
     QString sender;                    ///< same
     QMap<QString, QString> options;    ///< those of the engine

@@ -59,6 +59,7 @@ Settings of a bridge to postgresql, nats or kafka:
   filter             only the messages whose recipients match, such as "orders/#"
   needed             true: retention keeps messages until the bridge has read them; a ttl removes them nevertheless
   only-readable      true: pass over the messages that the token may not read, for good. It must be able to read some
+  wait-if-refused    true: wait at a message that the other side refuses, as for its size, instead of setting it aside
 )";
 
 void printSettings(const dsmsg::bridge::Engine& engine)

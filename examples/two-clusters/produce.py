@@ -4,7 +4,8 @@
     echo '{"customer": "anna", "number": 1, "step": "paid"}' | python3 produce.py
 
 Each line of the input is an event. `number` counts the events of a customer. The same input may be
-given again, as after a crash: no event is stored twice. It needs the package dsmsg.
+given again, as after a crash: no event is stored twice, unless CLUSTERS has changed or the id is
+forgotten. It needs the package dsmsg.
 """
 
 import hashlib

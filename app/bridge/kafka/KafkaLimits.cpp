@@ -32,7 +32,7 @@ std::string whyTooLarge(const KafkaRecord& record, const std::string& topic)
            (record.message->headers.isEmpty() ? " bytes" : " bytes and its headers") + ", is larger than " +
            (record.receipt.partition < 0 ? "the bridge's property message.max.bytes"
                                          : limit + (" of topic " + topic)) +
-           ". Raise that, and send the message again with a new id";
+           ". Raise that";
 }
 
 } // namespace

@@ -34,6 +34,18 @@ class TestRefusals(KafkaTest):
         self.assertEqual(self.kafka.ask("transaction", self.positions)["epoch"], epoch)
         self.assertEqual(self.payloads(), [*small, compressible, "after"])
 
+    def test_a_bridge_can_wait_until_the_limit_is_raised(self):
+        self.kafka.create(self.topic, {"max.message.bytes": "20000"})
+        large = noise(60_000)
+        self.send_to_anna(1, large, 2)
+        self.configure(*self.lines("wait-if-refused = true"))
+        self.await_trouble("message 2 is refused")
+        self.await_report(seq=1)
+        self.assertEqual(self.payloads(), [1])
+        self.kafka.configure(self.topic, {"max.message.bytes": "200000"})
+        self.await_records(3)
+        self.assertEqual((self.payloads(), self.set_aside()), ([1, large, 2], []))
+
     def test_the_largest_message_of_a_cluster_meets_the_default_limit_of_the_brokers(self):
         self.configure(*self.lines())
         fits, largest = "x" * 1_040_000, "x" * ((1 << 20) - 2)
