@@ -11,7 +11,7 @@ usage() {
     cat <<END
 usage: tests/bench/figures.sh --nats-server FILE [--rabbitmq-server FILE]
 
-Runs the measurements of this folder one after the other, in 40 minutes on two cores. Keep the machine idle meanwhile.
+Runs the measurements of this folder one after the other, in 50 minutes on two cores. Keep the machine idle meanwhile.
 
   --nats-server FILE      NATS 2.15 or later
   --rabbitmq-server FILE  measure this instead of Debian's
@@ -49,6 +49,7 @@ thread_times() (
 )
 
 stage "Packages" install_packages build run clients
+install_outside_programs || exit
 configure release >/dev/null && build release dsmsg-node dsmsg dsmsg-bridge suites_cluster || exit
 say "Commit $(git -C "$DSMSG_ROOT" describe --always --dirty), $(nproc) cores"
 measure "Sending" "$bench/compare.sh" "${nats[@]}" --size 128,4096,65536,1048576 --in-flight 1,256 \
@@ -61,6 +62,8 @@ measure "Endpoints" "$bench/endpoints.py" "$programs" --rate 50
 measure "MQTT" "$bench/mqtt.sh" --rounds 1 "${rabbitmq[@]}"
 measure "Clients" "$bench/clients.py" "$programs" --rounds 1
 measure "Bridges" "$bench/bridges.py" "$programs" "${nats[@]}"
+measure "Celery" "$bench/celery.sh" --programs "$programs" "${rabbitmq[@]}"
+measure "Into Kafka" "$bench/into_kafka.py" "$programs"
 measure "A new leader" "$programs/suites_cluster" kills
 measure "A follower catches up" "$bench/catch_up.sh" --programs "$programs"
 measure "Space under a rule" "$bench/years.py" "$programs" rule --millions 4
