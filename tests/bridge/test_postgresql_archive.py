@@ -210,15 +210,17 @@ class TestArchive(PostgresTest):
         self.assertEqual(self.server.number("SELECT seq FROM dsmsg_positions"), 1)
 
     def test_retention_does_not_follow_the_position_of_another_cluster(self):
-        self.configure(*self.archive("needed = true"))
-        self.send(range(3))
-        self.await_report(seq=3)
+        self.create(*self.archive())
+        self.server.ask("ALTER TABLE dsmsg_messages ADD CONSTRAINT none CHECK (false)")
+        self.begin(*self.archive("needed = true", "wait-if-refused = true"))
+        self.await_report(works=True)
+        self.stop_bridge()
         self.server.ask("UPDATE dsmsg_positions SET cluster_id = repeat('a', 32), seq = 5000")
+        self.assertEqual(self.server.number("SELECT max(seq) FROM dsmsg_positions"), 5000)
         self.send(range(100))
-        self.await_trouble("another cluster")
-        failures = self.report()["failures"]
-        await_that(lambda: self.report()["failures"] > failures + 1)
-        self.assertEqual(self.report()["seq"], 3)
+        self.start_bridge()
+        self.await_trouble("message 1 is refused")
+        self.assertEqual(self.report()["seq"], 0)
 
     def test_a_lock_is_named_and_no_sessions_pile_up(self):
         self.configure(*self.archive())
