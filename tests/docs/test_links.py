@@ -7,7 +7,7 @@ import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 PAGES = [*ROOT.glob("*.md"), *(ROOT / "core/client").glob("*/*.md"),
-         *(ROOT / "docs").glob("*.md")]
+         *(ROOT / "docs").rglob("*.md")]
 
 
 def prose(page):
