@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The programs in the README of the client run as they stand there."""
+"""The Python programs of the manual run as they stand there."""
 
 import re
 import subprocess
@@ -9,7 +9,8 @@ from pathlib import Path
 from cluster import await_that
 from own_cluster import ClusterTest
 
-README = Path(__file__).parents[3] / "core/client/python/README.md"
+ROOT = Path(__file__).parents[3]
+README = ROOT / "core/client/python/README.md"
 
 
 class TestManual(ClusterTest):
@@ -37,3 +38,24 @@ class TestManual(ClusterTest):
         self.assertEqual(self.start(tasks).read(), "100\n")
         self.assertIn("\n1 cancelled\n", self.start(sending, queues).read())
         self.assertIn("['a', 'b'] b'\\x89PNG' image/png\n", self.start(sending, content).read())
+
+    def start_first_of(self, page):
+        program = re.search("```python\n(.*?)```", (ROOT / page).read_text(), re.DOTALL)[1]
+        return self.start(program.replace("Client()", f'Client("{self.cluster.addresses}")'))
+
+    def test_the_job_of_the_first_page(self):
+        self.assertEqual(self.start_first_of("README.md").read(), "mail to anna@example.com\n")
+
+    def test_the_worker_of_the_tutorial(self):
+        output = self.start_first_of("docs/TUTORIAL.md")
+        self.client.send("nobody", "mail")
+        self.client.send("anna@example.com", "mail")
+        self.assertEqual(output.readline(), "mail to anna@example.com\n")
+        (dead,) = await_that(lambda: list(self.client.queue("mail").jobs("dead")))
+        self.assertEqual(dead.reason, "this is no address")
+
+    def test_the_worker_of_the_page_on_queues(self):
+        self.start_first_of("docs/QUEUES.md")
+        job = self.client.send({"order": 12, "euro": 30}, "payments")
+        self.client.queue("payments").wait(job)
+        self.assertEqual([one["payload"] for one in self.stored("parcels")], [{"order": 12}])
