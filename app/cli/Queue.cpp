@@ -55,7 +55,7 @@ CommandLine commandLine()
         {"limit", "N", "list at most this many, 1 to 1000 (1000 queues, 50 messages)"},
         {"after", "SEQ", "--dead: only those with a greater seq"},
         {"revive", "", "try the dead messages again, or those whose SEQ follow"},
-        {"purge", "", "settle every message that waits now; nobody works on it. It stays readable"},
+        {"purge", "", "give up every job, also the delayed, leased and dead. They count as done, and stay readable"},
         {"purge-dead", "", "settle only the dead messages"},
         {"forget", "", "forget the queue; a later worker gets all stored messages again, also the done ones"},
         {"reason", "TEXT", "--dead, --revive, --purge-dead: only messages whose reason contains TEXT"},

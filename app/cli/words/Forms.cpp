@@ -28,7 +28,7 @@ constexpr Form formRows[] = {
     {"queue", "resume", "QUEUE", "--resume", "", "end the pause"},
     {"queue", "revive", "QUEUE [SEQ...]", "--revive", "reason", "try the dead messages again"},
     {"queue", "purge", "QUEUE --dead", "--purge-dead", "reason yes", "settle the dead messages"},
-    {"queue", "purge", "QUEUE", "--purge", "yes", "settle every message that waits"},
+    {"queue", "purge", "QUEUE", "--purge", "yes", "give up every job, also the delayed, leased and dead"},
     {"queue", "remove", "QUEUE", "--forget", "yes",
      "forget it; a later worker gets all stored messages again"},
 
