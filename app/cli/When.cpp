@@ -92,8 +92,16 @@ Result<double> readMoment(const QString& text, const QDateTime& now)
         const std::string why = whyNotSeconds(seconds);
         return why.empty() ? Result<double>(seconds) : Error{Error::Kind::Invalid, "is " + why};
     }
-    if (const auto day = dayOf(said))
-        return sinceEpoch(now.date().addDays(*day).startOfDay());
+    if (const auto day = dayOf(said.section(u' ', 0, 0))) {
+        const QDate date = now.date().addDays(*day);
+        const QString hour = said.section(u' ', 1).trimmed();
+        if (hour.isEmpty())
+            return sinceEpoch(date.startOfDay());
+        if (const QTime time = QTime::fromString(hour, u"H:mm"); time.isValid())
+            return sinceEpoch(QDateTime(date, time));
+    }
+    if (const auto later = said.startsWith("in "_L1) ? readDuration(said.sliced(3)) : std::nullopt)
+        return sinceEpoch(now) + *later;
     if (const QDateTime date = QDateTime::fromString(said, Qt::ISODateWithMs); date.isValid())
         return sinceEpoch(date);
     static const QRegularExpression ago(u"^-|\\s+ago$"_s);
@@ -101,7 +109,7 @@ Result<double> readMoment(const QString& text, const QDateTime& now)
     if (before && !isNumber)
         return sinceEpoch(now) - *before;
     return Error{Error::Kind::Invalid,
-                 "takes a time, such as yesterday, 2h ago, 2026-11-23T10:00:00 or seconds "
+                 "takes a time, such as 'in 2h', '2h ago', 'tomorrow 09:00', 2026-11-23T10:00:00 or seconds "
                  "since 1970, not '" +
                      printable(text).toStdString() + "'"};
 }

@@ -135,6 +135,9 @@ private Q_SLOTS:
         QTest::newRow("2026-11-23 10:00") << seconds(QDateTime(QDate(2026, 11, 23), QTime(10, 0)));
         QTest::newRow("today") << seconds(now.date().startOfDay());
         QTest::newRow("yesterday") << seconds(now.date().addDays(-1).startOfDay());
+        QTest::newRow("tomorrow 9:30") << seconds(QDateTime(now.date().addDays(1), QTime(9, 30)));
+        QTest::newRow("today 09:00") << seconds(QDateTime(now.date(), QTime(9, 0)));
+        QTest::newRow("in 2h") << seconds(now) + 7200;
         for (const char* ago : {"2h ago", "-2h", "2h", "120 minutes ago"})
             QTest::newRow(ago) << seconds(now) - 7200;
     }
