@@ -139,6 +139,18 @@ class TestCelery(CeleryTest):
         """)
         self.assertEqual(found, ["RPCBackend", 3])
 
+    def test_kombu_can_get_a_message_and_give_it_back(self):
+        found = self.evaluate("""
+            with app.connection() as connection, connection.SimpleQueue("plain") as queue:
+                queue.put({"order": 12})
+                queue.get_nowait().requeue()
+                message = queue.get_nowait()
+                message.ack()
+            message.payload, message.delivery_info["redelivered"]
+        """)
+        self.assertEqual(found, [{"order": 12}, True])
+        self.assertEqual(self.client.queue(f"{self.namespace}.plain").numbers().totals["done"], 1)
+
     def test_inspect_events_and_terminate(self):
         self.start_worker("-E")
         self.start_worker("-E")

@@ -77,7 +77,7 @@ class Deliveries:
     def get(self, queue: str, no_ack: bool) -> kombu.Message | None:
         source = self._source(queue)
         source.fetch()
-        return self._next(Consumer(None, queue, no_ack, print), source, math.inf)
+        return self._next(Consumer(None, queue, no_ack, lambda _: None), source, math.inf)
 
     def settle(self, tag: int, settlement: Settlement) -> None:
         """Any thread may call this."""
