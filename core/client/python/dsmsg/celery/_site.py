@@ -82,8 +82,8 @@ class Site:
     def ask(self, method: str, path: str, body: Any = None) -> Any:
         return self.client.request(method, path, body, self.timeout)
 
-    def ask_queue(self, method: str, name: str, body: Any = None, rest: str = "") -> Any:
-        return self.ask(method, f"/queue/{quote(self.queue(name), safe='')}{rest}", body)
+    def ask_queue(self, method: str, name: str, body: Any = None) -> Any:
+        return self.ask(method, f"/queue/{quote(self.queue(name), safe='')}", body)
 
     def send(self, *drafts: Draft) -> list[Receipt]:
         try:
