@@ -66,7 +66,8 @@ CommandLine commandLine()
         "retention", "[ACTION] [OPTIONS]",
         "Shows or changes which messages the cluster keeps. A rule is for all messages, or with --recipient\n"
         "for the messages to one recipient. Messages that a rule no longer keeps are removed from all nodes,\n"
-        "the oldest first, read or not. Open jobs stay. The cluster still knows the ids and stores no retry of them,\n"
+        "the oldest first, read or not. Open jobs stay if their queue has had a worker or settings.\n"
+        "The cluster still knows the ids of removed messages and stores no retry of them,\n"
         "for ever or until --forget-ids-after has passed. A new rule replaces all limits of the old one. It keeps\n"
         "its --forget-ids-after, and that option alone keeps its limits. On a terminal dsmsg first shows what the\n"
         "new rule removes now, and asks you to confirm it; without a terminal it sets the rule at once.\n\n"
