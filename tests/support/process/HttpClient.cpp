@@ -3,6 +3,8 @@
 
 #include <QJsonDocument>
 #include <QNetworkProxy>
+#include <QSslConfiguration>
+#include <QSslSocket>
 #include <algorithm>
 
 namespace dsmsg::test {
@@ -41,6 +43,29 @@ HttpReply parseHead(const QByteArray& head)
     return reply;
 }
 
+std::unique_ptr<QTcpSocket> socketFor(const QString& authority)
+{
+    if (authority.isEmpty())
+        return std::make_unique<QTcpSocket>();
+    auto socket = std::make_unique<QSslSocket>();
+    QSslConfiguration configuration = socket->sslConfiguration();
+    configuration.setCaCertificates(QSslCertificate::fromPath(authority));
+    socket->setSslConfiguration(configuration);
+    return socket;
+}
+
+/// With the handshake, if it is a socket for TLS.
+bool connectTo(const QUrl& url, QTcpSocket& socket, QDeadlineTimer deadline)
+{
+    const auto port = static_cast<quint16>(url.port());
+    if (auto* const secure = qobject_cast<QSslSocket*>(&socket)) {
+        secure->connectToHostEncrypted(url.host(), port);
+        return secure->waitForEncrypted(remaining(deadline));
+    }
+    socket.connectToHost(url.host(), port);
+    return socket.waitForConnected(remaining(deadline));
+}
+
 } // namespace
 
 QByteArray HttpReply::header(const QByteArray& name) const
@@ -54,10 +79,11 @@ QJsonObject HttpReply::json() const
     return QJsonDocument::fromJson(body).object();
 }
 
-HttpClient::HttpClient(const QString& baseUrl)
+HttpClient::HttpClient(const QString& baseUrl, const QString& authority)
     : base_(baseUrl)
+    , socket_(socketFor(authority))
 {
-    socket_.setProxy(QNetworkProxy::NoProxy);
+    socket_->setProxy(QNetworkProxy::NoProxy);
 }
 
 HttpReply HttpClient::get(const QByteArray& target, Milliseconds patience)
@@ -100,19 +126,18 @@ QByteArray HttpClient::format(const QByteArray& method, const QByteArray& target
 bool HttpClient::connectBefore(QDeadlineTimer deadline)
 {
     // Notices a server that went away since the last answer.
-    if (connected() && socket_.waitForReadyRead(0))
-        input_ += socket_.readAll();
+    if (connected() && socket_->waitForReadyRead(0))
+        input_ += socket_->readAll();
     if (connected())
         return true;
     input_.clear();
-    socket_.abort();
-    socket_.connectToHost(base_.host(), static_cast<quint16>(base_.port()));
-    if (!socket_.waitForConnected(remaining(deadline))) {
-        error_ = socket_.errorString();
-        socket_.abort();
+    socket_->abort();
+    if (!connectTo(base_, *socket_, deadline)) {
+        error_ = socket_->errorString();
+        socket_->abort();
         return false;
     }
-    socket_.setSocketOption(QAbstractSocket::LowDelayOption, 1);
+    socket_->setSocketOption(QAbstractSocket::LowDelayOption, 1);
     return true;
 }
 
@@ -120,12 +145,12 @@ bool HttpClient::write(const QByteArray& bytes, QDeadlineTimer deadline)
 {
     if (!connectBefore(deadline))
         return false;
-    socket_.write(bytes);
-    while (socket_.bytesToWrite() > 0) {
+    socket_->write(bytes);
+    while (socket_->bytesToWrite() > 0) {
         // A server may answer and close before it has read a body that it refuses.
-        if (!socket_.waitForBytesWritten(remaining(deadline))) {
-            error_ = socket_.errorString();
-            return socket_.bytesAvailable() > 0;
+        if (!socket_->waitForBytesWritten(remaining(deadline))) {
+            error_ = socket_->errorString();
+            return socket_->bytesAvailable() > 0;
         }
     }
     return true;
@@ -133,9 +158,9 @@ bool HttpClient::write(const QByteArray& bytes, QDeadlineTimer deadline)
 
 bool HttpClient::readMore(QDeadlineTimer deadline)
 {
-    if (socket_.bytesAvailable() == 0 && !socket_.waitForReadyRead(remaining(deadline)))
-        error_ = socket_.errorString();
-    const QByteArray bytes = socket_.readAll();
+    if (socket_->bytesAvailable() == 0 && !socket_->waitForReadyRead(remaining(deadline)))
+        error_ = socket_->errorString();
+    const QByteArray bytes = socket_->readAll();
     input_ += bytes;
     return !bytes.isEmpty();
 }
@@ -159,7 +184,7 @@ HttpReply HttpClient::receive(QDeadlineTimer deadline, bool head)
     reply.body = input_.left(length);
     input_.remove(0, length);
     if (reply.header("connection").toLower() == "close") {
-        socket_.abort();
+        socket_->abort();
         input_.clear();
     }
     return reply;
@@ -167,7 +192,7 @@ HttpReply HttpClient::receive(QDeadlineTimer deadline, bool head)
 
 void HttpClient::abort()
 {
-    socket_.abort();
+    socket_->abort();
     input_.clear();
 }
 

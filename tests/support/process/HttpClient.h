@@ -11,6 +11,7 @@
 #include <QString>
 #include <QTcpSocket>
 #include <QUrl>
+#include <memory>
 #include <utility>
 
 #include "core/base/Clock.h"
@@ -33,7 +34,8 @@ struct HttpReply
 class HttpClient
 {
 public:
-    explicit HttpClient(const QString& baseUrl);
+    /// With `authority`, the file of a CA, it speaks TLS.
+    explicit HttpClient(const QString& baseUrl, const QString& authority = {});
 
     /// Sent with every request from now on; empty: none.
     void setToken(const QByteArray& token) { token_ = token; }
@@ -49,7 +51,7 @@ public:
     HttpReply receive(QDeadlineTimer deadline, bool head = false);
     /// Breaks the connection off with a reset.
     void abort();
-    bool connected() const { return socket_.state() == QAbstractSocket::ConnectedState; }
+    bool connected() const { return socket_->state() == QAbstractSocket::ConnectedState; }
 
     /// The bytes of a request with the headers every request needs.
     QByteArray format(const QByteArray& method, const QByteArray& target, const QByteArray& body) const;
@@ -61,7 +63,7 @@ private:
 
     const QUrl base_;
     QByteArray token_;
-    QTcpSocket socket_;
+    std::unique_ptr<QTcpSocket> socket_;
     QByteArray input_;
     QString error_;
     QDeadlineTimer reusable_{QDeadlineTimer::Forever}; ///< after it request() opens a new connection

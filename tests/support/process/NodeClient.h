@@ -65,8 +65,8 @@ struct ReadPage
 class NodeClient
 {
 public:
-    explicit NodeClient(const QString& baseUrl)
-        : http_(baseUrl)
+    explicit NodeClient(const QString& baseUrl, const QString& authority = {})
+        : http_(baseUrl, authority)
     {
     }
     /// As HttpClient has it.

@@ -76,7 +76,6 @@ QString nodeProgram()
 NodeProcess::NodeProcess(Launch launch)
     : launch_(std::move(launch))
 {
-    process_.setProgram(launch_.program.isEmpty() ? nodeProgram() : launch_.program);
     process_.setArguments(launch_.arguments);
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     for (const QString& name : environment.keys()) {
@@ -103,6 +102,7 @@ NodeProcess::~NodeProcess()
 bool NodeProcess::start()
 {
     paused_ = false;
+    process_.setProgram(program_.isEmpty() ? nodeProgram() : program_);
     process_.start();
     return process_.waitForStarted(patienceMs);
 }

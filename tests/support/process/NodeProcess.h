@@ -31,6 +31,8 @@ public:
     explicit NodeProcess(Launch launch);
     ~NodeProcess();
 
+    /// From its next start on.
+    void setProgram(const QString& program) { program_ = program; }
     bool start();
     void kill();   ///< SIGKILL, and waits until it is gone
     void pause();  ///< SIGSTOP; returns when every thread stands still
@@ -56,6 +58,7 @@ public:
 
 private:
     const Launch launch_;
+    QString program_ = launch_.program;
     QProcess process_;
     bool paused_ = false;
 };

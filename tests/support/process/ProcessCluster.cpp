@@ -119,7 +119,7 @@ void ProcessCluster::prepare(int node)
     launch.openFilesMax = options_.openFilesMax;
     launch.networkNamespace = network_ ? network_->namespaceOf(node) : -1;
     at(node).process = std::make_unique<NodeProcess>(std::move(launch));
-    at(node).client = std::make_unique<NodeClient>(url(node));
+    at(node).client = std::make_unique<NodeClient>(url(node), options_.authority);
     at(node).client->setToken(token_);
 }
 

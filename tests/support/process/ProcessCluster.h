@@ -25,6 +25,7 @@ struct ClusterOptions
     bool ownNetworks = false; ///< see PrivateNetwork; cutOff() pauses the node where that is not allowed
     QString program{};        ///< of every node; empty: nodeProgram()
     QByteArray token{};       ///< that the nodes know from their start
+    QString authority{};      ///< with this file of a CA, the clients speak TLS
     QString dataParent{};     ///< where the data directories go; empty: into the temporary folder
 };
 
@@ -60,6 +61,7 @@ public:
     QStringList urls() const;
     int nodeAt(const QString& url) const; ///< -1 when no node has it
     QString dataDirectory(int node) const;
+    const ClusterOptions& options() const { return options_; }
     QString folder() const { return folder_.path(); }
     /// What start() passed to the node, to start another one like it.
     QStringList argumentsOf(int node) const;

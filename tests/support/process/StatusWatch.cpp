@@ -9,7 +9,9 @@ constexpr Milliseconds answerPatience{300};
 
 } // namespace
 
-StatusWatch::StatusWatch(const QStringList& urls, Milliseconds interval)
+StatusWatch::StatusWatch(const QStringList& urls, Milliseconds interval, QByteArray token, QString authority)
+    : token_(std::move(token))
+    , authority_(std::move(authority))
 {
     for (const QString& url : urls) {
         threads_.emplace_back(QThread::create([this, url, interval] { observe(url, interval); }));
@@ -45,7 +47,8 @@ void StatusWatch::forget(const QString& url)
 
 void StatusWatch::observe(const QString& url, Milliseconds interval)
 {
-    NodeClient node(url);
+    NodeClient node(url, authority_);
+    node.setToken(token_);
     while (!stopping_) {
         if (const auto status = node.status(answerPatience))
             check(url, *status);

@@ -20,7 +20,9 @@ namespace dsmsg::test {
 class StatusWatch
 {
 public:
-    explicit StatusWatch(const QStringList& urls, Milliseconds interval = Milliseconds(20));
+    /// `token` and `authority`: as HttpClient has them.
+    explicit StatusWatch(const QStringList& urls, Milliseconds interval = Milliseconds(20),
+                         QByteArray token = {}, QString authority = {});
     ~StatusWatch();
 
     /// Ends the threads; what they saw that must not be, in words.
@@ -35,6 +37,8 @@ private:
     void observe(const QString& url, Milliseconds interval);
     void check(const QString& url, const StatusReply& status);
 
+    const QByteArray token_;
+    const QString authority_;
     std::atomic<bool> stopping_ = false;
     std::atomic<int> samples_ = 0;
     std::vector<std::unique_ptr<QThread>> threads_;
