@@ -2,8 +2,8 @@
 #
 # Torture (docs/PROOF.md): real processes broken on purpose. A minute here; ten minutes and more by hand.
 dsmsg_test_support(dsmsg_torture
-  SOURCES Judge.cpp Judge.h Mischief.cpp Mischief.h MischiefActions.cpp Options.cpp Options.h Readers.cpp Readers.h TightDisk.cpp
-          TightDisk.h
+  SOURCES Applications.cpp Applications.h Day.cpp Day.h Judge.cpp Judge.h Ledger.cpp Ledger.h Mischief.cpp Mischief.h MischiefActions.cpp
+          MischiefSteps.cpp Options.cpp Options.h Readers.cpp Readers.h TightDisk.cpp TightDisk.h Usage.cpp Usage.h
   DEPENDS dsmsg_process_cluster)
 dsmsg_test_program(dsmsg-torture SOURCES main.cpp DEPENDS dsmsg_torture)
 
@@ -22,6 +22,9 @@ dsmsg_cold(dsmsg-node-wrong)
 target_link_libraries(dsmsg-node-wrong PRIVATE dsmsg_node_program)
 
 dsmsg_suite(torture_minute COMMAND dsmsg-torture --minutes 1 --nodes 3 --seed 1 NEEDS dsmsg-torture TIMEOUT 240 LABELS torture)
+# The short form of the day. Its nodes are restarted instead of upgraded, because building release 1.0 takes minutes.
+dsmsg_suite(torture_day COMMAND dsmsg-torture --day --minutes 1.5 --clients 3 --seed 1
+  NEEDS dsmsg-torture dsmsg-bridge TIMEOUT 240 LABELS torture)
 dsmsg_suite(torture_finds_loss
   COMMAND dsmsg-torture --minutes 0.5 --nodes 3 --seed 2 --expect-loss --node $<TARGET_FILE:dsmsg-node-wrong>
   NEEDS dsmsg-torture dsmsg-node-wrong TIMEOUT 240 LABELS torture)

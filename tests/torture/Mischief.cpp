@@ -32,6 +32,7 @@ Mischief::Mischief(test::ProcessCluster& cluster, test::StatusWatch& watch, cons
     , disk_(disk)
     , random_(options.seed)
     , health_(static_cast<std::size_t>(cluster.size()))
+    , nextBreather_(Clock::now() + breatherInterval)
 {
     addProcessFaults();
     addNetworkFaults();
@@ -40,26 +41,26 @@ Mischief::Mischief(test::ProcessCluster& cluster, test::StatusWatch& watch, cons
 
 void Mischief::addProcessFaults()
 {
-    actions_.push_back({30, [this] { killOne(); }});
-    actions_.push_back({2, [this] { killAll(); }});
-    actions_.push_back({16, [this] { pauseOne(); }});
-    actions_.push_back({3, [this] { wipeOne(); }});
-    actions_.push_back({4, [this] { damageOne(); }});
+    actions_.push_back({30, Harm::Restart, [this] { killOne(); }});
+    actions_.push_back({2, Harm::Restart, [this] { killAll(); }});
+    actions_.push_back({16, Harm::Passing, [this] { pauseOne(); }});
+    actions_.push_back({3, Harm::DataLoss, [this] { wipeOne(); }});
+    actions_.push_back({4, Harm::DataLoss, [this] { damageOne(); }});
 }
 
 void Mischief::addNetworkFaults()
 {
-    actions_.push_back({10, [this] { isolate(); }});
-    actions_.push_back({6, [this] { cutPair(); }});
-    actions_.push_back({5, [this] { split(); }});
+    actions_.push_back({10, Harm::Passing, [this] { isolate(); }});
+    actions_.push_back({6, Harm::Passing, [this] { cutPair(); }});
+    actions_.push_back({5, Harm::Passing, [this] { split(); }});
     actions_.push_back(
-        {5, [this] {
+        {5, Harm::Passing, [this] {
              orderSomewhere(QStringLiteral("delay"), [this] {
                  return QStringLiteral(R"("kind":"delay","value":%1)").arg(random_.between(5, 400));
              });
          }});
     actions_.push_back(
-        {5, [this] {
+        {5, Harm::Passing, [this] {
              orderSomewhere(QStringLiteral("loss"), [this] {
                  return QStringLiteral(R"("kind":"loss","value":0.%1)").arg(random_.between(10, 60));
              });
@@ -69,7 +70,7 @@ void Mischief::addNetworkFaults()
 void Mischief::addOtherFaults()
 {
     const auto simple = [this](unsigned weight, const char* kind, std::int64_t low, std::int64_t high) {
-        actions_.push_back({weight, [this, kind, low, high] {
+        actions_.push_back({weight, Harm::Passing, [this, kind, low, high] {
                                 orderSomewhere(QLatin1String(kind), [this, kind, low, high] {
                                     return QStringLiteral(R"("kind":"%1","value":%2)")
                                         .arg(QLatin1String(kind))
@@ -82,7 +83,7 @@ void Mischief::addOtherFaults()
     simple(2, "clock_drift", -200'000, 200'000);
     simple(4, "disk_slow", 5, 400);
     simple(5, "disk_full", 0, 100'000);
-    actions_.push_back({4, [this] {
+    actions_.push_back({4, Harm::Restart, [this] {
                             const auto node = victim();
                             if (!node)
                                 return;
@@ -90,41 +91,46 @@ void Mischief::addOtherFaults()
                             if (order(*node, QStringLiteral(R"("kind":"fsync_fail")"), 1))
                                 ++counts_[QStringLiteral("fsync_fail")];
                         }});
-    actions_.push_back({4, [this] { failReads(); }});
+    actions_.push_back({4, Harm::Restart, [this] { failReads(); }});
     if (disk_ != nullptr)
-        actions_.push_back({4, [this] { fillDisk(); }});
+        actions_.push_back({4, Harm::Passing, [this] { fillDisk(); }});
 }
 
 // --- the schedule ---
 
-void Mischief::run(Clock::duration howLong)
+void Mischief::run(Milliseconds howLong, Harm most)
 {
-    const Moment end = Clock::now() + howLong;
-    Moment next = Clock::now();
-    Moment breather = next + breatherInterval;
-    unsigned weights = 0;
-    for (const Action& action : actions_)
-        weights += action.weight;
-    while (Clock::now() < end) {
+    // The day's applications must get most of their work done between the faults.
+    const int slowness = options_.day ? 5 : 1;
+    for (const Moment end = Clock::now() + howLong; Clock::now() < end; QThread::msleep(tickMs)) {
         lookAfter();
-        if (Clock::now() >= breather) {
+        if (Clock::now() >= nextBreather_) {
             healAll();
-            if (random_.chance(1, 3))
+            if (most >= Harm::Restart && random_.chance(1, 3))
                 restartInTurn();
-            breather = Clock::now() + breatherInterval;
+            nextBreather_ = Clock::now() + breatherInterval;
         }
-        if (Clock::now() >= next) {
-            auto drawn = random_.below(weights);
-            const auto action = std::ranges::find_if(actions_, [&drawn](const Action& candidate) {
-                const bool here = drawn < candidate.weight;
-                drawn -= here ? 0 : candidate.weight;
-                return here;
-            });
-            action->start();
-            next = Clock::now() + Milliseconds(random_.between(150, 1200));
+        if (Clock::now() >= nextFault_) {
+            startOne(most);
+            nextFault_ = Clock::now() + slowness * Milliseconds(random_.between(150, 1200));
         }
-        QThread::msleep(tickMs);
     }
+}
+
+void Mischief::startOne(Harm most)
+{
+    std::vector<Action> allowed = actions_;
+    std::erase_if(allowed, [most](const Action& action) { return action.harm > most; });
+    unsigned weights = 0;
+    for (const Action& action : allowed)
+        weights += action.weight;
+    auto drawn = random_.below(weights);
+    const auto action = std::ranges::find_if(allowed, [&drawn](const Action& candidate) {
+        const bool here = drawn < candidate.weight;
+        drawn -= here ? 0 : candidate.weight;
+        return here;
+    });
+    action->start();
 }
 
 void Mischief::lookAfter()

@@ -23,6 +23,14 @@ namespace dsmsg::torture {
 /// The timeout of a fault command. A node that misses it is itself affected by a fault.
 constexpr Milliseconds orderPatience{500};
 
+/// The worst that a fault does to a process.
+enum class Harm
+{
+    Passing, ///< it goes on running
+    Restart,
+    DataLoss
+};
+
 /// For the main thread.
 class Mischief
 {
@@ -31,9 +39,19 @@ public:
     Mischief(test::ProcessCluster& cluster, test::StatusWatch& watch, const Options& options,
              const TightDisk* disk);
 
-    void run(std::chrono::steady_clock::duration howLong);
+    /// Goes on with the schedule. Faults may outlast the call.
+    void run(Milliseconds howLong, Harm most = Harm::DataLoss);
     /// Ends every fault and starts whoever is down. False when the cluster does not serve again in time.
     bool healAll();
+
+    /// Adds a fault: the program that `choose` gives for a random number is killed and started again.
+    void alsoKill(std::function<test::NodeProcess&(std::uint64_t)> choose);
+    /// Heals all, stops the node in good order, and starts it as `program`.
+    void upgrade(int node, const QString& program);
+    /// A kill, a cut, a wrong clock and a full disk, each at the leader, whatever the seed draws.
+    void strikeLeaders();
+    /// Heals all, and replaces what could still end a node later: damaged data and failed disks.
+    void makeWhole();
 
     const std::map<QString, int>& counts() const { return counts_; }
     /// What nodes did that they must not do, in words.
@@ -44,6 +62,7 @@ private:
     struct Action
     {
         unsigned weight;
+        Harm harm;
         std::function<void()> start;
     };
     struct Later
@@ -65,6 +84,9 @@ private:
     void addNetworkFaults();
     void addOtherFaults();
 
+    void startOne(Harm most);
+    void strikeLeader(const char* name, const std::function<bool(int)>& strike);
+
     void killOne();
     void killAll();
     void pauseOne();
@@ -81,6 +103,7 @@ private:
     void orderSomewhere(const QString& name, const std::function<QString()>& fault);
     void takeDown(int node);
     void bringUp(int node);
+    void restart(int node);
     void wipe(int node);
     void lookAfter();
     void lookAt(int node);
@@ -107,6 +130,8 @@ private:
     std::vector<Health> health_;
     std::map<QString, int> counts_;
     QStringList findings_;
+    Moment nextFault_ = std::chrono::steady_clock::now();
+    Moment nextBreather_;
     int nextLookedAt_ = 0;
 };
 

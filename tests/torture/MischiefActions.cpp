@@ -154,19 +154,23 @@ void Mischief::restartInTurn()
 {
     ++counts_[QStringLiteral("rolling restart")];
     for (int node = 0; node < cluster_.size(); ++node) {
-        if (!cluster_.process(node).running())
-            continue;
-        health(node).down = true;
-        cluster_.process(node).signal(SIGTERM);
-        const auto code = cluster_.process(node).exitCode(exitPatience);
-        if (!code || (*code != 0 && !health(node).mayFail && !health(node).damaged))
-            find(QStringLiteral("n%1 does not end well after SIGTERM: %2")
-                     .arg(node + 1)
-                     .arg(code ? QString::number(*code) : QStringLiteral("no exit code")));
-        takeDown(node);
-        bringUp(node);
-        awaitService();
+        if (cluster_.process(node).running())
+            restart(node);
     }
+}
+
+void Mischief::restart(int node)
+{
+    health(node).down = true;
+    cluster_.process(node).signal(SIGTERM);
+    const auto code = cluster_.process(node).exitCode(exitPatience);
+    if (!code || (*code != 0 && !health(node).mayFail && !health(node).damaged))
+        find(QStringLiteral("n%1 does not end well after SIGTERM: %2")
+                 .arg(node + 1)
+                 .arg(code ? QString::number(*code) : QStringLiteral("no exit code")));
+    takeDown(node);
+    bringUp(node);
+    awaitService();
 }
 
 void Mischief::wipeOne()

@@ -2,8 +2,10 @@
 #include "tests/torture/Options.h"
 
 #include <QCommandLineParser>
+#include <QFileInfo>
 
 #include "core/base/Random.h"
+#include "tests/support/Paths.h"
 
 namespace dsmsg::torture {
 
@@ -27,6 +29,36 @@ const QCommandLineOption expectLossOption{QStringLiteral("expect-loss"),
                                           QStringLiteral("Succeed only if something acknowledged was lost.")};
 const QCommandLineOption nodeOption{QStringLiteral("node"), QStringLiteral("The node program to torture."),
                                     QStringLiteral("PROGRAM")};
+const QCommandLineOption dayOption{
+    QStringLiteral("day"),
+    QStringLiteral("Run hooks, queues, endpoints, MQTT and backups, with TLS and tokens.")};
+const QCommandLineOption programsOption{
+    QStringLiteral("programs"), QStringLiteral("With --day: the installed programs; by default the build's."),
+    QStringLiteral("FOLDER")};
+const QCommandLineOption olderOption{QStringLiteral("older"),
+                                     QStringLiteral("With --day: the release to upgrade from."),
+                                     QStringLiteral("FOLDER")};
+
+Result<Options> withDay(Options options, const QCommandLineParser& parser)
+{
+    options.day = parser.isSet(dayOption);
+    if (options.day ? parser.isSet(nodeOption) : parser.isSet(programsOption) || parser.isSet(olderOption))
+        return wrong(QStringLiteral("--programs and --older go with --day, and --node does not"));
+    if (!options.day)
+        return options;
+    const QString programs =
+        parser.isSet(programsOption) ? parser.value(programsOption) : test::buildPath("bin");
+    options.programs = QFileInfo(programs).absoluteFilePath();
+    options.older = parser.value(olderOption);
+    options.program = (options.older.isEmpty() ? programs : options.older) + QStringLiteral("/dsmsg-node");
+    for (const QString& program :
+         {options.program, programs + QStringLiteral("/dsmsg-node"), programs + QStringLiteral("/dsmsg"),
+          programs + QStringLiteral("/dsmsg-bridge")}) {
+        if (!QFileInfo(program).isExecutable())
+            return wrong(program + QStringLiteral(" is missing; build or install it"));
+    }
+    return options;
+}
 
 } // namespace
 
@@ -34,7 +66,8 @@ Result<Options> readOptions(const QStringList& arguments)
 {
     QCommandLineParser parser;
     parser.addHelpOption();
-    parser.addOptions({minutesOption, seedOption, nodesOption, clientsOption, expectLossOption, nodeOption});
+    parser.addOptions({minutesOption, seedOption, nodesOption, clientsOption, expectLossOption, nodeOption,
+                       dayOption, programsOption, olderOption});
     if (!parser.parse(arguments))
         return wrong(parser.errorText());
     if (parser.isSet(QStringLiteral("help")))
@@ -59,7 +92,7 @@ Result<Options> readOptions(const QStringList& arguments)
         return wrong(QStringLiteral("--clients takes a number from 1 to 200"));
     if (!seedFine)
         return wrong(QStringLiteral("--seed takes a whole number"));
-    return options;
+    return withDay(options, parser);
 }
 
 QString commandOf(const Options& options)
@@ -71,8 +104,12 @@ QString commandOf(const Options& options)
                           .arg(options.clients);
     if (options.expectLoss)
         command += QStringLiteral(" --expect-loss");
-    if (!options.program.isEmpty())
+    if (options.day)
+        command += QStringLiteral(" --day --programs ") + options.programs;
+    else if (!options.program.isEmpty())
         command += QStringLiteral(" --node ") + options.program;
+    if (!options.older.isEmpty())
+        command += QStringLiteral(" --older ") + options.older;
     return command;
 }
 

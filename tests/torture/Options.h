@@ -4,6 +4,7 @@
 #include <QString>
 #include <QStringList>
 
+#include "core/base/Clock.h"
 #include "core/base/Result.h"
 
 namespace dsmsg::torture {
@@ -16,6 +17,11 @@ struct Options
     int clients = 8;
     bool expectLoss = false; ///< succeed only when the verdict is bad
     QString program;         ///< of the nodes; empty: the build's dsmsg-node
+    bool day = false;        ///< the scenario of Day.h instead of plain senders
+    QString programs;        ///< the folder of the day's dsmsg-node, dsmsg and dsmsg-bridge
+    QString older;           ///< the folder of the dsmsg-node that the day begins with; empty: `programs`
+
+    Milliseconds duration() const { return Milliseconds(static_cast<qint64>(minutes * 60'000)); }
 };
 
 /// The error is what to print, with the usage.

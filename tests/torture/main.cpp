@@ -3,7 +3,7 @@
 // dsmsg-torture: real nodes, real sockets, real disks, broken on purpose under load, then judged (PROOF.md,
 // 4). Prints what was done, what was acknowledged and the verdict. Exit code 0: nothing was lost and every
 // promise kept; 1: something was not; 2: it could not be tried. With --expect-loss 0 and 1 change places, for
-// a build that is wrong on purpose.
+// a build that is wrong on purpose. With --day the load is that of whole applications (Day.h).
 #include <QCoreApplication>
 #include <QNetworkProxy>
 #include <QTemporaryDir>
@@ -11,6 +11,7 @@
 #include <cstdio>
 
 #include "tests/support/process/StatusWatch.h"
+#include "tests/torture/Day.h"
 #include "tests/torture/Judge.h"
 #include "tests/torture/Mischief.h"
 #include "tests/torture/Readers.h"
@@ -67,7 +68,7 @@ void row(const char* left, Number right)
     row(QLatin1String(left), QString::number(right));
 }
 
-void print(const std::map<QString, int>& faults, const Tally& tally, int terms, std::uint64_t read)
+void printFaults(const std::map<QString, int>& faults, int terms)
 {
     std::printf("faults\n");
     int total = 0;
@@ -76,6 +77,12 @@ void print(const std::map<QString, int>& faults, const Tally& tally, int terms, 
         total += count;
     }
     row("in all", total);
+    std::printf("cluster\n");
+    row("terms with a leader", terms);
+}
+
+void printMessages(const Tally& tally, std::uint64_t read)
+{
     std::printf("messages\n");
     row("acknowledged", tally.acknowledged);
     row("sent again by id", tally.repeated);
@@ -83,39 +90,57 @@ void print(const std::map<QString, int>& faults, const Tally& tally, int terms, 
     row("rejected", tally.rejected);
     row("read while broken", read);
     row("longest silence, ms", tally.longestSilence.count());
-    std::printf("cluster\n");
-    row("terms with a leader", terms);
 }
 
 /// Every node has applied the same whole log.
-bool converged(test::ProcessCluster& cluster, Mischief& mischief)
+QStringList checkConverged(test::ProcessCluster& cluster, Mischief& mischief)
 {
-    return mischief.healAll() && cluster.awaitEqual(convergencePatience);
+    if (mischief.healAll() && cluster.awaitEqual(convergencePatience))
+        return {};
+    return {QStringLiteral("liveness: the healed nodes did not come to one end of the log")};
 }
 
-QStringList breakAndJudge(test::ProcessCluster& cluster, const Options& options, const TightDisk* disk)
+QStringList sendAndJudge(test::ProcessCluster& cluster, Mischief& mischief, const Options& options)
 {
-    test::StatusWatch watch(cluster.urls(), Milliseconds(100));
     Readers readers(cluster.urls(), options.seed);
     test::LoadClients load(cluster.urls(), {.clients = options.clients,
                                             .pause = Milliseconds(5),
                                             .giveUp = Milliseconds(30'000),
                                             .repeatOneIn = 50});
-    Mischief mischief(cluster, watch, options, disk);
-    mischief.run(std::chrono::duration_cast<std::chrono::milliseconds>(
-        std::chrono::duration<double, std::ratio<60>>(options.minutes)));
+    mischief.run(options.duration());
     QStringList findings;
     if (!mischief.healAll())
         findings << QStringLiteral("liveness: the healed cluster does not serve");
     const std::vector<test::Sent> sent = load.stop();
-    if (!converged(cluster, mischief))
-        findings << QStringLiteral("liveness: the healed nodes did not come to one end of the log");
-    const int terms = watch.termsWithLeader();
-    findings += mischief.findings() + readers.stop() + watch.stop() + judge(cluster, sent);
-    print(mischief.counts(), tallyOf(sent), terms, readers.messagesRead());
+    findings += checkConverged(cluster, mischief);
+    findings += readers.stop() + judge(cluster, sent);
+    printMessages(tallyOf(sent), readers.messagesRead());
     if (tallyOf(sent).acknowledged == 0)
         findings << QStringLiteral("nothing was acknowledged at all");
     return findings;
+}
+
+QStringList workAndJudge(test::ProcessCluster& cluster, Mischief& mischief, const Options& options,
+                         const QDir& folder)
+{
+    Applications applications(cluster, options, folder);
+    QStringList findings = runDay(cluster, mischief, applications, options);
+    findings += checkConverged(cluster, mischief);
+    if (!findings.isEmpty() || !mischief.findings().isEmpty())
+        applications.printLogs();
+    return findings;
+}
+
+QStringList breakAndJudge(test::ProcessCluster& cluster, const Options& options, const TightDisk* disk,
+                          const QDir& folder)
+{
+    test::StatusWatch watch(cluster.urls(), Milliseconds(100), cluster.options().token,
+                            cluster.options().authority);
+    Mischief mischief(cluster, watch, options, disk);
+    const QStringList findings = options.day ? workAndJudge(cluster, mischief, options, folder)
+                                             : sendAndJudge(cluster, mischief, options);
+    printFaults(mischief.counts(), watch.termsWithLeader());
+    return mischief.findings() + findings + watch.stop();
 }
 
 int verdict(const QStringList& findings, const Options& options, test::ProcessCluster& cluster)
@@ -136,11 +161,21 @@ int verdict(const QStringList& findings, const Options& options, test::ProcessCl
     return findings.isEmpty() ? Kept : Broken;
 }
 
+/// The day is too long to repeat it for a line of a log.
+void keepEvidence(const test::ProcessCluster& cluster, QTemporaryDir& data)
+{
+    const QDir logs(cluster.folder());
+    for (const QString& name : logs.entryList(QDir::Files))
+        QFile::copy(logs.filePath(name), data.filePath(name));
+    data.setAutoRemove(false);
+    std::printf("The ledger and the logs are in %s\n", qPrintable(data.path()));
+}
+
 /// A cluster from its start to the verdict.
 int tortureOnce(const Options& options)
 {
     std::printf("%s\n", qPrintable(commandOf(options)));
-    const QTemporaryDir data;
+    QTemporaryDir data;
     const auto disk = TightDisk::mountAt(data.filePath(QStringLiteral("n1")));
     if (!disk)
         std::printf("No file system can be mounted here: disks are full by /faults only.\n");
@@ -148,6 +183,14 @@ int tortureOnce(const Options& options)
     clusterOptions.nodes = options.nodes;
     clusterOptions.program = options.program;
     clusterOptions.dataParent = data.path();
+    if (options.day) {
+        const auto secured = Applications::secure(test::forwarding(clusterOptions), options, data.path());
+        if (!secured) {
+            std::fprintf(stderr, "%s\n", secured.error().text.c_str());
+            return NotTried;
+        }
+        clusterOptions = *secured;
+    }
     test::ProcessCluster cluster(test::breakable(clusterOptions));
     if (!cluster.start()) {
         std::fprintf(stderr, "The cluster does not start: %s\n", qPrintable(cluster.problem()));
@@ -159,7 +202,10 @@ int tortureOnce(const Options& options)
         cluster.printLogs();
         return NotTried;
     }
-    return verdict(breakAndJudge(cluster, options, disk.get()), options, cluster);
+    const int code = verdict(breakAndJudge(cluster, options, disk.get(), data.path()), options, cluster);
+    if (options.day && !options.expectLoss && code == Broken)
+        keepEvidence(cluster, data);
+    return code;
 }
 
 } // namespace

@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/torture/Applications.h"
+
+#include <QFile>
+#include <QUrl>
+#include <algorithm>
+#include <csignal>
+#include <cstdio>
+
+#include "tests/support/Paths.h"
+
+namespace dsmsg::torture {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Longer than day/main.py waits for what is in flight.
+constexpr Milliseconds rolePatience{180'000};
+constexpr int workers = 2;
+
+QByteArray contentOf(const QString& path)
+{
+    QFile file(path);
+    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+}
+
+} // namespace
+
+Result<test::ClusterOptions> Applications::secure(test::ClusterOptions cluster, const Options& options,
+                                                  const QDir& folder)
+{
+    const QString program = options.programs + u"/dsmsg"_s;
+    test::NodeProcess certs(
+        {.arguments = {u"certs"_s, folder.path(), u"localhost,127.0.0.1"_s}, .program = program});
+    if (!certs.start() || certs.exitCode(rolePatience) != 0)
+        return Error{Error::Kind::Invalid,
+                     program.toStdString() + " makes no certificates. " + certs.errorText().toStdString()};
+    cluster.token = "the-administrator-of-the-day";
+    cluster.authority = folder.filePath(u"ca.pem"_s);
+    QFile token(folder.filePath(u"admin.token"_s));
+    if (!token.open(QIODevice::WriteOnly) || token.write(cluster.token) < 0)
+        return Error{Error::Kind::Invalid, token.fileName().toStdString() + " cannot be written"};
+    cluster.arguments << u"--tls"_s << u"required"_s << u"--tls-ca"_s << cluster.authority << u"--tls-cert"_s
+                      << folder.filePath(u"localhost.pem"_s) << u"--tls-key"_s
+                      << folder.filePath(u"localhost-key.pem"_s) << u"--admin-token-file"_s
+                      << token.fileName();
+    return cluster;
+}
+
+Applications::Applications(const test::ProcessCluster& cluster, const Options& options, const QDir& folder)
+    : options_(options)
+    , folder_(folder)
+{
+    QStringList ports;
+    for (const QString& url : cluster.urls())
+        ports << QString::number(QUrl(url).port());
+    QStringList modules;
+    for (const char* path : {"core/client/python", "tests/support/python", "tests/webhooks", "tests/teams"})
+        modules << test::sourcePath(path);
+    variables_.insert(u"PYTHONPATH"_s, modules.join(u':'));
+    variables_.insert(u"XDG_CONFIG_HOME"_s, folder.path());
+    variables_.insert(u"DSMSG_PROGRAMS"_s, options.programs);
+    variables_.insert(u"DAY_FOLDER"_s, folder.path());
+    variables_.insert(u"DAY_PORTS"_s, ports.join(u','));
+    variables_.insert(u"DAY_SENDERS"_s, QString::number(options.clients));
+}
+
+bool Applications::start()
+{
+    if (!endsWell(*play({u"prepare"_s}), u"the setup"_s))
+        return false;
+    constexpr double backups = 12;
+    constexpr double backupSecondsMin = 20;
+    traffic_ =
+        play({u"traffic"_s, QString::number(std::max(options_.minutes * 60 / backups, backupSecondsMin))});
+    for (int worker = 0; worker < workers; ++worker)
+        consumers_.push_back(play({u"worker"_s}));
+    return true;
+}
+
+bool Applications::openEndpoint()
+{
+    if (!endsWell(*play({u"open-endpoint"_s}), u"the setup of the endpoint"_s))
+        return false;
+    consumers_.push_back(launch(u"deliverer"_s, options_.programs + u"/dsmsg-bridge"_s,
+                                {folder_.filePath(u"deliverer.toml"_s)}));
+    return true;
+}
+
+QByteArray Applications::finish()
+{
+    traffic_->signal(SIGTERM);
+    endsWell(*traffic_, u"the traffic"_s);
+    for (const auto& consumer : consumers_) {
+        if (!consumer->running())
+            findings_ << u"a worker or the deliverer ended by itself"_s;
+        consumer->kill();
+    }
+    return contentOf(folder_.filePath(u"ledger"_s));
+}
+
+void Applications::printLogs() const
+{
+    constexpr qsizetype newest = 4000;
+    for (const QString& name : folder_.entryList({u"*.log"_s}, QDir::Files)) {
+        if (!name.startsWith("restored"_L1))
+            std::fprintf(stderr, "--- %s\n%s\n", qPrintable(name),
+                         contentOf(folder_.filePath(name)).right(newest).constData());
+    }
+}
+
+std::unique_ptr<test::NodeProcess> Applications::launch(const QString& log, const QString& program,
+                                                        const QStringList& arguments)
+{
+    auto process = std::make_unique<test::NodeProcess>(
+        test::NodeProcess::Launch{.arguments = arguments,
+                                  .program = program,
+                                  .logFile = folder_.filePath(log + u".log"_s),
+                                  .variables = variables_});
+    if (!process->start())
+        findings_ << program + u" cannot be started"_s;
+    return process;
+}
+
+std::unique_ptr<test::NodeProcess> Applications::play(const QStringList& role)
+{
+    return launch(role.front(), test::buildPath("python/python3"),
+                  QStringList{u"-B"_s, test::sourcePath("tests/torture/day/main.py")} + role);
+}
+
+bool Applications::endsWell(test::NodeProcess& process, const QString& name)
+{
+    const bool well = process.exitCode(rolePatience) == 0;
+    if (!well)
+        findings_ << name + u" has failed; see its log"_s;
+    return well;
+}
+
+} // namespace dsmsg::torture

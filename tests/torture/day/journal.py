@@ -1,0 +1,101 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A sender and the reader of its inbox, and the backups, which must hold what it has sent."""
+
+import contextlib
+import itertools
+import shutil
+import sys
+
+from dsmsg import Client, Unavailable
+
+import scene
+from cluster import Node
+
+#: The newest messages that a backup must have. The rule keeps ten times as many.
+BACKED_UP = scene.WINDOW
+UNREACHABLE = 3  # the exit code of dsmsg
+flow = scene.Flow("inbox")
+backups = scene.Flow("backups")
+
+
+def insist(call, *arguments, **more):
+    while True:
+        with contextlib.suppress(Unavailable):
+            return call(*arguments, **more)
+
+
+def write():
+    client = scene.client("clerk")
+    for number in itertools.count(1):
+        insist(client.send, scene.content("journal", number), "journal", msg_id=f"entry-{number}")
+        flow.acknowledged("journal", number)
+        while not scene.stopping.wait(0.2) and flow.unread("journal") >= scene.WINDOW:
+            pass
+        if scene.stopping.is_set():
+            return
+
+
+def read():
+    for message in scene.client("clerk").inbox("journal"):
+        flow.arrived(message.payload, message.seq)
+
+
+def messages_of(client):
+    """By seq, without the members that change when a message is delivered."""
+    found, after = {}, 0
+    while True:
+        path = f"/messages?limit=1000&consistency=linearizable&after={after}"
+        page = insist(client.request, "GET", path)
+        for message in page["messages"]:
+            members = ("msg_id", "id_space", "sender", "recipient", "key", "headers", "payload")
+            found[message["seq"]] = {member: message.get(member) for member in members}
+        if page["next_after"] == after:
+            return found
+        after = page["next_after"] or after
+
+
+def restored_messages(backup):
+    """Of a new node that is made from the backup, read with a token from the backup."""
+    with Node(scene.FOLDER, f"restored-{backup}") as node:
+        place = ("--data-dir", node.data, "--id", node.name, "--url", node.url)
+        scene.dsmsg("restore", backup, *place)
+        node.start()
+        node.await_ready()
+        with Client(node.url, token=scene.token("auditor")) as client:
+            messages = messages_of(client)
+    shutil.rmtree(node.data)
+    return messages
+
+
+def check_backup(backup, last, live):
+    """`last` was acknowledged before the backup began."""
+    scene.dsmsg("verify", backup)
+    original, restored = messages_of(live), restored_messages(backup)
+    for seq in sorted(original.keys() & restored.keys()):
+        if original[seq] != restored[seq]:
+            scene.find(f"changed: seq {seq} of {backup} is {restored[seq]!r:.200}")
+    for number in range(max(last - BACKED_UP, 0), last):
+        backups.acknowledged(backup, number + 1)
+    for seq, message in restored.items():
+        if message["recipient"] == "journal":
+            scene.record("arrived", backups.name, backup, message["payload"]["number"], seq)
+
+
+def back_up(interval):
+    live = scene.client("auditor")
+    for count in itertools.count(1):
+        is_last = scene.stopping.wait(interval)
+        backup = f"backup{count}"
+        while True:
+            last = flow.last_acknowledged.get("journal", 0)
+            ran = scene.dsmsg("backup", backup, check=False)
+            if ran.returncode != UNREACHABLE:
+                break
+            print(f"{backup} is repeated: {ran.stderr.strip()}", file=sys.stderr)
+        if ran.returncode == 0:
+            check_backup(backup, last, live)
+            (scene.FOLDER / backup).unlink()
+        else:
+            scene.find(f"{backup} ended with {ran.returncode}: {ran.stderr}")
+        if is_last:
+            return
