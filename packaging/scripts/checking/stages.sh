@@ -3,12 +3,13 @@
 #
 # The stages of ./test.sh --full, a function stage_NAME each. Sourced by test.sh, whose choose and run_chosen they use.
 
-all_stages=(tsan asan simulation requests queues fuzzing analyzer)
+all_stages=(tsan asan simulation requests queues day fuzzing analyzer)
 stages_help="              tsan        the suites of base, raft, messaging and the simulator under ThreadSanitizer
               asan        all suites under AddressSanitizer and UBSan; tests that kill at intervals go on for two minutes
               simulation  10 000 seeds
               requests    the long form of the generated requests
               queues      queues with millions of jobs
+              day         an hour of all three jobs on installed nodes, with an upgrade from 1.0, faults and backups
               fuzzing     five minutes of each fuzzer
               analyzer    clang-tidy's analyzer on all sources"
 
@@ -41,6 +42,16 @@ stage_requests() {
 stage_queues() {
     choose release --named={limits,monitor_queues_protected,teams_audit}
     DSMSG_TEST_FULL=1 run_chosen release long-queues
+}
+
+stage_day() {
+    local release=e41e61df component # 1.0
+    tests/upgrade/build-older.sh "$release" build/older dsmsg-node || return
+    build release dsmsg-torture dsmsg-bridge dsmsg-sim dsmsg_completions || return
+    for component in node cli bridge; do
+        cmake --install build/release --component "$component" --prefix "$DSMSG_ROOT/build/day" >/dev/null || return
+    done
+    build/release/bin/dsmsg-torture --day --minutes 60 --programs build/day/bin --older "build/older/$release/build/bin"
 }
 
 stage_fuzzing() { tests/fuzz/run.sh --seconds "${DSMSG_FUZZ_SECONDS:-300}"; }
