@@ -265,7 +265,7 @@ void Mischief::checkCaughtUp(int node, const test::StatusReply& status)
 {
     Health& one = health(node);
     const int leader = one.lacksData ? cluster_.leader() : -1;
-    if (leader < 0 || leader == node)
+    if (leader < 0)
         return;
     if (!one.wholeFrom) {
         if (const auto its = cluster_.client(leader).status(orderPatience))
