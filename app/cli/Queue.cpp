@@ -30,12 +30,12 @@ CommandLine commandLine()
 {
     static constexpr CommandLine::Page page{
         "queue", "[ACTION] [QUEUE] [OPTIONS]",
-        "Without QUEUE it lists the queues: messages that are ready, at work, delayed and dead, and the age of the\n"
+        "Without QUEUE it lists the queues: jobs that are ready, leased, delayed and dead, and the age of the\n"
         "oldest. With QUEUE it shows the waiting jobs, and the jobs of each worker. Every recipient has a queue as soon as\n"
-        "a worker takes from it (dsmsg work). dsmsg job shows single messages of a queue.\n\n"
-        "A message is dead when its last attempt has failed. --dead lists these with their reasons, and --revive gives\n"
+        "a worker takes from it (dsmsg work). dsmsg job shows single jobs of a queue.\n\n"
+        "A job is dead when its last attempt has failed. --dead lists these with their reasons, and --revive gives\n"
         "them all their attempts again. --reason selects among them.\n\n"
-        "The options from --pause on set how QUEUE hands out its messages. What is left out stays.\n\n"
+        "The options from --pause on set how QUEUE hands out its jobs. What is left out stays.\n\n"
         "A single word is a QUEUE, even if it is spelt like an action. Only list is the action, unless a queue has that\n"
         "name. An action fails for a QUEUE that has had no message, worker or setting; create and set make it.",
         "  dsmsg queue\n"
@@ -51,16 +51,16 @@ CommandLine commandLine()
         searchOption,
         {"sort", "ORDER", "order of the list: name, worst, ready, dead (name)", "name worst ready dead"},
         offsetOption,
-        {"dead", "", "list the dead messages and their reasons"},
-        {"limit", "N", "list at most this many, 1 to 1000 (1000 queues, 50 messages)"},
+        {"dead", "", "list the dead jobs and their reasons"},
+        {"limit", "N", "list at most this many, 1 to 1000 (1000 queues, 50 jobs)"},
         {"after", "SEQ", "--dead: only those with a greater seq"},
-        {"revive", "", "try the dead messages again, or those whose SEQ follow"},
+        {"revive", "", "try the dead jobs again, or those whose SEQ follow"},
         {"purge", "",
          "give up every job, also the delayed, leased and dead. They count as done, and stay readable"},
-        {"purge-dead", "", "settle only the dead messages"},
+        {"purge-dead", "", "settle only the dead jobs"},
         {"forget", "", "forget the queue; a later worker gets all stored messages again, also the done ones"},
-        {"reason", "TEXT", "--dead, --revive, --purge-dead: only messages whose reason contains TEXT"},
-        {"yes", "", "do not ask before messages are purged"},
+        {"reason", "TEXT", "--dead, --revive, --purge-dead: only jobs whose reason contains TEXT"},
+        {"yes", "", "do not ask before jobs are purged"},
     };
     return CommandLine(page, {options, settingOptions});
 }
@@ -91,13 +91,13 @@ QString contradiction(const CommandLine& line)
     if (line.isSet("reason") && !std::ranges::any_of(std::array{"dead", "revive", "purge-dead"}, isSet))
         return u"--reason needs --dead, --revive or --purge-dead"_s;
     if (line.isSet("reason") && line.text("reason").isEmpty())
-        return u"--reason takes a TEXT; leave it out for all dead messages"_s;
+        return u"--reason takes a TEXT; leave it out for all dead jobs"_s;
     return {};
 }
 
 QString messagesAre(quint64 count)
 {
-    return count == 1 ? u"1 message is"_s : grouped(count) + " messages are"_L1;
+    return count == 1 ? u"1 job is"_s : grouped(count) + " jobs are"_L1;
 }
 
 int listQueues(const CommandLine& line, client::Client& client)
@@ -155,7 +155,7 @@ std::optional<QList<quint64>> seqsIn(const CommandLine& line)
     for (const QString& word : line.positional().mid(1)) {
         seqs.append(word.toULongLong());
         if (seqs.last() == 0 || seqs.last() > numberMax) {
-            line.wrongUsage(filled("--revive takes the seqs of messages, not '%1'", printable(word)));
+            line.wrongUsage(filled("--revive takes the seqs of jobs, not '%1'", printable(word)));
             return std::nullopt;
         }
     }
@@ -166,7 +166,7 @@ int revive(const CommandLine& line, const client::QueueAdmin& queue, const QList
 {
     queue.revive({seqs, line.text("reason")}, printAndExit(line, [&](const client::QueueChange& revived) {
                      if (revived.count < quint64(seqs.size()))
-                         complain(u"not every SEQ is that of a dead message; --dead lists them"_s);
+                         complain(u"not every SEQ is that of a dead job; --dead lists them"_s);
                      return QStringList{messagesAre(revived.count) + " tried again"_L1};
                  }));
     return QCoreApplication::exec();
@@ -176,12 +176,12 @@ int purge(const CommandLine& line, const client::QueueAdmin& queue, bool isMissi
 {
     const QString name = printable(line.positional().first());
     const bool forgets = line.isSet("forget");
-    const QString which = line.isSet("reason")       ? filled("dead messages with '%1' in their reason",
-                                                              printable(line.text("reason")))
-                          : line.isSet("purge-dead") ? u"dead messages"_s
-                                                     : u"messages"_s;
+    const QString which = line.isSet("reason")
+                              ? filled("dead jobs with '%1' in their reason", printable(line.text("reason")))
+                          : line.isSet("purge-dead") ? u"dead jobs"_s
+                                                     : u"jobs"_s;
     const QString what =
-        forgets ? filled("forgets the queue %1, its dead messages, settings and schedules. The next worker "
+        forgets ? filled("forgets the queue %1, its dead jobs, settings and schedules. The next worker "
                          "begins with the first message to %1, done or not",
                          name)
                 : filled("settles all %2 of the queue %1: nobody works on them", name, which);
@@ -259,8 +259,7 @@ int run(const CommandLine& line)
 
 } // namespace queueParts
 
-const Command queueCommand{"queue",
-                           "show queues, revive or purge their dead messages, pause them, set them up",
+const Command queueCommand{"queue", "show queues, revive or purge their dead jobs, pause them, set them up",
                            queueParts::commandLine, queueParts::run};
 
 } // namespace dsmsg::cli

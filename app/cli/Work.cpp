@@ -17,20 +17,20 @@ CommandLine commandLine()
 {
     static constexpr CommandLine::Page page{
         "work", "QUEUE --exec COMMAND [OPTIONS]",
-        "Runs COMMAND for each message to QUEUE, on as many machines as you like: each message goes to one worker.\n"
+        "Runs COMMAND for each job of QUEUE, on as many machines as you like: each job goes to one worker.\n"
         "The payload is the command's standard input, bytes as bytes. Its environment has DSMSG_SEQ, DSMSG_MSG_ID,\n"
         "DSMSG_ID_SPACE, DSMSG_SENDER, DSMSG_RECIPIENT, DSMSG_TS, DSMSG_CONTENT_TYPE, DSMSG_HEADERS (a JSON object),\n"
         "DSMSG_KEY, DSMSG_PRIORITY, DSMSG_GROUP and DSMSG_ATTEMPT.\n\n"
-        "The exit code of COMMAND decides what becomes of the message:\n"
+        "The exit code of COMMAND decides what becomes of the job:\n"
         "  0         it is done\n"
         "  75        it is tried again after a pause, up to as many times as the queue says (dsmsg queue)\n"
         "  other     the same, or with --on-error dead it is put aside at once\n\n"
         "The cluster keeps what the command writes to stderr as the reason: 4 KiB of it, mostly the end. If a worker\n"
-        "dies, its commands are killed, and its messages go to others when their leases end. While a command runs,\n"
+        "dies, its commands are killed, and its jobs go to others when their leases end. While a command runs,\n"
         "dsmsg extends its lease. A command gets SIGTERM, and SIGKILL 5 s later, when its lease is lost, when its job is\n"
         "cancelled, or when it reaches --max-time: that of the worker, the queue or the job.\n\n"
         "After Ctrl+C or SIGTERM dsmsg begins nothing more and waits for the commands that run. A second signal ends\n"
-        "them, and so does --stop-timeout. The message of a command that fails after a signal is given back.\n\n"
+        "them, and so does --stop-timeout. The job of a command that fails after a signal is given back.\n\n"
         "With --json dsmsg prints a line {seq, msg_id, attempt, state, seconds, exit_code, reason} for each result, and\n"
         "what commands print goes to stderr.\n\n"
         "Good to know:\n"
@@ -48,10 +48,10 @@ CommandLine commandLine()
         "  dsmsg work orders --exec ./pack --send-output parcels\n"
         "  dsmsg work reports --exec ./print --drain"};
     static constexpr CommandLine::Option options[] = {
-        {"exec", "COMMAND", "run this by /bin/sh for each message"},
+        {"exec", "COMMAND", "run this by /bin/sh for each job"},
         {"jobs", "N", "run up to N commands at a time, 1 to 1000 (1)"},
         {"message", "", "COMMAND reads the whole message in JSON, not only its payload"},
-        {"on-error", "WHAT", "what becomes of a message whose command fails: retry or dead (retry)",
+        {"on-error", "WHAT", "what becomes of a job whose command fails: retry or dead (retry)",
          "retry dead"},
         {"send-output", "NAME",
          "send what the command prints to NAME, exactly once; a command that prints nothing sends nothing"},
@@ -64,9 +64,8 @@ CommandLine commandLine()
          "end the commands this long after SIGTERM, and give their jobs back (never)"},
         {"max-time", "DURATION",
          "end a command that runs longer, up to 24 days; it has then failed (as the queue says)"},
-        {"lease", "DURATION",
-         "if this worker dies, others get its messages after this long (as the queue says)"},
-        {"drain", "", "end when no message is ready and no command runs"},
+        {"lease", "DURATION", "if this worker dies, others get its jobs after this long (as the queue says)"},
+        {"drain", "", "end when no job is ready and no command runs"},
         {"wait", "DURATION", "with --drain: end when none has come for this long (0.5)"},
     };
     return CommandLine(page, {options});
@@ -79,7 +78,7 @@ QString contradiction(const CommandLine& line)
     if (names.size() != 1 || names.first().isEmpty())
         return u"takes one QUEUE: the recipient of its messages"_s;
     if (line.text("exec").isEmpty())
-        return u"--exec COMMAND says what to do with a message"_s;
+        return u"--exec COMMAND says what to do with a job"_s;
     if (line.isSet("wait") && !line.isSet("drain"))
         return u"--wait needs --drain; without it dsmsg waits for ever"_s;
     if (line.isSet("send-output") && line.text("send-output").isEmpty())
@@ -140,7 +139,7 @@ int run(const CommandLine& line)
 
 } // namespace workParts
 
-const Command workCommand{"work", "run a command for each message of a queue", workParts::commandLine,
+const Command workCommand{"work", "run a command for each job of a queue", workParts::commandLine,
                           workParts::run};
 
 } // namespace dsmsg::cli

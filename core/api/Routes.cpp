@@ -56,7 +56,7 @@ constexpr Route routes[] = {
      "header: Prefer, body?: Take, 200: Jobs, 409: Refusal", rules::take},
     {Method::Post, "/queue/{name}/settle", op::consume, settleJobs, "Report the results of jobs, and lease the next ones",
      "header: Prefer, body: Settle, 200: Settled, 409: LeaseLost|Refusal", rules::settle},
-    {Method::Get, "/queue/{name}/dead", op::inspectQueue, showDead, "The dead messages of a queue",
+    {Method::Get, "/queue/{name}/dead", op::inspectQueue, showDead, "The dead jobs of a queue",
      "query: {...Limit, after?: int, reason?: text}, 200: DeadMessages, 409: Refusal"},
     {Method::Post, "/queue/{name}/revive", op::manage, reviveJobs, "Give dead jobs all their attempts again, or run those that await a retry",
      "body: Revival, 200: {...Ok, revived: int}, 409: Refusal"},

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: MIT
 """Carries out the jobs of each customer in their order, and those of different customers at once.
 
-The customer is the key of a job. While a job is at work, or waits for its next attempt, later ones
+The customer is the key of a job. While a job is leased, or waits for its next attempt, later ones
 with the same key wait, and no others. That holds for any number of workers on any machines.
 
     python3 jobs.py work                    # as often as you like

@@ -2875,11 +2875,11 @@
         <translation>Die Warteschlangen sind gerade unbekannt.</translation>
     </message>
     <message>
-        <source>at work</source>
+        <source>leased</source>
         <translation>in Arbeit</translation>
     </message>
     <message>
-        <source>%1: %2 waiting, %3 at work, %4 dead</source>
+        <source>%1: %2 waiting, %3 leased, %4 dead</source>
         <translation>%1: %2 wartend, %3 in Arbeit, %4 tot</translation>
     </message>
 </context>
@@ -3720,7 +3720,7 @@
         <translation>Storniert</translation>
     </message>
     <message>
-        <source>At work</source>
+        <source>Leased</source>
         <translation>In Arbeit</translation>
     </message>
     <message>
@@ -3943,7 +3943,7 @@
         <translation>Bereit</translation>
     </message>
     <message>
-        <source>At work</source>
+        <source>Leased</source>
         <translation>In Arbeit</translation>
     </message>
     <message>
@@ -3971,7 +3971,7 @@
         <translation>Einen bereiten Auftrag bekommt der nächste Worker, der fragt.</translation>
     </message>
     <message>
-        <source>A job is at work while a worker has it.</source>
+        <source>A job is leased while a worker has it.</source>
         <translation>Ein Auftrag ist in Arbeit, solange ein Worker ihn hat.</translation>
     </message>
     <message>
@@ -5616,7 +5616,7 @@
         <translation>Ältester</translation>
     </message>
     <message>
-        <source>How long the oldest job that is ready, blocked or at work has been due</source>
+        <source>How long the oldest job that is ready, blocked or leased has been due</source>
         <translation>Seit wann der älteste Auftrag fällig ist, der bereit, blockiert oder in Arbeit ist</translation>
     </message>
     <message>
@@ -7906,7 +7906,7 @@
         <translation>Leeren …</translation>
     </message>
     <message>
-        <source>This includes the delayed and the dead jobs, those at work, and those that arrive until you confirm. No worker gets them any more. Their messages stay in the log and in the inbox.</source>
+        <source>This includes the delayed, leased and dead jobs, and those that arrive until you confirm. No worker gets them any more. Their messages stay in the log and in the inbox.</source>
         <translation>Dazu gehören die verzögerten und die toten Aufträge, die in Arbeit und alle, die bis zur Bestätigung eintreffen. Kein Worker bekommt sie mehr. Ihre Nachrichten bleiben im Log und im Posteingang.</translation>
     </message>
 </context>
@@ -8003,7 +8003,7 @@
         <translation>Weitere Aufträge bleiben bereit, bis einer abgeschlossen ist.</translation>
     </message>
     <message>
-        <source>Jobs at work at once</source>
+        <source>Jobs leased at once</source>
         <translation>Zugleich in Arbeit</translation>
     </message>
     <message>

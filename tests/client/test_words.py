@@ -216,7 +216,7 @@ class TruthTest(CommandTest):
         self.fill("full", 3)
         self.dsmsg("send --to full --delay 1h x")
         for line in ("queue purge full", "queue full --purge-dead", "queue remove full"):
-            self.assertIn("3 ready, 0 at work, 1 delayed, 0 blocked and 1 dead",
+            self.assertIn("3 ready, 0 leased, 1 delayed, 0 blocked and 1 dead",
                           self.declined(line))
         self.assertIn("it has 5 waiting", self.declined("inbox purge full"))
         self.assertEqual(self.queue("full")["ready"], 3)

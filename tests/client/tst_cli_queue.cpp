@@ -159,7 +159,7 @@ private Q_SLOTS:
         const QString one = run(words("queue q"), {}, node.url().toString()).out;
         for (const char* text :
              {"3 delayed, 5 dead, 4 blocked\n", "6 000 sent, 7 done, 8 retried, 9 dead, 10 dropped\n",
-              "at most 20 at work, 100 in 60 s\npaused"})
+              "at most 20 leased, 100 in 60 s\npaused"})
             QVERIFY2(one.contains(QLatin1String(text)), qPrintable(one));
         const Ran all = run(words("queue --offset 3"), {}, node.url().toString());
         QVERIFY2(all.out.simplified().endsWith("q 1 2 3 5 - 4 7 paused"_L1), qPrintable(all.out));

@@ -48,7 +48,7 @@ QString nameOfState(client::JobState state)
 QStringList deadInWords(const QList<client::Message>& messages)
 {
     if (messages.isEmpty())
-        return {u"no message is dead"_s};
+        return {u"no job is dead"_s};
     QList<Table::Column> columns{{"seq", true}, {"died", true}, {"attempts", true}, {"payload"}, {"reason"}};
     if (std::ranges::any_of(messages, [](const auto& message) { return !message.headers.isEmpty(); }))
         columns.append({"headers"});

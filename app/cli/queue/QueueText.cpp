@@ -59,7 +59,7 @@ QStringList workersIn(const QJsonObject& queue)
     QStringList lines = table.lines();
     if (const quint64 leased = countIn(queue, "leased"); leased > listed)
         lines.append(
-            filled("and %1 more at work, which dsmsg job --state leased lists", grouped(leased - listed)));
+            filled("and %1 more leased, which dsmsg job --state leased lists", grouped(leased - listed)));
     return lines;
 }
 
@@ -67,7 +67,7 @@ QStringList workersIn(const QJsonObject& queue)
 
 QStringList queuesInWords(const QList<client::QueueStatus>& queues)
 {
-    QList<Table::Column> columns{{"queue"},      {"ready", true},  {"at work", true}, {"delayed", true},
+    QList<Table::Column> columns{{"queue"},      {"ready", true},  {"leased", true},  {"delayed", true},
                                  {"dead", true}, {"oldest", true}, {"blocked", true}, {"done", true}};
     if (std::ranges::any_of(queues, &client::QueueStatus::paused))
         columns.append({"state"});
@@ -90,7 +90,7 @@ QStringList queuesInWords(const QList<client::QueueStatus>& queues)
 
 QStringList queueInWords(const client::QueueStatus& queue)
 {
-    QString line = filled("%1: %2 ready, %3 at work, %4 delayed, %5 dead", printable(queue.queue),
+    QString line = filled("%1: %2 ready, %3 leased, %4 delayed, %5 dead", printable(queue.queue),
                           readyIn(queue), grouped(queue.leased), grouped(queue.delayed), grouped(queue.dead));
     if (queue.blocked > 0)
         line += filled(", %1 blocked", grouped(queue.blocked));
@@ -111,8 +111,8 @@ QStringList queueInWords(const client::QueueStatus& queue)
         const QJsonValue key = busy.value("key"_L1);
         const bool isOne = countIn(busy, "waiting") == 1;
         lines.append(filled("%1 with the key %2 %3 for seq %4",
-                            isOne ? u"1 message"_s : numberIn(busy, "waiting") + " messages"_L1,
-                            key.isString() ? printable(key.toString()) : u"of that message"_s,
+                            isOne ? u"1 job"_s : numberIn(busy, "waiting") + " jobs"_L1,
+                            key.isString() ? printable(key.toString()) : u"of that job"_s,
                             isOne ? u"waits"_s : u"wait"_s, countIn(busy, "seq")));
     }
     if (listed > 0 && queue.blocked > listed)
@@ -126,7 +126,7 @@ QString countsNow(const Result<QJsonObject>& status)
     if (!status)
         return filled("\nits counts are not known: %1",
                       printable(QString::fromStdString(status.error().text)));
-    return filled("\nit has %1%2 ready, %3 at work, %4 delayed, %5 blocked and %6 dead",
+    return filled("\nit has %1%2 ready, %3 leased, %4 delayed, %5 blocked and %6 dead",
                   status->value(u"ready_counted").toBool(true) ? QString() : u"at least "_s,
                   numberIn(*status, "ready"), numberIn(*status, "leased"), numberIn(*status, "delayed"),
                   numberIn(*status, "blocked"), numberIn(*status, "dead"));
@@ -138,15 +138,14 @@ QStringList settingsInWords(const client::QueueSettings& settings)
     for (const double pause : settings.backoff.value_or(QList<double>()))
         pauses.append(withUnit(pause));
     const quint64 attempts = settings.attempts.value_or(0);
-    QStringList lines{filled("lease %1; %2, with pauses of %3; a dead message %4",
-                             withUnit(settings.lease.value_or(0)),
-                             attempts == 0 ? u"attempts without end"_s : attemptsInWords(attempts),
-                             pauses.isEmpty() ? u"0 s"_s : pauses.join(", "_L1),
-                             settings.deadHoldsKey.value_or(false) ? u"holds those of its key"_s
-                                                                   : u"lets those of its key pass"_s)};
+    QStringList lines{filled(
+        "lease %1; %2, with pauses of %3; a dead job %4", withUnit(settings.lease.value_or(0)),
+        attempts == 0 ? u"attempts without end"_s : attemptsInWords(attempts),
+        pauses.isEmpty() ? u"0 s"_s : pauses.join(", "_L1),
+        settings.deadHoldsKey.value_or(false) ? u"blocks later jobs with its key"_s : u"blocks no others"_s)};
     QStringList limits;
     if (settings.concurrency.value_or(0) > 0)
-        limits.append(filled("%1 at work", grouped(*settings.concurrency)));
+        limits.append(filled("%1 leased", grouped(*settings.concurrency)));
     if (settings.rate.value_or(0) > 0)
         limits.append(filled("%1 in %2", grouped(*settings.rate), withUnit(settings.ratePeriod.value_or(1))));
     if (settings.maxTime.value_or(0) > 0)
@@ -156,9 +155,8 @@ QStringList settingsInWords(const client::QueueSettings& settings)
     if (settings.filter)
         lines.append(filled("its jobs are the messages that match %1", printable(*settings.filter)));
     if (settings.keepDone)
-        lines.append(*settings.keepDone > 0
-                         ? u"done messages are removed after "_s + withUnit(*settings.keepDone)
-                         : u"done messages are removed at once"_s);
+        lines.append(*settings.keepDone > 0 ? u"done jobs are removed after "_s + withUnit(*settings.keepDone)
+                                            : u"done jobs are removed at once"_s);
     if (settings.paused.value_or(false))
         lines.append(styled(u"paused: nothing is handed out until --resume"_s, Style::Bold));
     return lines;

@@ -284,9 +284,9 @@ void purgeQueue(const Request& request, const Caller& caller)
     replica::PurgeQueue purge{request.segment, replica::PurgeQueue::What::All,
                               std::string(reason.value_or(""))};
     if (only && *only != "dead")
-        return caller.refuse({400, "only=dead purges the dead messages; without it all are settled"});
+        return caller.refuse({400, "only=dead purges the dead jobs; without it all are settled"});
     if (reason && !only)
-        return caller.refuse({400, "reason chooses among the dead messages; add only=dead"});
+        return caller.refuse({400, "reason chooses among the dead jobs; add only=dead"});
     if (const auto refusal = emptyReason(reason.has_value(), purge.reason))
         return caller.refuse(*refusal);
     if (only)

@@ -66,7 +66,7 @@ Panel {
         }
         Heading {
             Layout.preferredWidth: root.column
-            text: qsTr("at work")
+            text: qsTr("leased")
         }
         Heading {
             Layout.preferredWidth: root.column
@@ -75,7 +75,7 @@ Panel {
     }
     RowLayout {
         Accessible.ignored: list.count === 0
-        Accessible.name: qsTr("%1: %2 waiting, %3 at work, %4 dead").arg(all.text).arg(Format.count(root.totals.waiting)).arg(Format.count(root.totals.running)).arg(Format.count(root.totals.dead))
+        Accessible.name: qsTr("%1: %2 waiting, %3 leased, %4 dead").arg(all.text).arg(Format.count(root.totals.waiting)).arg(Format.count(root.totals.running)).arg(Format.count(root.totals.dead))
         Accessible.role: Accessible.StaticText
         Layout.fillHeight: false
         Layout.leftMargin: Theme.s2
@@ -148,7 +148,7 @@ Panel {
                 required property double running
                 required property double dead
 
-                Accessible.name: qsTr("%1: %2 waiting, %3 at work, %4 dead").arg(row.shownName).arg(Format.count(row.waiting)).arg(Format.count(row.running)).arg(Format.count(row.dead))
+                Accessible.name: qsTr("%1: %2 waiting, %3 leased, %4 dead").arg(row.shownName).arg(Format.count(row.waiting)).arg(Format.count(row.running)).arg(Format.count(row.dead))
                 height: Theme.row
                 visible: y + height <= list.height
                 width: list.width

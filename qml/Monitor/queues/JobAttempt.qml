@@ -24,7 +24,7 @@ ColumnLayout {
             lease_ended: ["failed", qsTr("Lease ended")],
             postponed: ["delayed", qsTr("Postponed")],
             cancelled: ["cancelled", qsTr("Cancelled")],
-            leased: ["leased", qsTr("At work")]
+            leased: ["leased", qsTr("Leased")]
         })[root.attempt.outcome] ?? ["", root.attempt.outcome ?? ""]
 
     Layout.fillWidth: true

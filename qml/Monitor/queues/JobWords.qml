@@ -32,7 +32,7 @@ QtObject {
     function title(state: string): string {
         return {
             ready: qsTr("Ready"),
-            leased: qsTr("At work"),
+            leased: qsTr("Leased"),
             delayed: qsTr("Delayed"),
             retrying: qsTr("Retrying"),
             blocked: qsTr("Blocked"),
@@ -46,7 +46,7 @@ QtObject {
     function meaning(state: string): string {
         return {
             ready: qsTr("A ready job goes to the next worker that asks."),
-            leased: qsTr("A job is at work while a worker has it."),
+            leased: qsTr("A job is leased while a worker has it."),
             delayed: qsTr("A delayed job was sent for later, or waits for its next attempt."),
             blocked: qsTr("A blocked job waits for an earlier job with the same key."),
             dead: qsTr("A job is dead when all its attempts have failed, or a worker has given it up."),

@@ -20,7 +20,7 @@ QtObject {
     readonly property var ofQueues: root.ofStates.concat({
         field: "oldest_age",
         title: qsTr("Oldest job"),
-        tip: qsTr("How long the oldest job that is ready, blocked or at work has been due"),
+        tip: qsTr("How long the oldest job that is ready, blocked or leased has been due"),
         order: "worst",
         width: 3.4
     })

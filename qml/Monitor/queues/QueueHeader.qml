@@ -40,7 +40,7 @@ ViewTitle {
         const jobs = words.unsettled(root.queue.facts);
         root.queue.shell.confirmationWanted({
             title: qsTr("Remove all %1 job(s) from this queue?", "", jobs).arg(Format.count(jobs)),
-            text: qsTr("This includes the delayed and the dead jobs, those at work, and those that arrive until you confirm. No worker gets them any more. Their messages stay in the log and in the inbox."),
+            text: qsTr("This includes the delayed, leased and dead jobs, and those that arrive until you confirm. No worker gets them any more. Their messages stay in the log and in the inbox."),
             detail: QueueText.isolated(root.name),
             action: qsTr("Empty the queue"),
             danger: true,

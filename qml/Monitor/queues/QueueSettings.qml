@@ -149,12 +149,12 @@ ColumnLayout {
 
             SettingRow {
                 text: qsTr("Further jobs stay ready until one is settled.")
-                title: qsTr("Jobs at work at once")
+                title: qsTr("Jobs leased at once")
 
                 SettingField {
                     id: concurrency
 
-                    name: qsTr("Jobs at work at once")
+                    name: qsTr("Jobs leased at once")
 
                     onAccepted: root.save()
                 }

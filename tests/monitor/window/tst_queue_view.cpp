@@ -194,8 +194,7 @@ private Q_SLOTS:
     void settingsAreKeptAndTheQueueIsPaused()
     {
         page_->open(u"{'queue':'orders','state':'settings'}"_s);
-        QVERIFY(page_->fill(u"Jobs at work at once"_s, u"4"_s) &&
-                page_->fill(u"Jobs per period"_s, u"100"_s));
+        QVERIFY(page_->fill(u"Jobs leased at once"_s, u"4"_s) && page_->fill(u"Jobs per period"_s, u"100"_s));
         page_->ask("PUT", u"/queue/orders"_s, u"{'attempts':9}"_s); // by another client
         QVERIFY(page_->fill(u"Longest attempt"_s, u"300\r"_s));
         QVERIFY(page_->shows(u"The queue has these settings now."_s));

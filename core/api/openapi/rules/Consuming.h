@@ -40,7 +40,7 @@ Changes the settings that the body names.
 )rules";
 
 inline constexpr std::string_view purge = R"rules(
-Also settles the jobs at work, whose workers are not stopped. `forget` removes the schedules, too.
+Also settles the leased jobs, whose workers are not stopped. `forget` removes the schedules, too.
 )rules";
 
 inline constexpr std::string_view take = R"rules(

@@ -95,7 +95,7 @@ ScheduleWish = exactly{...ScheduleOptions, ...GivenSchedule,
     message?: exactly{payload?: any, sender? key? group?: text, priority? ttl?: num, headers?: any,
     job?: JobOptions, recipient?: text "for a queue with a filter: one that matches; default: the name of the queue"}}
 Schedule = {name: text, ...ShownSchedule, message: {sender recipient: text, payload: any, ...ShownProperties}}
-PurgeQuery = {only?: 'dead' "nothing but the dead messages", reason?: text "of those, the ones whose reason contains it",
+PurgeQuery = {only?: 'dead' "nothing but the dead jobs", reason?: text "of those, the ones whose reason contains it",
     forget?: bool "the queue itself goes: the next take begins with the first message"}
 DeadMessage = {...Message, attempts: int, died: num, dead_reason: text}
 DeadMessages = {...Ok, messages: DeadMessage[], more: bool, next_after: int|null}
