@@ -34,8 +34,8 @@ CommandLine commandLine()
         "messages", "[ACTION] [OPTIONS]",
         "Prints committed messages in the order of their seq: seq, time, sender, recipient, payload. With\n"
         "--order delivery it prints them in the order in which they were sent, by cluster time. The number in\n"
-        "front, and the one that --after takes, is then the delivery seq; messages that still wait for their\n"
-        "delivery are left out. With --json each message is one line, with its payload exactly as it was sent.\n\n"
+        "front, and the one that --after takes, is then the delivery seq; messages that have none\n"
+        "yet are left out. With --json each message is one line, with its payload exactly as it was sent.\n\n"
         "--remove removes one message from all nodes. No other message gets its seq, and its id stays known. On a terminal\n"
         "dsmsg shows the message first and asks you to confirm.",
         "  dsmsg messages --limit 10\n"

@@ -25,8 +25,10 @@ CommandLine commandLine()
 {
     static constexpr CommandLine::Page page{
         "ordering", "[ACTION] [OPTIONS]",
-        "  status                  show how many messages wait for their delivery on each node (default)\n"
-        "  force                   deliver the waiting messages now, on every node; messages that were\n"
+        "A message waits a few seconds for its place in the order of time, which --order delivery follows. Queues,\n"
+        "inboxes and MQTT do not wait for it.\n\n"
+        "  status                  show how many messages wait for their place on each node (default)\n"
+        "  force                   give them their places now, on every node; messages that were\n"
         "                          sent earlier and arrive afterwards are marked late\n\n"
         "Exit codes: 0 done, status: every node answered; 1 refused; 2 wrong usage; 3 no answer in time.",
         "  dsmsg ordering\n"
@@ -57,7 +59,7 @@ int showStatus(const QList<NodeAnswer>& answers, bool asJson)
     else
         printTable(
             answers,
-            {{"waiting", true}, {"oldest", true}, {"delivered", true}, {"reordered", true}, {"late", true}},
+            {{"waiting", true}, {"oldest", true}, {"ordered", true}, {"reordered", true}, {"late", true}},
             orderingCells);
     return std::ranges::all_of(answers, &NodeAnswer::answered) ? ExitCode::Ok : failureOf(answers);
 }
@@ -94,7 +96,7 @@ int run(const CommandLine& line)
 
 } // namespace orderingParts
 
-const Command orderingCommand{"ordering", "show how many messages wait for their delivery, deliver them now",
+const Command orderingCommand{"ordering", "show or end the wait of messages for the order of time",
                               orderingParts::commandLine, orderingParts::run};
 
 } // namespace dsmsg::cli

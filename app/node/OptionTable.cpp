@@ -184,7 +184,7 @@ void addLimits(std::vector<OptionSpec>& all)
         milliseconds(0, [](NodeSettings& s, Milliseconds v) { s.server.node.orderingWindow = v; }));
     addOption(
         all, "max-ordering-buffer", "N", "1000000",
-        "most messages that wait for their delivery; when there are more, the leader delivers early",
+        "most messages that wait for the order of time; when there are more, the leader orders them early",
         whole(1, 100'000'000, [](NodeSettings& s, std::uint64_t v) { s.server.node.orderingBufferMax = v; }));
     addOption(all, "retention-interval", "MS", "1000",
               "time between two removals of messages by retention or ttl",

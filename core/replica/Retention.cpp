@@ -53,9 +53,10 @@ void Retention::remove(Seq seq, const std::optional<messaging::StoredMessage>& s
         return answer(RemoveMessage::Outcome::AlreadyRemoved);
     if (!stored->delivery)
         return answer(Error{Error::Kind::Refused,
-                            name + " waits for its delivery, and only what is delivered can be removed. Try "
-                                   "again in a few seconds, or deliver what waits now: dsmsg ordering force, "
-                                   "or POST /ordering/force_delivery"});
+                            name +
+                                " is too new to be removed: it waits for its delivery_seq, its place in the "
+                                "order of time. Try again in a few seconds, or end that wait by dsmsg "
+                                "ordering force, or POST /ordering/force_delivery"});
     orders_.carryOut(messaging::Removal{{{seq, 1}}}, "whether " + name + " is removed is not known",
                      [answer = std::move(answer)](const Result<messaging::OrderOutcome>& outcome) {
                          if (outcome)
