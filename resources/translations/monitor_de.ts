@@ -8896,8 +8896,8 @@
         <translation>Aufbewahrungsregeln</translation>
     </message>
     <message>
-        <source>No rule: the cluster keeps everything</source>
-        <translation>Keine Regel: Der Cluster behält alles</translation>
+        <source>No rule: the cluster keeps everything but old messages of MQTT and those with a ttl</source>
+        <translation>Keine Regel: Der Cluster behält alles außer alten Nachrichten von MQTT und solchen mit ttl</translation>
     </message>
     <message>
         <source>Only messages with a time to live are removed. A rule removes the oldest messages of the cluster or of one recipient, by age, count or size.</source>

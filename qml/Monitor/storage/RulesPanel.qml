@@ -89,7 +89,7 @@ Panel {
     Label {
         Layout.fillWidth: true
         kind: "strong"
-        text: qsTr("No rule: the cluster keeps everything")
+        text: qsTr("No rule: the cluster keeps everything but old messages of MQTT and those with a ttl")
         visible: list.count === 0 && rules.known && root.filters.length === 0
         wrapMode: Text.WordWrap
     }
