@@ -78,7 +78,7 @@ constexpr void forEachProperty(auto&& visit)
     visit(Property{6, "priority", Release::V1_0, "From -9 to 9; a queue hands out the higher first"}, &Properties::priority);
     visit(Property{7, "group", Release::V1_0, "Within one priority of a queue, the groups take turns"}, &Properties::group);
     visit(Property{8, "id_space", Release::V1_0, "Ids are unique within one space. A token with a space sends in that one"}, &Properties::idSpace);
-    visit(Property{9, "brief_id", Release::V1_0, "Nobody repeats it after the answer: its id is forgotten when it is removed, and a minute old"}, &Properties::briefId);
+    visit(Property{9, "brief_id", Release::V1_0, "The sender will not repeat this message later. So its id is forgotten once it is removed and a minute old"}, &Properties::briefId);
     visit(Property{10, "job", Release::V1_1, "What queues do with this one job"}, &Properties::job);
     // clang-format on
 }

@@ -86,7 +86,6 @@ inline constexpr std::string_view schedule = R"rules(
 )rules";
 
 inline constexpr std::string_view queues = R"rules(
-A page has 1000 by default.
 Lists the queues that have had a take, settings or a schedule. A token without `observe` sees those that it
 may consume. `totals` count from the creation of a queue, or from the upgrade of its cluster.
 )rules";

@@ -58,7 +58,8 @@ QueueCounts = {ready leased delayed dead blocked: int,
 Queue = {...Ok, ...QueueSummary, settings: QueueSettings, exists: bool "it has had a take or settings, or a hook sends to it",
     workers: {worker: text, leased: int, messages: {seq attempt: int, since expires: num}[]}[],
     blocked_keys: {waiting seq: int, key?: text}[]}
-QueuesQuery = {...Limit, after?: text "only names after this one", search?: text "a part of the name",
+QueuesQuery = {limit?: int "size of the page, up to 1000, which is the default",
+    after?: text "only names after this one", search?: text "a part of the name",
     sort?: 'name'|'worst'|'ready'|'dead' "worst: the oldest job first", offset?: int,
     idle?: int "only queues with ready jobs that are not paused, and have been idle for so many seconds"}
 Queues = {...Ok, queues: QueueSummary[], count: int "all that the search finds", more: bool,
