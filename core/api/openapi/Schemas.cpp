@@ -135,7 +135,7 @@ void addRecords(Definitions& definitions)
         definitions[record.name] = recordAs(record.use, record.table, record.needed);
     // Generated clients know the limits of a token under this type name, so it must stay.
     Member& limits = *std::ranges::find(definitions["GivenTerms"].members, "limits", &Member::name);
-    definitions["LimitsWish"] = std::exchange(limits.type, readType("LimitsWish|null"));
+    definitions["LimitsRequest"] = std::exchange(limits.type, readType("LimitsRequest|null"));
 }
 
 } // namespace

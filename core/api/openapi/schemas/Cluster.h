@@ -16,7 +16,7 @@ Member = {id url: text, role: 'voter'|'learner', joining: bool, incarnation: tex
 Members = {...Ok, members: Member[], changing: bool}
 
 Secret = {token?: text "the secret to use, 32 bytes or more; with it the request can be repeated"}
-TokenWish = exactly{...TokenCreationOptions, ...GivenTerms, ...Secret}
+TokenRequest = exactly{...TokenCreationOptions, ...GivenTerms, ...Secret}
 TokenChange = exactly{...GivenTerms?, ...TokenChangeOptions}
 Rotation = exactly{...RotationOptions, ...Secret}
 Terms = {...ShownTerms, expires: num|null, overlap_ends: num|null "of its previous secret"}
@@ -28,7 +28,7 @@ User = {name: text, ...ShownTerms, login: Login, created: num}
 UserChange = exactly{name: text "empty: anonymous clients; *: each certificate whose name has no user",
     password?: text "at most 100 in a request", password_hash?: text "from a password file of Mosquitto",
     login?: Login, ...GivenTerms?, remove?: bool}
-HookWish = exactly{...HookCreationOptions, ...GivenHook}
+HookRequest = exactly{...HookCreationOptions, ...GivenHook}
 HookChange = exactly{...HookChangeOptions, ...GivenHook?}
 Hook = {name path to id_space: text, ...ShownHook, created: num, overlap_ends: num|null}
 HookCounts = {stored repeated refused: int "on this node", last_stored: num|null,
@@ -40,7 +40,7 @@ RevokeQuery = {open?: bool "revoke even the last token, which opens the cluster 
 Identity = {open: bool, name: text|null, ...Terms, cluster_id: text}
 
 Rule = {recipient: text|null "null: the rule for all, or for a filter", filter?: text, ...ShownRule}
-RuleWish = exactly{...GivenRule, filter?: text}
+RuleRequest = exactly{...GivenRule, filter?: text}
 RuleSet = {...Ok, ...Rule}
 Retention = {...Ok, rules: Rule[], filter_rules?: Rule[], first_seq last_seq: int, kept removed: Amount,
     ids: {of_removed: int "known ids of removed messages", forgotten: int},
@@ -50,9 +50,9 @@ RetentionPreview = {...Ok, preview: bool, ...Rule, waits: text|null,
 
 FaultKind = 'partition'|'delay'|'loss'|'pause'|'clock_offset'|'clock_drift'|'disk_full'|'disk_slow'
     |'fsync_fail'|'read_fail'
-FaultWish = exactly{kind: FaultKind, peers?: text[] "ids or URLs of nodes; without it: all",
+FaultRequest = exactly{kind: FaultKind, peers?: text[] "ids or URLs of nodes; without it: all",
     direction?: 'in'|'out'|'both', value?: num "the size of the fault", for_s: num "seconds until it heals"}
-Fault = {id: int, ...FaultWish, remaining_s: num}
+Fault = {id: int, ...FaultRequest, remaining_s: num}
 
 ClusterProof = {X-Dsmsg-Cluster-Id? X-Dsmsg-Cluster-Secret?: text "without both, the call changes nothing"}
 VoteRequest = {term: int, candidate_id: text, last_log_index last_log_term: int}

@@ -92,7 +92,7 @@ JobsQuery = {state: JobState|'cancelled'|'done', ...Limit, after?: text "next_af
     retrying?: bool "of the delayed jobs only those that await a retry, or only the others",
     order?: 'oldest'|'newest' "newest: the highest seq first; not for ready and delayed jobs"}
 JobPage = {...Ok, jobs: AnyJob[], more: bool, next_after: text|null}
-ScheduleWish = exactly{...ScheduleOptions, ...GivenSchedule,
+ScheduleRequest = exactly{...ScheduleOptions, ...GivenSchedule,
     message?: exactly{payload?: any, sender? key? group?: text, priority? ttl?: num, headers?: any,
     job?: JobOptions, recipient?: text "for a queue with a filter: one that matches; default: the name of the queue"}}
 Schedule = {name: text, ...ShownSchedule, message: {sender recipient: text, payload: any, ...ShownProperties}}
