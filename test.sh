@@ -29,7 +29,7 @@ why. Without arguments it runs the quick suites (tests/suites.toml): on two core
   --ci      a skip for a missing program fails; a suite that fails is repeated alone, and listed as flaky if it passes then
   --list    only names the suites
   --        what follows goes to ctest, and chooses among all suites unless others are named: ./test.sh -- -R raft
-  --full    the stages that are named, or all of them and then --all, which takes about six hours:
+  --full    the stages that are named, or all of them and then --all, which takes about seven hours:
 $stages_help
 
 Environment: DSMSG_JOBS, how many compilers at once; DSMSG_SEEDS, how many seeds the long simulation runs (10000);
