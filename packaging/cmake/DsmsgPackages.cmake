@@ -16,7 +16,7 @@ endfunction()
 
 set(CPACK_PACKAGE_NAME dsmsg)
 set(CPACK_PACKAGE_VENDOR "The dsmsg project")
-set(CPACK_PACKAGE_CONTACT "The dsmsg project <maintainers@dsmsg.invalid>")
+set(CPACK_PACKAGE_CONTACT "The dsmsg project") # which has no address
 set(CPACK_PACKAGE_VERSION ${PROJECT_VERSION})
 set(CPACK_RESOURCE_FILE_LICENSE ${CMAKE_SOURCE_DIR}/LICENSE-GPL)
 set(CPACK_PACKAGE_INSTALL_DIRECTORY dsmsg)
