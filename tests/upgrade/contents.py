@@ -16,10 +16,11 @@ from nodes import ADMIN, Answer, Node
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "mqtt"))
 from wire import Device  # noqa: E402
 
-RELEASES = {"0.1": "2f69449", "0.2": "7ae21f2", "1.0": "e41e61df"}
+RELEASES = {"0.1": "2f69449", "0.2": "7ae21f2", "1.0": "e41e61df", "1.1": "5a34fe1f"}
 TEAM = "the-token-of-a-team-in-the-upgrade-test"
 HOOK_SECRET = "the secret of the hook"
 LARGE = bytes(range(256)) * 400  # goes into an entry file
+UNIQUE = {"recipient": "sums", "job": {"unique": "total"}}
 
 # What is read back, by the release that brought it: each request, and the members that must stay.
 QUESTIONS = {
@@ -29,6 +30,8 @@ QUESTIONS = {
             "/queue/jobs": ["settings", "dead", "delayed"], "/queue/jobs/dead": ["messages"]},
     "1.0": {"/queue/ticks/schedules": ["schedules"], "/cluster/hooks": ["hooks"],
             "/queue/paid": ["settings", "ready"], "/retained": ["messages"]},
+    "1.1": {"/endpoints/shop": ["url", "filters", "ready"], "/endpoints/shop/secret": ["secret"],
+            "/mqtt/users": ["users"], "/queue/sums/job?id=sum": ["job"]},
 }
 # Members that follow the clock, the node, or the messages that come later.
 CHANGING = {"works", "lag", "stored", "last_stored", "next", "last"}
@@ -83,9 +86,20 @@ def fill_as_1_0(node: Node) -> None:
         switch.publish("home/lamp", "on", retain=True)
 
 
+def fill_as_1_1(node: Node) -> None:
+    node.do("POST /endpoints", {"name": "shop", "url": "https://shop.example/", "filters": ["sold"]})
+    node.do("POST /send", {"recipient": "sold", "payload": 12})
+    user = {"name": "sensor", "password": "of the sensor", "allow": ["publish:sensors/#"]}
+    node.do("POST /mqtt/users", {"users": [user]})
+    node.do("POST /send", {"recipient": "sums", "msg_id": "sum"})
+    lease = node.do("POST /queue/sums/take", {"wait": 10})["messages"][0]["lease"]
+    node.do("POST /queue/sums/settle", {"results": [{"lease": lease, "do": "done", "result": 3}]})
+    node.do("POST /send", UNIQUE)
+
+
 def fill(node: Node, release: str) -> dict[str, Any]:
     """Returns what the node shows afterwards. Nothing of it ends, because samples get old."""
-    for since, step in zip(RELEASES, (fill_as_0_1, fill_as_0_2, fill_as_1_0)):
+    for since, step in zip(RELEASES, (fill_as_0_1, fill_as_0_2, fill_as_1_0, fill_as_1_1)):
         if since <= release:
             step(node)
     page = "GET /messages?limit=1000"
@@ -131,3 +145,5 @@ def check(test: unittest.TestCase, node: Node, release: str, before: dict[str, A
         test.assertEqual(events, ["first", "next"])
         with contextlib.closing(Device(node.port, "lamp", lasts=60, token=ADMIN)) as lamp:
             test.assertEqual((lamp.resumed, lamp.message().payload), (True, b"on"))
+    if release >= "1.1":
+        test.assertTrue(node.do("POST /send", UNIQUE)["duplicate"])
