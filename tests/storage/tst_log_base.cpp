@@ -134,6 +134,19 @@ private Q_SLOTS:
         QCOMPARE(restored.termRuns[0].first, LogIndex(5));
     }
 
+    /// As a restore of release 1.0 leaves it.
+    void anEarlierLayoutWithOnlyItsBaseOpens()
+    {
+        QVERIFY(write(*log_, compaction(2, baseAt(6, 2))).ok());
+        log_.reset();
+        {
+            const auto database = Database::open(place_->file("raft.db"), {}).value();
+            for (const char* sql : {"DELETE FROM entry", "DROP TABLE entry_files", "PRAGMA user_version=2"})
+                QVERIFY(database->execute(QLatin1String(sql)).ok());
+        }
+        QCOMPARE(reopened(), QStringLiteral("6/2 |"));
+    }
+
     void aLogCompactedToItsEndGoesOn()
     {
         QVERIFY(write(*log_, compaction(2, baseAt(6, 2))).ok());

@@ -92,8 +92,11 @@ Result<void> migrateLog(Database& database, const Mark& mark)
     if (!version)
         return version.error();
     if (*version < raftMigrations().back().version && mark != Mark()) {
+        // After a restore or a snapshot, the log may have only its base.
+        const QString lastIndex = QStringLiteral("SELECT max(coalesce((SELECT max(log_index) FROM entry), 0),"
+                                                 " coalesce((SELECT max(log_index) FROM log_base), 0))");
         const auto term = *version ? database.integer(QStringLiteral("SELECT max(term) FROM hard_state")) : 0;
-        const auto last = *version ? database.integer(QStringLiteral("SELECT max(log_index) FROM entry")) : 0;
+        const auto last = *version ? database.integer(lastIndex) : 0;
         if (!term || !last)
             return term ? last.error() : term.error();
         if (fromSql(*term) < mark.term.value || fromSql(*last) < mark.lastIndex.value)
