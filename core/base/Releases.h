@@ -55,7 +55,7 @@ inline constexpr std::array<Formats, 4> releases{{
     {Release::V0_1, "0.1", 3,      3,       2,  3},
     {Release::V0_2, "0.2", 8,      5,       2,  5},
     {Release::V1_0, "1.0", 17,     11,      3,  12},
-    {Release::V1_1, "1.1", 18,     12,      3,  12},
+    {Release::V1_1, "1.1", 18,     12,      3,  13},
 }};
 // clang-format on
 

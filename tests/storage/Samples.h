@@ -30,7 +30,7 @@ inline void loadSample(const QString& path, const char* name)
         auto tables =
             QRegularExpression(QStringLiteral("CREATE TABLE (\\w+)")).globalMatch(QString(step.sql));
         while (step.version > (isLog ? first.log : first.state) && tables.hasNext())
-            statements.append(QLatin1String("DROP TABLE ") + tables.next().captured(1));
+            statements.append(QLatin1String("DROP TABLE IF EXISTS ") + tables.next().captured(1));
     }
     const auto database = storage::Database::open(path, {}).value();
     for (const QString& sql : statements + QString::fromLatin1(sample(name).trimmed()).split(u'\n'))

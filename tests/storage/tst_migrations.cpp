@@ -4,11 +4,13 @@
 #include <QTest>
 
 #include "core/base/Hash.h"
+#include "core/base/Releases.h"
 #include "core/messaging/queues/QueueState.h"
 #include "core/storage/log/LogStore.h"
 #include "core/storage/sqlite/Bytes.h"
 #include "core/storage/sqlite/Migrations.h"
 #include "core/storage/state/StateStore.h"
+#include "core/storage/tables/PartTable.h"
 #include "tests/storage/StateFixture.h"
 #include "tests/support/Suite.h"
 
@@ -63,6 +65,21 @@ private Q_SLOTS:
         QCOMPARE(value("PRAGMA user_version"), 1);
         QCOMPARE(value("SELECT x FROM a"), 1);
         QVERIFY(migrate(*database_, std::array{first, second}).ok());
+    }
+
+    void release10OpensAStateUntilItHasLaterFields()
+    {
+        const auto known = stateMigrations().first(stateMigrations().size() - 1);
+        QCOMPARE(known.back().version, formatsOf(Release::V1_0).state);
+        QVERIFY(migrate(*database_, stateMigrations()).ok());
+        PartTable parts(*database_);
+        QVERIFY(parts.set({"other", "1"}).ok());
+        QVERIFY(checkedVersion(*database_, known).ok());
+        for (int repeat = 0; repeat < 2; ++repeat)
+            QVERIFY(parts.set({std::string(messaging::laterFieldsMark), "1"}).ok());
+        QCOMPARE(checkedVersion(*database_, known).error().kind, Error::Kind::Refused);
+        QVERIFY(migrate(*database_, stateMigrations()).ok());
+        QCOMPARE(value("PRAGMA user_version"), formatsOf(thisRelease).state);
     }
 
     /// state.db as the first version with tokens left it.

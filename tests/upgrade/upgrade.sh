@@ -76,11 +76,12 @@ wait "$soak" || fail "messages are missing, doubled or different: $(cat "$data/s
 cat "$data/soak.json"
 
 for _ in $(seq 100); do
-    "$programs/dsmsg" inbox somebody --rewind start >"$data/rewind.log" 2>&1 && break
+    "$programs/dsmsg" endpoint create shop --url https://shop.example/ --filter sold >"$data/new.log" 2>&1 && break
     sleep 0.1
 done
-"$programs/dsmsg" inbox --list | grep -q somebody ||
-    fail "what the older version does not know is not used: $(cat "$data/rewind.log")"
+"$programs/dsmsg" endpoint list --node "$(url 3)" | grep -q shop ||
+    fail "what the older version does not know is not used: $(cat "$data/new.log")"
+"$programs/dsmsg" messages --limit 1 --node "$(url 3)" >/dev/null # it answers when it has applied that
 kill "${pids[3]}" && wait "${pids[3]}"
 : >"$data/3.log"
 start 3 "$old"

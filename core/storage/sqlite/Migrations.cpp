@@ -85,7 +85,9 @@ Result<void> migrate(Database& database, std::span<const Migration> migrations)
     const auto version = checkedVersion(database, migrations);
     if (!version)
         return version.error();
-    if (*version == migrations.back().version)
+    if (migrations.back().isDeferred)
+        migrations = migrations.first(migrations.size() - 1);
+    if (*version >= migrations.back().version)
         return {};
     Result<void> done = database.begin();
     if (!done)
@@ -99,6 +101,14 @@ Result<void> migrate(Database& database, std::span<const Migration> migrations)
     if (!done)
         database.rollback();
     return done;
+}
+
+Result<void> markLaterFields(Database& database)
+{
+    const auto there = database.hasTable(QStringLiteral("later_fields"));
+    if (!there)
+        return there.error();
+    return *there ? Result<void>() : runStatements(database, stateMigrations().back());
 }
 
 // A row in marked_remnants means that remnants are not marked yet.
@@ -188,6 +198,7 @@ std::span<const Migration> stateMigrations()
         Migration{11, QLatin1String("CREATE TABLE hooks (id INTEGER PRIMARY KEY);")},
         Migration{12, QLatin1String(
                           "CREATE TABLE topics_from (first_seq INTEGER PRIMARY KEY, crc INTEGER NOT NULL);")},
+        Migration{13, QLatin1String("CREATE TABLE later_fields (id INTEGER PRIMARY KEY);"), true},
     };
     static_assert(steps.back().version == formatsOf(thisRelease).state);
     return steps;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The layout of a database as an ordered list of steps; the last step's number is the layout's version, kept
-// in SQLite's user_version. A file from a newer program is refused, never guessed at. A node takes all
+// in SQLite's user_version. A file from a newer program is refused, never guessed at. A node takes the
 // missing steps when it opens a database. Programs that only read one find it in any earlier layout.
 #pragma once
 
@@ -18,6 +18,8 @@ struct Migration
 {
     int version = 0;   ///< ascending in the list, the first is 1
     QLatin1String sql; ///< statements, each ended by a semicolon; they must change the tables
+    /// As the last step, it waits for markLaterFields(). Until then the release before can open the file.
+    bool isDeferred = false;
 };
 
 /// The version of the file, 0 without tables. The number has no checksum, so the tables must confirm it.
@@ -26,6 +28,10 @@ struct Migration
 Result<std::int64_t> checkedVersion(Database& database, std::span<const Migration> migrations);
 /// Applies every step after checkedVersion(), in one transaction.
 Result<void> migrate(Database& database, std::span<const Migration> migrations);
+
+/// Takes the deferred step of a state, in the caller's transaction. Release 1.0 then refuses the file as a
+/// newer program's. It would otherwise take the fields that it does not know for damage.
+Result<void> markLaterFields(Database& database);
 
 /// From markRemnants() on, a state gives its remnants the Marks of their messages.
 Result<void> markRemnants(Database& database);

@@ -3,6 +3,7 @@
 
 #include "core/base/Hash.h"
 #include "core/storage/sqlite/Bytes.h"
+#include "core/storage/sqlite/Migrations.h"
 
 namespace dsmsg::storage {
 
@@ -28,6 +29,10 @@ Result<void> PartTable::set(const messaging::StatePart& part)
 {
     if (part.value.empty())
         return remove_.run(rawBlob(part.key));
+    if (part.key == messaging::laterFieldsMark) {
+        if (auto marked = markLaterFields(database_); !marked)
+            return marked;
+    }
     return replace_.run(rawBlob(part.key), rawBlob(part.value), qint64(crc32(part.value, crc32(part.key))));
 }
 
