@@ -253,11 +253,17 @@ bool hasOrderedLeaves(const StateChunk& chunk)
            });
 }
 
-/// Release 1.0 can read a chunk, also in a backup, unless the chunk has what only this release knows.
-std::uint64_t versionOf(const StateChunk& chunk)
+/// Release 1.0 can read a chunk, also in a backup, unless the chunk has what only this release knows. To
+/// make a backup, it reads only the tokens and rules. It copies the rest unread.
+std::uint64_t versionOf(const StateChunk& chunk, bool isOnlyCopied)
 {
-    if ((!chunk.finished && chunk.namesRemovals()) ||
-        std::ranges::count(chunk.parts, laterFieldsMark, &StatePart::key) > 0)
+    const auto isLater = [](const auto& record) {
+        return needOf(RecordView(record)).release > Release::V1_0;
+    };
+    const bool hasLaterFields =
+        isOnlyCopied ? std::ranges::any_of(chunk.tokens, isLater) || std::ranges::any_of(chunk.rules, isLater)
+                     : std::ranges::count(chunk.parts, laterFieldsMark, &StatePart::key) > 0;
+    if (hasLaterFields || (!chunk.finished && chunk.namesRemovals()))
         return chunkVersion;
     return chunk.withTopics || std::ranges::any_of(chunk.parts, isAboutTopics) ? topicsChunkVersion
                                                                                : hookChunkVersion;
@@ -306,7 +312,7 @@ bool isOrdered(const StateChunk& chunk)
             finished->term >= order.term);
 }
 
-std::string encodeChunk(const StateChunk& chunk)
+std::string encodeChunk(const StateChunk& chunk, bool forEarlierBackup)
 {
     std::size_t bytes = 128;
     for (const StateSegment& segment : chunk.segments)
@@ -315,7 +321,7 @@ std::string encodeChunk(const StateChunk& chunk)
         bytes += 8 + part.key.size() + part.value.size();
     for (const Leaf& leaf : chunk.leaves)
         bytes += 16 + leaf.bytes();
-    const std::uint64_t version = versionOf(chunk);
+    const std::uint64_t version = versionOf(chunk, forEarlierBackup);
     CborWriter body(bytes);
     body.array(bodyFields(version));
     body.unsignedInteger(chunk.after.value);

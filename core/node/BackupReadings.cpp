@@ -65,7 +65,7 @@ Result<std::string> BackupReadings::read(std::uint64_t position, std::uint64_t i
         readings_.erase(known);
     else if (reading != nullptr && now - reading->judgedAt >= window && !chunk->rewinds())
         judge(*reading, *chunk);
-    return messaging::encodeChunk(*chunk);
+    return messaging::encodeChunk(*chunk, id == 0);
 }
 
 void BackupReadings::judge(Reading& reading, const messaging::StateChunk& chunk)

@@ -54,6 +54,22 @@ private Q_SLOTS:
         QCOMPARE(chunk.through(), Seq(10));
     }
 
+    void release10BacksUpAllThatItCanCopy()
+    {
+        const auto isReadBy10 = [](const StateChunk& chunk, bool forEarlierBackup) {
+            const std::string encoded = encodeChunk(chunk, forEarlierBackup);
+            CborReader reader(encoded);
+            reader.array();
+            return reader.unsignedInteger() <= formatsOf(Release::V1_0).snapshot;
+        };
+        StateChunk chunk = sample();
+        chunk.parts = {{std::string(laterFieldsMark), "1"}};
+        QVERIFY(isReadBy10(chunk, true) && !isReadBy10(chunk, false));
+        QCOMPARE(decodeChunk(encodeChunk(chunk, true)).value(), chunk);
+        chunk.rules.emplace_back().limits.lastValue = true;
+        QVERIFY(!isReadBy10(chunk, true));
+    }
+
     /// As the first version with queues wrote it.
     void aStoredChunkWithPartsStaysReadable()
     {

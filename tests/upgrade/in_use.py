@@ -142,10 +142,10 @@ class Upgrade:
         self.checks.expect(installed, emptied, "it is filled by a snapshot", "its log names none")
 
     def restore(self, messages: list[Any]) -> None:
-        print("a backup is restored")
+        print("a backup by the older command line is restored")
         node = Node("restored", self.folder, self.newer)
         backup = self.folder / "backup"
-        dsmsg(self.newer, "backup", backup, "--node", self.nodes[0].url)
+        dsmsg(self.older, "backup", backup, "--node", self.nodes[0].url)
         place = ["--data-dir", node.data, "--id", node.name, "--url", node.url]
         dsmsg(self.newer, "restore", backup, *place)
         self.launch(node)
