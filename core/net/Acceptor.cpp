@@ -59,6 +59,7 @@ std::string httpsOnly(const QByteArray& /*request*/)
            std::to_string(body.size()) + "\r\nConnection: close\r\n\r\n" + body;
 }
 
+constexpr char mqttConnect = 0x10; // no HTTP method begins with it
 constexpr std::string_view peerLine = "GET /peer";
 
 /// Whether `head` begins with a request for /peer, or may still turn out to.
@@ -288,6 +289,13 @@ void Acceptor::look(QTcpSocket* socket)
     if (!passProxyHeader(socket) || awaitsHandshake(socket))
         return;
     if (options_.tls && options_.tls->required() && !isEncrypted(*socket)) {
+        // A device cannot read the refusal, which is in HTTP.
+        if (socket->peek(1).startsWith(mqttConnect) && troubles_.met("MQTT without TLS", SystemClock().now()))
+            qCWarning(
+                lcAcceptor,
+                "Closing an MQTT connection from %s: it has no TLS. Turn that on in the device, or start "
+                "the node with --tls optional.",
+                qPrintable(socket->peerAddress().toString()));
         socket->disconnect(this);
         waiting_.erase(socket);
         return refuse(socket, httpsOnly);
@@ -317,7 +325,6 @@ void Acceptor::look(QTcpSocket* socket)
 /// Also called in the TLS thread.
 const Acceptor::Destination& Acceptor::protocolOf(const QTcpSocket& socket, char firstByte) const
 {
-    constexpr char mqttConnect = 0x10; // no HTTP method begins with it
     if (isAtMqttPort(socket))
         return firstByte == 'G' ? http_ : mqtt_;
     return firstByte == mqttConnect ? mqtt_ : http_;

@@ -268,6 +268,14 @@ class ProxyTest(ListenerTest):
                 self.assertEqual(self.address_of(framed, connect_in_frame), "127.0.0.9")
 
 
+class RequiredTlsTest(ListenerTest):
+    options = ("--tls", "required")
+
+    def test_the_log_names_a_device_without_tls(self):
+        self.assertNotEqual(connect(self.dial(self.further)), 0)
+        self.await_logged("MQTT connection from 127.0.0.1: it has no TLS")
+
+
 class RsaTest(ListenerTest):
     keys = ("--rsa",)
 
