@@ -12,7 +12,10 @@ int runOneRequest(client::Client& client, const client::Call::Request& request, 
 
 void exitWith(const Error& error)
 {
-    complain(printable(QString::fromStdString(error.text)));
+    const bool lacksRoute = error.text.find("there is nothing at /") != std::string::npos;
+    complain(printable(QString::fromStdString(error.text)) +
+             QLatin1String(
+                 lacksRoute ? ". The node may need an upgrade; dsmsg status --json shows its version" : ""));
     QCoreApplication::exit(exitCodeOf(error));
 }
 

@@ -90,7 +90,8 @@ void addMembers(std::deque<Row>& rows)
                 rows.emplace_back(url);
                 at = std::prev(rows.end());
             }
-            at->status.nodeId = id;
+            if (!at->answered)
+                at->status.nodeId = id;
             shown.insert(id);
         }
     }
@@ -139,23 +140,28 @@ QStringList warningsOf(const std::deque<Row>& rows)
     return lines;
 }
 
-/// Empty: all nodes that know their cluster name the same one.
-QString splitOf(const std::deque<Row>& rows)
+/// The nodes by what they say, such as "n1, n2 (A); n3 (B)". Empty: all that say something agree.
+QString disagreementOf(const std::deque<Row>& rows, QString (*saidBy)(const Row&))
 {
     QMap<QString, QStringList> nodes;
     for (const Row& row : rows) {
-        if (const QString id = row.report[u"consensus"][u"cluster_id"].toString(); !id.isEmpty())
-            nodes[id].append(row.status.nodeId);
+        if (const QString said = saidBy(row); !said.isEmpty())
+            nodes[said].append(row.status.nodeId);
     }
-    if (nodes.size() < 2)
-        return {};
-    QStringList clusters;
-    for (const QStringList& members : std::as_const(nodes))
-        clusters.append(members.join(", "_L1));
-    return filled("these nodes belong to different clusters: %1. A node that starts empty, without "
-                  "peers or join, forms a new one. If so, save its messages, empty its directory, "
-                  "and start it with peers",
-                  clusters.join("; "_L1));
+    QStringList groups;
+    for (auto each = nodes.cbegin(); nodes.size() > 1 && each != nodes.cend(); ++each)
+        groups.append(filled("%1 (%2)", each.value().join(", "_L1), each.key()));
+    return groups.join("; "_L1);
+}
+
+QString clusterOf(const Row& row)
+{
+    return row.report[u"consensus"][u"cluster_id"].toString();
+}
+
+QString versionOf(const Row& row)
+{
+    return textAt(row.report, "version");
 }
 
 /// The bridges as reported by the node with the highest applied index.
@@ -216,8 +222,17 @@ QString tableOf(const std::deque<Row>& rows)
         lines.append(styled(printable(remark), Style::Faint));
     for (const QString& warning : warningsOf(rows))
         lines.append(styled(printable(warning), Style::Bad));
-    if (const QString split = splitOf(rows); !split.isEmpty())
-        lines.append(styled(printable(split), Style::Bad));
+    if (const QString clusters = disagreementOf(rows, clusterOf); !clusters.isEmpty())
+        lines.append(
+            styled(filled("these nodes belong to different clusters: %1. A node that starts empty, without "
+                          "peers or join, forms a new one. If so, save its messages, empty its directory, "
+                          "and start it with peers",
+                          printable(clusters)),
+                   Style::Bad));
+    if (const QString versions = disagreementOf(rows, versionOf); !versions.isEmpty())
+        lines.append(
+            filled("the nodes run different versions: %1. Use new features only when all are upgraded",
+                   printable(versions)));
     if (const QStringList bridges = bridgesInWords(bridgesOf(rows)); !bridges.isEmpty())
         lines << QString() << bridges;
     QList<NodeAnswer> work;
@@ -352,7 +367,9 @@ private:
                                 [this, &row, done](const Result<QByteArray>& answer) {
                                     row.work = {row.url, answer.ok(), answer ? *answer : QByteArray()};
                                     if (!answer)
-                                        row.work.problem = QString::fromStdString(answer.error().text);
+                                        row.work.problem = answer.error().code == Code::NotFound
+                                                               ? u"it needs an upgrade for that"_s
+                                                               : QString::fromStdString(answer.error().text);
                                     if (--missing_ == 0)
                                         done();
                                 });
@@ -411,7 +428,7 @@ int run(const CommandLine& line)
 
 } // namespace statusParts
 
-const Command statusCommand{"status", "show the nodes, and what is wrong with the work",
+const Command statusCommand{"status", "show the nodes, and problems of queues, webhooks and devices",
                             statusParts::commandLine, statusParts::run};
 
 } // namespace dsmsg::cli

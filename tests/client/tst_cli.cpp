@@ -307,6 +307,19 @@ private Q_SLOTS:
         QCOMPARE(run(words("status --urls"), {}, url).out, url + QLatin1Char('\n'));
     }
 
+    void statusTellsWhichNodesAreUpgraded()
+    {
+        const auto running = [](const char* id, const QByteArray& version) {
+            return always(
+                answer(200, status(id, "Leader", "null").insert(1, "\"version\":\"" + version + "\",")));
+        };
+        FakeNode n1(running("n1", "1.1.0"));
+        FakeNode n2(running("n2", "1.0.0"));
+        const QString both = n1.url().toString() + u',' + n2.url().toString();
+        QVERIFY(run(words("status"), {}, both).out.contains(u"different versions: n2 (1.0.0); n1 (1.1.0)."));
+        QVERIFY(!run(words("status"), {}, n1.url().toString()).out.contains(u"different versions"));
+    }
+
     void statusWarnsOfDifferentClusters()
     {
         const auto leaderOf = [](const char* id, const QByteArray& cluster) {
@@ -320,7 +333,7 @@ private Q_SLOTS:
         const auto shownWith = [&](const FakeNode& other) {
             return run(words("status"), {}, n1.url().toString() + u',' + other.url().toString()).out;
         };
-        QVERIFY(shownWith(n2).contains(QLatin1String("different clusters: n1; n2.")));
+        QVERIFY(shownWith(n2).contains(QLatin1String("different clusters: n1 (aa); n2 (bb).")));
         QVERIFY(!shownWith(unformed).contains(QLatin1String("different clusters")));
     }
 
