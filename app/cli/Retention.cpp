@@ -189,8 +189,12 @@ QString ageOrDash(const QJsonValue& value)
 {
     if (!value.isDouble())
         return u"-"_s;
-    return value.toDouble() >= neverSeconds ? u"for ever"_s
-                                            : QString::number(value.toDouble(), 'g', 12) + u" s"_s;
+    const double seconds = value.toDouble();
+    if (seconds >= neverSeconds)
+        return u"for ever"_s;
+    const QString rounded = durationInShort(seconds);
+    return seconds >= 120 && readDuration(rounded) == seconds ? rounded
+                                                              : QString::number(seconds, 'g', 12) + u" s"_s;
 }
 
 QString rulesTable(const QJsonArray& rules)
@@ -212,12 +216,33 @@ QString rulesTable(const QJsonArray& rules)
     return table.lines().join(u'\n');
 }
 
-void showRules(const QJsonObject& status)
+/// The table of all rules. A rule for some messages looks as if it could keep them longer, so it says when
+/// one tries.
+QString rulesInWords(const QJsonObject& status)
 {
     QJsonArray rules = arrayAt(status, "rules");
     for (const auto& rule : arrayAt(status, "filter_rules"))
         rules.append(rule);
-    print(rules.isEmpty() ? u"no rules: everything without a ttl is kept"_s : rulesTable(rules));
+    if (rules.isEmpty())
+        return u"no rules: everything is kept but messages with a ttl, and old ones of MQTT"_s;
+    double general = neverSeconds, longest = 0;
+    for (const auto& listed : std::as_const(rules)) {
+        const QJsonObject rule = listed.toObject();
+        const double age = numberAt(rule, "max_age");
+        longest = std::max(longest, age);
+        if (age > 0 && !rule[u"recipient"].isString() && !rule[u"filter"].isString())
+            general = age;
+    }
+    const QString table = rulesTable(rules);
+    return longest > general
+               ? filled("%1\nall rules apply together, so no message is kept for longer than %2", table,
+                        ageOrDash(general))
+               : table;
+}
+
+void showRules(const QJsonObject& status)
+{
+    print(rulesInWords(status));
     const QJsonObject kept = objectAt(status, "kept");
     print(filled("kept: %1 messages, %2 bytes, from seq %3 on", numberOrDash(kept.value("messages"_L1)),
                  numberOrDash(kept.value("bytes"_L1)), numberOrDash(status.value("first_seq"_L1))));
@@ -266,16 +291,22 @@ int run(const CommandLine& line)
     const bool asks = request.method == Method::Post && !line.isSet("yes") && canAsk();
     if (const auto ended = asks ? confirmRule(client, request) : std::nullopt)
         return *ended;
-    return runOneRequest(client, request, shows ? client::Client::To::AnyNode : client::Client::To::Leader,
-                         [&](const QByteArray& answer) {
-                             if (line.isSet("json"))
-                                 print(answer);
-                             else if (shows)
-                                 showRules(QJsonDocument::fromJson(answer).object());
-                             else if (!isMissing)
-                                 print(request.method == Method::Delete ? u"the rule is cleared"_s
-                                                                        : u"the rule is set"_s);
-                         });
+    const int ended = runOneRequest(
+        client, request, shows ? client::Client::To::AnyNode : client::Client::To::Leader,
+        [&](const QByteArray& answer) {
+            if (line.isSet("json"))
+                print(answer);
+            else if (shows)
+                showRules(QJsonDocument::fromJson(answer).object());
+            else if (!isMissing)
+                print(request.method == Method::Delete ? u"the rule is cleared"_s : u"the rule is set"_s);
+        });
+    // The limits that the rule has replaced are gone, and another rule may be stricter.
+    if (ended == ExitCode::Ok && request.method == Method::Post && !line.isSet("json"))
+        runOneRequest(
+            client, {Method::Get, path(), QString(), QByteArray()}, client::Client::To::Leader,
+            [](const QByteArray& answer) { print(rulesInWords(QJsonDocument::fromJson(answer).object())); });
+    return ended;
 }
 
 } // namespace retentionParts
