@@ -222,6 +222,23 @@ class TruthTest(CommandTest):
         self.assertEqual(self.queue("full")["ready"], 3)
 
 
+class LossTest(CommandTest):
+    def test_a_rule_shows_what_it_replaces_and_what_is_stricter(self):
+        self.assertRegex(self.dsmsg("retention --max-age 30d").stdout, r"all messages\) +30d +- +-")
+        longer = self.dsmsg("retention --recipient payments --max-age 365d").stdout
+        self.assertIn("no message is kept for longer than 30d", longer)
+        replaced = self.dsmsg("retention --max-messages 999").stdout
+        self.assertRegex(replaced, r"all messages\) +- +999")
+        self.assertNotIn("longer than", replaced)
+
+    def test_a_taken_id_is_a_complaint(self):
+        self.dsmsg("send --to mail --id 12 a")
+        self.assertEqual(self.dsmsg("send --to mail --id 12 a").stderr, "")
+        other = self.dsmsg("send --to invoices --id 12 b")
+        self.assertIn("not stored: all recipients share their ids", other.stderr)
+        self.assertNotIn("on disk", other.stdout)
+
+
 class TokenTest(CommandTest):
     def test_a_narrow_token_is_not_troubled_by_what_it_may_not_ask(self):
         self.dsmsg("token add root --allow administer --out root")

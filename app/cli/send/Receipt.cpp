@@ -64,7 +64,7 @@ QString receiptInWords(const SendResult& result, const QString& recipient)
         words += filled(", to %1", recipient.isEmpty() ? u"all"_s : printable(recipient));
     if (result.expired)
         words += u", and removed since"_s;
-    else if (result.receipt)
+    else if (result.receipt && !result.differs)
         words +=
             filled(", on disk at %1 (term %2, index %3)", printable(result.receipt->durableOn.join(", "_L1)),
                    result.receipt->term, result.receipt->index);

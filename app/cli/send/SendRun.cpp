@@ -110,6 +110,9 @@ void SendRun::settled(quint64 number, const QString& recipient, const SendResult
         print(settings_.many ? "{\"line\":" + QByteArray::number(number) + ',' + json.mid(1) : json);
     } else if (result.outcome == SendOutcome::Acknowledged && !settings_.many) {
         print(receiptInWords(result, recipient));
+        if (result.differs)
+            complain(
+                u"not stored: all recipients share their ids. Choose another, such as invoice-12 for 12"_s);
     }
     const ExitCode code = exitCodeOf(result);
     const bool isUnsettled = code == ExitCode::Unreachable || code == ExitCode::Undecided || result.noAccess;
