@@ -172,6 +172,10 @@ int run(const CommandLine& line)
                 print(QStringLiteral("the hook %1 is removed").arg(printable(name)));
             else
                 print(inWords(QJsonDocument::fromJson(answer).object(), options->endpoints.constFirst()));
+            if (action == u"create" && !line.isSet("json"))
+                complain(filled(
+                    "retention spares waiting events once a worker has run, or after: dsmsg queue create %1",
+                    printable(QJsonDocument::fromJson(answer)[u"to"].toString())));
         });
     return action == u"create" ? code : withNearest(line, nouns::hook, name, code);
 }
