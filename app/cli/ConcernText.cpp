@@ -60,15 +60,16 @@ QStringList concernsInWords(const QList<NodeAnswer>& answers)
             addConcern(concerns, concern.toObject());
         if (const QString problem = answer.answered ? textAt(said, "problem") : answer.problem;
             !problem.isEmpty())
-            gaps.append(filled("%1 has not judged all of it: %2", answer.address(), problem));
+            gaps.append(filled("%1 has not checked everything: %2", answer.address(), problem));
     }
     if (!isLed)
-        gaps.prepend(u"no leader has judged the queues, endpoints, inboxes and bridges"_s);
+        gaps.prepend(u"no leader has checked the queues, endpoints, inboxes and bridges"_s);
     const bool isTroubled =
         std::ranges::any_of(concerns, [](const auto& one) { return textAt(one, "severity") != u"note"; });
-    QStringList lines{isTroubled       ? styled(u"the work needs attention:"_s, Style::Bad)
-                      : gaps.isEmpty() ? styled(u"nothing is wrong with the work"_s, Style::Good)
-                                       : u"whether the work is being done is not known:"_s};
+    QStringList lines{isTroubled ? styled(u"the work needs attention:"_s, Style::Bad)
+                      : gaps.isEmpty()
+                          ? styled(u"no problems with queues, webhooks or devices"_s, Style::Good)
+                          : u"there may be problems that are not known:"_s};
     for (qsizetype i = 0; i < concerns.size(); ++i)
         lines << linesOfConcern(concerns[i],
                                 textAt(concerns.value(i + 1), "kind") != textAt(concerns[i], "kind"));

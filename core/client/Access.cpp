@@ -45,7 +45,7 @@ Result<QByteArray> readSecret(const QByteArray& text)
 {
     const QByteArray line = text.split('\n').front().trimmed();
     if (line.size() < leastLength)
-        return unusable(QStringLiteral("there is no token; one begins with dsmsg_ and has %1 characters")
+        return unusable(QStringLiteral("this is not a token; one begins with dsmsg_ and has %1 characters")
                             .arg(tokenLength));
     return line;
 }

@@ -43,7 +43,7 @@ QString distrustInWords(const QSslError& error)
     case QSslError::SelfSignedCertificate:
     case QSslError::SelfSignedCertificateInChain:
         return QStringLiteral(
-            "its certificate is from an authority that this client does not know; give it the certificate of that authority (dsmsg --ca FILE)");
+            "its certificate is from an authority that this client does not know; give it the certificate of that authority (dsmsg: --ca FILE; a bridge: ca in its file)");
     default:
         return QStringLiteral("its certificate is not accepted: ") + error.errorString();
     }

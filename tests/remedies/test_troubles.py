@@ -51,7 +51,7 @@ TROUBLES = [
         ("refusing_hook", "DsmsgHookRefuses", '"builds" has refused 3', "The hook builds refuses"),
         ("dead_jobs", "DsmsgDeadMessages", '"mail" has 1 dead job', "Dead jobs in mail"),
         ("failing_jobs", OTHER, '"thumbs" fail', "The jobs of thumbs fail"),
-        ("no_worker", OTHER, 'no worker asks the queue "left"', "left has no workers"),
+        ("no_worker", OTHER, 'the queue "left" has no worker', "left has no workers"),
         ("growing_backlog", OTHER, '"rising" grows', "The backlog of rising grows"),
         ("old_jobs", "DsmsgJobsWaitLong", 'the oldest job of "slow"', "Jobs wait long in slow"),
         ("refused_devices", OTHER, "1 MQTT client is refused", "Devices are refused"),
@@ -228,7 +228,7 @@ class TroublesTest(ConcernsTest):
 
     def check_calm(self, window):
         await_that(lambda: not self.concerns(), lambda: str(list(self.concerns())))
-        self.assertIn("nothing is wrong with the work", run_dsmsg(self.watcher, "status").stdout)
+        self.assertIn("no problems with queues", run_dsmsg(self.watcher, "status").stdout)
         self.check_alerts([])
         calm = "The work is being done", "Nothing is wrong with"
         await_that(lambda: any(one in window.text() for one in calm), window.text)

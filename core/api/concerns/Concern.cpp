@@ -26,7 +26,7 @@ constexpr auto concernWords = std::to_array<Concern::Words>({
      "dsmsg queue NAME --dead says why; revive or purge them"},
     {"failing_jobs", "warning", "queue", "jobs of the queue {name} fail, in at least {attempt|attempts}",
      "dsmsg job NAME --state delayed shows the reasons"},
-    {"no_worker", "warning", "queue", "no worker asks the queue {name}, and {job waits|jobs wait}, the oldest for {time}",
+    {"no_worker", "warning", "queue", "the queue {name} has no worker, and {job waits|jobs wait}, the oldest for {time}",
      "start a worker, or pause the queue"},
     {"growing_backlog", "warning", "queue", "the backlog of {name} grows by {job|jobs} a minute",
      "start more workers"},

@@ -113,7 +113,7 @@ constexpr Field token[]{
     {3, "ticket_key", member<&Token::ticketKey>, binary, Nothing, V0_2},
     {4, "created", member<&Token::created>, plain, Nothing, V0_2},
     {5, "expires", member<&Token::ends>, plain, Nothing, V0_2},
-    {6, "allow", member<&Token::grants>, name, Both, V0_2, "rights, such as send:orders"},
+    {6, "allow", member<&Token::grants>, name, Both, V0_2, "rights, such as send:orders; for an MQTT user, such as publish:home/#"},
     {7, "id_space", member<&Token::idSpace>, orNull(name), Both, V1_0, "of the messages that it sends"},
     {8, "limits.rate", member<&Token::limits, &TokenLimits::rate>, tokenLimit, Both, V1_0, "requests and messages a second, on each node"},
     {9, "limits.connections", member<&Token::limits, &TokenLimits::connections>, tokenLimit, Both, V1_0, "on each node"},
