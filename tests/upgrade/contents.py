@@ -16,7 +16,7 @@ from nodes import ADMIN, Answer, Node
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "mqtt"))
 from wire import Device  # noqa: E402
 
-RELEASES = {"0.1": "2f69449", "0.2": "7ae21f2", "1.0": "e41e61df", "1.1": "5a34fe1f"}
+RELEASES = {"0.1": "2f69449", "0.2": "7ae21f2", "1.0": "e41e61df", "1.1": "65270eca"}
 TEAM = "the-token-of-a-team-in-the-upgrade-test"
 HOOK_SECRET = "the secret of the hook"
 LARGE = bytes(range(256)) * 400  # goes into an entry file
@@ -87,7 +87,8 @@ def fill_as_1_0(node: Node) -> None:
 
 
 def fill_as_1_1(node: Node) -> None:
-    node.do("POST /endpoints", {"name": "shop", "url": "https://shop.example/", "filters": ["sold"]})
+    endpoint = {"name": "shop", "url": "https://shop.example/", "filters": ["sold"]}
+    node.do("POST /endpoints", endpoint)
     node.do("POST /send", {"recipient": "sold", "payload": 12})
     user = {"name": "sensor", "password": "of the sensor", "allow": ["publish:sensors/#"]}
     node.do("POST /mqtt/users", {"users": [user]})
