@@ -147,6 +147,20 @@ private Q_SLOTS:
         QVERIFY(!page.more);
     }
 
+    void aPageSkipsNothingWhenARemovedRowIsJoinedWithKeptOnes()
+    {
+        QVERIFY(state_->apply(0, 600, 1).ok());
+        const std::array<Order, 1> orders{Removal{{{Seq(10), 1}}}};
+        const std::vector removal{makeEntry(601, 1, encodeBatch({}, makeMessage(1000).originalTs, orders))};
+        QVERIFY(StateMachine(state_->store()).apply(removal).ok());
+        PageQuery query;
+        query.after = Seq(9);
+        query.limit = 1;
+        QCOMPARE(state_->reader().page(query).value().messages.at(0).seq, Seq(11));
+        state_->settle(); // the reader still has the row of seq 10
+        QCOMPARE(state_->reader().page(query).value().messages.at(0).seq, Seq(11));
+    }
+
     void aRollbackTakesBackTheWorkItWouldHaveMade()
     {
         QVERIFY(state_->apply(0, 100, 1).ok());

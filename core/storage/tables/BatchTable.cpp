@@ -50,8 +50,9 @@ BatchTable::BatchTable(Database& database)
                                 " names <> x'00000000' FROM batch"
                                 " WHERE first_seq >= ? ORDER BY first_seq LIMIT ?"))
     , nextWithKept_(database,
-                    QLatin1String("SELECT first_seq FROM batch WHERE first_seq >= ? AND first_seq < ?"
-                                  " AND names <> x'00000000' ORDER BY first_seq LIMIT 1"))
+                    QLatin1String("SELECT first_seq FROM batch WHERE first_seq >="
+                                  " coalesce((SELECT max(first_seq) FROM batch WHERE first_seq <= ?), 0)"
+                                  " AND first_seq < ? AND names <> x'00000000' ORDER BY first_seq LIMIT 1"))
     , rows_(database,
             QLatin1String("SELECT first_seq, count, crc, names, segments FROM batch WHERE first_seq >="
                           " coalesce((SELECT max(first_seq) FROM batch WHERE first_seq <= ?), 0)"
@@ -195,7 +196,7 @@ Result<std::optional<Seq>> BatchTable::nextWithKept(Seq first, Seq end)
     auto found = nextWithKept_.first(qint64(toSql(first.value)), qint64(toSql(end.value)));
     if (!found)
         return found.error();
-    return *found ? std::optional(Seq(fromSql(nextWithKept_.integer(0)))) : std::nullopt;
+    return *found ? std::optional(std::max(first, Seq(fromSql(nextWithKept_.integer(0))))) : std::nullopt;
 }
 
 Result<std::optional<BatchBounds>> BatchTable::boundsContaining(Seq seq)

@@ -64,7 +64,8 @@ public:
     /// Bounds of the rows from the one that begins at `first` on, at most `limit`.
     Result<std::vector<BatchBounds>> boundsFrom(Seq first, std::size_t limit);
 
-    /// Where the first row of which something is kept begins, of those that begin in [first, end).
+    /// The first seq in [first, end) whose row keeps something. That row may begin before `first`, because
+    /// rows can be joined between two reads of the caller.
     Result<std::optional<Seq>> nextWithKept(Seq first, Seq end);
 
     /// Rows, CRC checked and without a gap, from the one that contains `seq` on, until `visit` returns false
