@@ -96,6 +96,17 @@ class SpaceTest(TeamsTest):
         self.assertEqual([one["payload"] for one in self.root.messages(recipient="second")],
                          ["one", "one", "two"])
 
+    def test_a_repeated_result_that_takes_a_job_sends_nothing_again(self) -> None:
+        self.root.send("stage", "stage-1")
+        [job] = self.root.ok("POST", "/queue/stage/take", {"wait": 10})["messages"]
+        request = {"results": [{"lease": job["lease"], "do": "done"}], "take": {},
+                   "send": [{"recipient": "next", "msg_id": "next-1"}]}
+        [first] = self.root.ok("POST", "/queue/stage/settle", request)["sent"]
+        self.root.send("stage", "stage-2")
+        repeat = self.root.ok("POST", "/queue/stage/settle", request)
+        self.assertEqual([one["msg_id"] for one in repeat["messages"]], ["stage-2"])
+        self.assertEqual(repeat["sent"], [first | {"duplicate": True}])
+
     def test_an_emptied_node_and_a_backup_get_a_state_with_gaps(self) -> None:
         self.root.ok("POST", RULES, {"recipient": "gaps", "forget_ids_after": 0})
         self.root.ok("PUT", "/queue/gaps", {"keep_done": 0})

@@ -311,6 +311,8 @@ void Queues::propose(const std::shared_ptr<Round>& round)
             continue;
         const std::vector<SentMessage>& sent = std::get<SettledJobs>(round->turn.replies[i].answer).sent;
         for (std::size_t k = 0; k < sent.size(); ++k) {
+            if (sent[k].duplicate) // the request is a repeat, and only its take is new
+                continue;
             settle->send[k].msgId = sent[k].msgId;
             add(settle->send[k]);
         }
@@ -378,6 +380,8 @@ void Queues::settled(const std::shared_ptr<Round>& round, const Result<const mes
         if (auto* result = std::get_if<SettledJobs>(&reply.answer)) {
             jobs += result->results.size();
             for (SentMessage& message : result->sent) {
+                if (message.duplicate) // propose() has left it out
+                    continue;
                 const messaging::AppliedMessage& applied = (*entry)->messages[sent++];
                 message.seq = applied.seq;
                 message.duplicate = applied.duplicate;
