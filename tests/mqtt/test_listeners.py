@@ -269,11 +269,12 @@ class ProxyTest(ListenerTest):
 
 
 class RequiredTlsTest(ListenerTest):
-    options = ("--tls", "required")
-
     def test_the_log_names_a_device_without_tls(self):
-        self.assertNotEqual(connect(self.dial(self.further)), 0)
-        self.await_logged("MQTT connection from 127.0.0.1: it has no TLS")
+        strict = self.enterContext(Node(self.folder, "strict", *TLS, "--tls", "required"))
+        strict.start()
+        await_that(lambda: " serves " in strict.logged(), strict.logged)
+        self.assertNotEqual(connect(self.dial(strict.port)), 0)
+        await_that(lambda: "from 127.0.0.1: it has no TLS" in strict.logged(), strict.logged)
 
 
 class RsaTest(ListenerTest):
