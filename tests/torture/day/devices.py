@@ -32,8 +32,16 @@ class Session:
             if self.client.socket() and self.client.loop(seconds) == paho.MQTT_ERR_SUCCESS:
                 return
         time.sleep(0.2)
+        self._keep_releases()
         with contextlib.suppress(OSError):
             self.client.connect("127.0.0.1", next(self._ports), keepalive=5)
+
+    def _keep_releases(self):
+        """At its second attempt to connect, Paho forgets that it has sent PUBREL. It would then
+        publish that message as a new one."""
+        for message in self.client._out_messages.values():
+            if message.state == paho.mqtt_ms_resend_pubrel:
+                message.state = paho.mqtt_ms_wait_for_pubcomp
 
     def _check_resumed(self, _client, _data, flags, code):
         if code == paho.CONNACK_ACCEPTED:
