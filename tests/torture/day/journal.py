@@ -74,11 +74,13 @@ def check_backup(backup, last, live):
     for seq in sorted(original.keys() & restored.keys()):
         if original[seq] != restored[seq]:
             scene.find(f"changed: seq {seq} of {backup} is {restored[seq]!r:.200}")
-    for number in range(max(last - BACKED_UP, 0), last):
-        backups.acknowledged(backup, number + 1)
-    for seq, message in restored.items():
-        if message["recipient"] == "journal":
-            scene.record("arrived", backups.name, backup, message["payload"]["number"], seq)
+    entries = {seq: message["payload"]["number"] for seq, message in restored.items()
+               if message["recipient"] == "journal"}
+    # Retention removes the oldest first, so none may lack after the first that is there.
+    for number in range(min(max(last - BACKED_UP, 0) + 1, *entries.values(), last + 1), last + 1):
+        backups.acknowledged(backup, number)
+    for seq, number in entries.items():
+        scene.record("arrived", backups.name, backup, number, seq)
 
 
 def back_up(interval):

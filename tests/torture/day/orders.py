@@ -6,6 +6,7 @@ import contextlib
 import http.client
 import itertools
 import json
+import logging
 import random
 import ssl
 import time
@@ -74,6 +75,9 @@ def work():
         order = json.loads(job.body()[0])
         return Draft({"order": order, "seq": job.seq}, f"shop/{job.key}/paid", key=job.key)
 
+    errors = logging.Handler(logging.ERROR)
+    errors.emit = lambda record: scene.find(f"the worker has logged: {record.getMessage()}")
+    logging.basicConfig(format="%(message)s", handlers=[logging.StreamHandler(), errors])
     scene.client("worker").work("orders", pay, jobs=4)
 
 
