@@ -109,7 +109,7 @@ private Q_SLOTS:
         const QString said = QString::fromLatin1(QTest::currentDataTag());
         FakeNode node(always(acknowledge(1)));
         const QString url = node.url().toString();
-        QCOMPARE(run(words("retention --yes --max-age") + QStringList{said}, {}, url).code, 0);
+        QCOMPARE(run(words("retention --json --yes --max-age") + QStringList{said}, {}, url).code, 0);
         QCOMPARE(QJsonDocument::fromJson(node.requests.last().body)
                      .object()
                      .value(QLatin1String("max_age"))

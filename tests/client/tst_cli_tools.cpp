@@ -349,7 +349,7 @@ private Q_SLOTS:
                 Terminal terminal(rule + more);
                 QCOMPARE(terminal.awaitEnd(), 0);
             }
-            QCOMPARE(leader.requests.size(), 2); // the present rule and the new one, but no preview
+            QCOMPARE(leader.requests.size(), 3); // the rules before and after the new one, but no preview
             QVERIFY(isSet());
         }
     }

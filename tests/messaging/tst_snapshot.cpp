@@ -64,6 +64,7 @@ private Q_SLOTS:
         };
         StateChunk chunk = sample();
         chunk.parts = {{std::string(laterFieldsMark), "1"}};
+        chunk.withTopics = true; // as in every upgraded cluster
         QVERIFY(isReadBy10(chunk, true) && !isReadBy10(chunk, false));
         QCOMPARE(decodeChunk(encodeChunk(chunk, true)).value(), chunk);
         chunk.rules.emplace_back().limits.lastValue = true;
