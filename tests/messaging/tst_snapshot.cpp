@@ -67,6 +67,11 @@ private Q_SLOTS:
         chunk.withTopics = true; // as in every upgraded cluster
         QVERIFY(isReadBy10(chunk, true) && !isReadBy10(chunk, false));
         QCOMPARE(decodeChunk(encodeChunk(chunk, true)).value(), chunk);
+        chunk.tokens.emplace_back().hook = Hook{"github", "secret"};
+        QVERIFY(isReadBy10(chunk, true));
+        chunk.tokens[0].hook->from = "gitlab";
+        QVERIFY(!isReadBy10(chunk, true));
+        chunk.tokens.clear();
         chunk.rules.emplace_back().limits.lastValue = true;
         QVERIFY(!isReadBy10(chunk, true));
     }

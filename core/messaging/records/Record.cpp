@@ -216,6 +216,8 @@ Need needOf(RecordView record)
                     need.add(needOf(*value));
                 else if constexpr (requires { Value::value_type::table; })
                     need.add(*value ? needOf(**value) : Need());
+                if constexpr (std::is_same_v<Value, std::optional<Hook>>)
+                    need.add(*value ? needOfHookFrom((*value)->from) : Need());
             },
             record[field]);
     }
