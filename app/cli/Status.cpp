@@ -85,7 +85,9 @@ void addMembers(std::deque<Row>& rows)
             if (!id.isEmpty() && shown.contains(id))
                 continue;
             const QUrl url(peer.key());
-            auto at = std::ranges::find(rows, url, &Row::url);
+            // Members keep http:// in their addresses when they speak TLS.
+            auto at =
+                std::ranges::find(rows, url.authority(), [](const Row& one) { return one.url.authority(); });
             if (at == rows.end()) {
                 rows.emplace_back(url);
                 at = std::prev(rows.end());

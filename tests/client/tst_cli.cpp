@@ -307,6 +307,17 @@ private Q_SLOTS:
         QCOMPARE(run(words("status --urls"), {}, url).out, url + QLatin1Char('\n'));
     }
 
+    void statusShowsANodeOnceWhateverItsScheme()
+    {
+        const QString dead = deadUrl().authority();
+        FakeNode n1(always(
+            answer(200, status("n1", "Leader", "\"n1\"")
+                            .replace("\"peer_status\":{}", "\"peer_status\":{\"https://" + dead.toUtf8() +
+                                                               "\":{\"id\":\"n2\"}}"))));
+        const Ran ran = run(words("status"), {}, n1.url().toString() + QLatin1String(",http://") + dead);
+        QVERIFY2(ran.out.contains(u"\nn2 ") && !ran.out.contains(u"\n- "), qPrintable(ran.out));
+    }
+
     void statusTellsWhichNodesAreUpgraded()
     {
         const auto running = [](const char* id, const QByteArray& version) {
