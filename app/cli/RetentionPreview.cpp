@@ -30,7 +30,7 @@ QStringList effectOf(const QJsonObject& preview)
     const auto messages = quint64(numberAt(removes, "messages"));
     if (messages == 0) {
         lines << (complete
-                      ? u"this rule removes nothing now; it spares open jobs and the last few seconds"_s
+                      ? u"this rule removes nothing now"_s
                       : u"the cluster keeps too many messages to count in time what this rule removes"_s);
     } else {
         lines << filled("this rule removes %1%2 messages now, %3 bytes, received from %4 to %5",

@@ -235,7 +235,7 @@ class LossTest(CommandTest):
         self.dsmsg("send --to mail --id 12 a")
         self.assertEqual(self.dsmsg("send --to mail --id 12 a").stderr, "")
         other = self.dsmsg("send --to invoices --id 12 b")
-        self.assertIn("not stored: all recipients share their ids", other.stderr)
+        self.assertIn("not stored: its id is taken", other.stderr)
         self.assertNotIn("on disk", other.stdout)
 
 

@@ -111,8 +111,7 @@ void SendRun::settled(quint64 number, const QString& recipient, const SendResult
     } else if (result.outcome == SendOutcome::Acknowledged && !settings_.many) {
         print(receiptInWords(result, recipient));
         if (result.differs)
-            complain(
-                u"not stored: all recipients share their ids. Choose another, such as invoice-12 for 12"_s);
+            complain(u"not stored: its id is taken. Choose another; all recipients share their ids"_s);
     }
     const ExitCode code = exitCodeOf(result);
     const bool isUnsettled = code == ExitCode::Unreachable || code == ExitCode::Undecided || result.noAccess;
