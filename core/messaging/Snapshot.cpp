@@ -255,14 +255,15 @@ bool hasOrderedLeaves(const StateChunk& chunk)
 
 /// Release 1.0 can read a chunk, also in a backup, unless the chunk has what only this release knows. To
 /// make a backup, it reads only the tokens and rules. It copies the rest unread.
-std::uint64_t versionOf(const StateChunk& chunk, bool isOnlyCopied)
+std::uint64_t versionOf(const StateChunk& chunk, bool forEarlierBackup)
 {
     const auto isLater = [](const auto& record) {
         return needOf(RecordView(record)).release > Release::V1_0;
     };
     const bool hasLaterFields =
-        isOnlyCopied ? std::ranges::any_of(chunk.tokens, isLater) || std::ranges::any_of(chunk.rules, isLater)
-                     : std::ranges::count(chunk.parts, laterFieldsMark, &StatePart::key) > 0;
+        forEarlierBackup
+            ? std::ranges::any_of(chunk.tokens, isLater) || std::ranges::any_of(chunk.rules, isLater)
+            : std::ranges::count(chunk.parts, laterFieldsMark, &StatePart::key) > 0;
     if (hasLaterFields || (!chunk.finished && chunk.namesRemovals()))
         return chunkVersion;
     return chunk.withTopics || std::ranges::any_of(chunk.parts, isAboutTopics) ? topicsChunkVersion
