@@ -108,7 +108,10 @@ Result<void> markLaterFields(Database& database)
     const auto there = database.hasTable(QStringLiteral("later_fields"));
     if (!there)
         return there.error();
-    return *there ? Result<void>() : runStatements(database, stateMigrations().back());
+    constexpr int layout = 13;
+    return *there
+               ? Result<void>()
+               : runStatements(database, *std::ranges::find(stateMigrations(), layout, &Migration::version));
 }
 
 // A row in marked_remnants means that remnants are not marked yet.
