@@ -8,7 +8,7 @@ namespace dsmsg::torture {
 
 namespace {
 
-constexpr std::chrono::seconds strikeTime{2};
+constexpr std::chrono::seconds strikeTime{2}; ///< how long a fault stays once it has had its effect
 
 } // namespace
 
@@ -37,11 +37,18 @@ void Mischief::strikeLeaders()
     const auto ordering = [this](const char* fault) {
         return [this, fault](int node) { return order(node, QLatin1String(fault), 60); };
     };
-    strikeLeader("leader killed", [this](int node) {
+    const auto awaitSuccessor = [this](int node) {
+        return test::await([&] {
+            const int leader = cluster_.leader();
+            return leader >= 0 && leader != node;
+        });
+    };
+    strikeLeader("leader killed", [&](int node) {
         takeDown(node);
-        return true;
+        return awaitSuccessor(node);
     });
-    strikeLeader("leader cut off", ordering(R"("kind":"partition")"));
+    strikeLeader("leader cut off",
+                 [&](int node) { return ordering(R"("kind":"partition")")(node) && awaitSuccessor(node); });
     strikeLeader("leader a day ahead", ordering(R"("kind":"clock_offset","value":86400)"));
     strikeLeader("leader's disk full", [&](int node) {
         const bool filled = node == 0 && disk_ != nullptr ? disk_->leave(0)
