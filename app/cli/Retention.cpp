@@ -235,8 +235,8 @@ QString rulesInWords(const QJsonObject& status)
     }
     const QString table = rulesTable(rules);
     return longest > general
-               ? filled("%1\nall rules apply together, so no message is kept for longer than %2", table,
-                        ageOrDash(general))
+               ? filled("%1\nall rules apply together, so an age above the %2 for all messages has no effect",
+                        table, ageOrDash(general))
                : table;
 }
 

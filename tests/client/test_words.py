@@ -226,10 +226,10 @@ class LossTest(CommandTest):
     def test_a_rule_shows_what_it_replaces_and_what_is_stricter(self):
         self.assertRegex(self.dsmsg("retention --max-age 30d").stdout, r"all messages\) +30d +- +-")
         longer = self.dsmsg("retention --recipient payments --max-age 365d").stdout
-        self.assertIn("no message is kept for longer than 30d", longer)
+        self.assertIn("an age above the 30d for all messages has no effect", longer)
         replaced = self.dsmsg("retention --max-messages 999").stdout
         self.assertRegex(replaced, r"all messages\) +- +999")
-        self.assertNotIn("longer than", replaced)
+        self.assertNotIn("no effect", replaced)
 
     def test_a_taken_id_is_a_complaint(self):
         self.dsmsg("send --to mail --id 12 a")
