@@ -19,7 +19,7 @@ add_library(dsmsg_cli STATIC
   queue/JobList.cpp queue/JobList.h queue/JobText.cpp queue/JobText.h queue/QueueText.cpp queue/QueueText.h queue/SettingOptions.cpp queue/SettingOptions.h
   ReaderWatch.h Recover.cpp Replies.cpp Replies.h Request.cpp Restore.cpp Retention.cpp RetentionPreview.cpp RetentionPreview.h Salvage.cpp Schedule.cpp Screen.cpp Screen.h
   Send.cpp send/Drafts.cpp send/Drafts.h send/HeaderOption.cpp send/HeaderOption.h send/ImportDrafts.cpp send/ImportDrafts.h send/LineReader.cpp send/LineReader.h send/QueueOptions.cpp send/QueueOptions.h send/Receipt.cpp send/Receipt.h send/SendRun.cpp send/SendRun.h send/Source.cpp send/Source.h send/TemplateDrafts.cpp send/TemplateDrafts.h send/TextInput.cpp send/TextInput.h
-  Soak.cpp Status.cpp StopSignal.cpp StopSignal.h NewDirectory.h Suggest.cpp Suggest.h Tail.cpp Texts.cpp Texts.h Time.cpp Token.cpp token/Restored.cpp token/Restored.h token/Rotate.cpp token/Rotate.h token/SecretFile.cpp token/SecretFile.h
+  Soak.cpp Status.cpp StatusTable.cpp StatusTable.h StopSignal.cpp StopSignal.h NewDirectory.h Suggest.cpp Suggest.h Tail.cpp Texts.cpp Texts.h Time.cpp Token.cpp token/Restored.cpp token/Restored.h token/Rotate.cpp token/Rotate.h token/SecretFile.cpp token/SecretFile.h
   token/TokenOptions.cpp token/TokenOptions.h TokenText.h UserCommand.cpp UserCommand.h Verify.cpp Warden.cpp Warden.h Watch.cpp When.cpp When.h Whoami.cpp
   words/Forms.cpp words/Forms.h words/Names.cpp words/Names.h words/Rephrase.cpp words/Rephrase.h
   Work.cpp work/WorkReport.cpp work/WorkReport.h work/WorkRun.cpp work/WorkRun.h
