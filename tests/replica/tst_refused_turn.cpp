@@ -99,6 +99,22 @@ private Q_SLOTS:
 
         QCOMPARE(node.take(2), Seqs{3});
     }
+
+    void aStopWhileTheDispatcherDecidesAnswersOnce()
+    {
+        QueueLeader node;
+        node.replica().submit({{1, {{}, "1", "s", "q", "{}", {}}}});
+        node.work();
+        TakeJobs request;
+        request.queue = "q";
+        std::vector<TakeJobs::Answer> answers;
+        node.replica().handle(request, [&](const TakeJobs::Answer& answer) { answers.push_back(answer); });
+        node.replica().endTurn();
+        node.replica().stop("the disk failed");
+        node.work();
+        QCOMPARE(answers.size(), std::size_t(1));
+        QCOMPARE(std::get<Error>(answers.front()).text, std::string("the disk failed"));
+    }
 };
 
 } // namespace dsmsg::replica

@@ -516,6 +516,7 @@ void Queues::leadershipLost()
 
 void Queues::stop(const std::string& why)
 {
+    ++epoch_; // the state may still answer for a turn whose requests are refused here
     refuseAll(why);
 }
 
