@@ -455,13 +455,12 @@ void ApplyWorker::fail(const Error& error)
 
 void ApplyWorker::close()
 {
-    scrubTimer_.stop();
-    recentTimer_.stop();
     backups_.close();
     applyPending();
     commit();
-    commitTimer_.stop();
-    retryTimer_.stop();
+    // The last work may have started timers, and another thread destroys them.
+    for (QTimer* timer : {&scrubTimer_, &recentTimer_, &commitTimer_, &retryTimer_})
+        timer->stop();
     staging_.reset();
     state_.reset();
     reader_.reset();

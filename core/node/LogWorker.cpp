@@ -185,11 +185,11 @@ void LogWorker::fail(const Error& error)
 
 void LogWorker::close()
 {
-    watchTimer_.stop();
-    maintainTimer_.stop();
-    scrubTimer_.stop();
     retryTimer_.stop();
     commitPending();
+    // The last write may have started timers, and another thread destroys them.
+    for (QTimer* timer : {&watchTimer_, &maintainTimer_, &scrubTimer_, &retryTimer_})
+        timer->stop();
     store_.reset();
 }
 
