@@ -211,8 +211,20 @@ bool Mischief::mayLoseData() const
     return (harmed + 1) * 2 < cluster_.size();
 }
 
+void Mischief::judgeEnd(int node)
+{
+    // Release 1.0 can crash when its disk fails during a request to a queue.
+    if (health(node).mayFail && !options_.older.isEmpty() && !health(node).isUpgraded)
+        ++counts_[QStringLiteral("older node ended")];
+    else if (!health(node).damaged)
+        find(QStringLiteral("%1 ended by itself: ...%2")
+                 .arg(nameOf(node), QString::fromUtf8(cluster_.process(node).log().right(1000).trimmed())));
+}
+
 void Mischief::takeDown(int node)
 {
+    if (!health(node).down && !cluster_.process(node).running())
+        judgeEnd(node);
     cluster_.kill(node);
     watch_.forget(cluster_.url(node));
     health(node).down = true;
@@ -233,9 +245,7 @@ void Mischief::lookAt(int node)
     if (health(node).down || process.paused())
         return;
     if (!process.running()) {
-        if (!health(node).damaged)
-            find(QStringLiteral("%1 ended by itself: ...%2")
-                     .arg(nameOf(node), QString::fromUtf8(process.log().right(300).trimmed())));
+        takeDown(node);
         return repair(node);
     }
     const auto status = cluster_.client(node).status(orderPatience);

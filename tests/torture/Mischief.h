@@ -77,6 +77,7 @@ private:
         bool damaged = false;             ///< bytes of its databases were changed
         bool wasDamaged = false;          ///< same, at any time: it may have set data aside
         bool lacksData = false;           ///< wiped, not yet caught up
+        bool isUpgraded = false;          ///< upgrade() has given it the program under test
         std::optional<quint64> wholeFrom; ///< the seq that it must have applied to lack nothing
     };
 
@@ -101,6 +102,7 @@ private:
 
     bool order(int node, const QString& fault, double seconds);
     void orderSomewhere(const QString& name, const std::function<QString()>& fault);
+    void judgeEnd(int node); ///< of a node that nobody has stopped
     void takeDown(int node);
     void bringUp(int node);
     void restart(int node);
