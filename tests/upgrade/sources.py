@@ -24,11 +24,13 @@ class Source:
         self.events: list[str] = []
         self.received: list[str] = []
         self._stops = threading.Event()
+        self._published = threading.Semaphore(0)
         subscribed = threading.Event()
         self._device = paho.Client(f"device-{node.name}", clean_session=False)
         self._device.username_pw_set("device", ADMIN)
         self._device.reconnect_delay_set(1, 1)
         self._device.on_message = lambda _, __, got: self.received.append(got.payload.decode())
+        self._device.on_publish = lambda *_: self._published.release()
         self._device.on_subscribe = lambda *_: subscribed.set()
         self._device.connect("127.0.0.1", node.port)
         self._device.subscribe("devices/#", qos=2)
@@ -42,6 +44,8 @@ class Source:
             await_that(lambda: deliver_event(self.node, event).status == 200)
             self._device.publish(f"devices/{self.node.name}", event, qos=2)
             self.events.append(event)
+            # While Paho 1.6 reconnects, it sends a new message before those that it has held.
+            await_that(lambda: self._published.acquire(timeout=1), f"{event} is not acknowledged")
             if self._stops.wait(0.2):
                 return
 
