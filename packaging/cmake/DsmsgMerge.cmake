@@ -39,7 +39,7 @@ function(dsmsg_add_units target batch)
     get_source_file_property(is_cold ${source} DSMSG_COLD)
     if(generated OR apart)
       continue()
-    elseif(is_cold AND dsmsg_cold_options)
+    elseif(is_cold) # in every preset, so that names which clash in one build clash in all
       list(APPEND cold ${source})
     else()
       list(APPEND unit ${source})
