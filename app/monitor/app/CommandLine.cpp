@@ -19,6 +19,17 @@ QString words(const char* text)
     return QString::fromUtf8(text);
 }
 
+const QStringList& pageNames()
+{
+    static const QStringList names{
+        QStringLiteral("overview"), QStringLiteral("queues"),   QStringLiteral("webhooks"),
+        QStringLiteral("messages"), QStringLiteral("topics"),   QStringLiteral("publish"),
+        QStringLiteral("nodes"),    QStringLiteral("raft"),     QStringLiteral("timeline"),
+        QStringLiteral("clocks"),   QStringLiteral("ordering"), QStringLiteral("faults"),
+        QStringLiteral("access"),   QStringLiteral("storage"),  QStringLiteral("settings")};
+    return names;
+}
+
 void describe(QCommandLineParser& parser)
 {
     parser.setApplicationDescription(words(
@@ -49,10 +60,7 @@ void describe(QCommandLineParser& parser)
         words("The nodes of --connect, all on 127.0.0.1, exist to be tried out: offer the example and the "
               "tour, and break them without a question. ./run.sh sets it."),
         "");
-    add("page",
-        words(
-            "Open this page: overview, queues, messages, topics, publish, nodes, raft, timeline, clocks, ordering, faults, access, storage, settings."),
-        "name");
+    add("page", words("Open this page: %1.").arg(pageNames().join(QStringLiteral(", "))), "name");
     add("theme", words("light, dark, contrast or system, for this run."), "name");
     add("language", words("en or de, for this run."), "code");
     add("text-size", words("Size of the text in percent, 85 to 150, for this run."), "n");
@@ -68,17 +76,6 @@ void describe(QCommandLineParser& parser)
     add("record",
         words("Write pictures of the fault lab while it breaks a cluster into this directory and end."),
         "dir");
-}
-
-const QStringList& pageNames()
-{
-    static const QStringList names{
-        QStringLiteral("overview"), QStringLiteral("queues"),   QStringLiteral("webhooks"),
-        QStringLiteral("messages"), QStringLiteral("topics"),   QStringLiteral("publish"),
-        QStringLiteral("nodes"),    QStringLiteral("raft"),     QStringLiteral("timeline"),
-        QStringLiteral("clocks"),   QStringLiteral("ordering"), QStringLiteral("faults"),
-        QStringLiteral("access"),   QStringLiteral("storage"),  QStringLiteral("settings")};
-    return names;
 }
 
 /// "" or what is wrong with the option's value.
