@@ -184,7 +184,7 @@ monitor() {
     display=$!
     local deadline=$((SECONDS + 20))
     while [ ! -S /tmp/.X11-unix/X77 ] && [ "$SECONDS" -lt "$deadline" ]; do sleep 0.1; done
-    for page in overview raft messages publish timeline clocks ordering faults nodes queues access settings; do
+    for page in overview queues webhooks messages topics publish nodes raft timeline clocks ordering faults access storage settings; do
         must "the monitor shows $page without a word" shows_page "$page"
     done
     kill "$display"
