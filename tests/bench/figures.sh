@@ -60,12 +60,13 @@ measure "TLS" "$bench/tls.sh" --rounds 3 --seconds 3 --programs "$programs"
 measure "Beside NATS and RabbitMQ" "$bench/table.sh" "${nats[@]}" "${rabbitmq[@]}"
 measure "Endpoints" "$bench/endpoints.py" "$programs" --rate 50
 measure "MQTT" "$bench/mqtt.sh" --rounds 1 "${rabbitmq[@]}"
+measure "Devices" env DSMSG_PROGRAMS="$programs" "$DSMSG_ROOT/build/release/python/python3" -B "$bench/devices.py"
 measure "Clients" "$bench/clients.py" "$programs" --rounds 1
 measure "Bridges" "$bench/bridges.py" "$programs" "${nats[@]}"
-measure "Celery" "$bench/celery.sh" --programs "$programs" "${rabbitmq[@]}"
+measure "Celery" "$bench/celery.sh" --tasks 2000 --programs "$programs" "${rabbitmq[@]}"
 measure "Into Kafka" "$bench/into_kafka.py" "$programs"
 measure "A new leader" "$programs/suites_cluster" kills
 measure "A follower catches up" "$bench/catch_up.sh" --programs "$programs"
-measure "Space under a rule" "$bench/years.py" "$programs" rule --millions 4
-measure "Space of a queue" "$bench/years.py" "$programs" queue --millions 3 --no-purge
+measure "Space under a rule" "$bench/years.py" "$programs" rule --millions 4 --no-purge
+measure "Space of a queue, and a purge" "$bench/years.py" "$programs" queue --millions 3
 [ "${#failed[@]}" -eq 0 ] || (IFS=, && fail "these measurements failed: ${failed[*]}")
