@@ -115,8 +115,8 @@ void TestSecured::questionsNeedFewRights()
 {
     QVERIFY(startClosed());
     QVERIFY(allow("send:prices,as:reply.*,read:reply.*"));
-    const QStringList ask = words("request --to prices --id q apples --timeout 0.5");
-    QCOMPARE(as("shop.token", ask).exitCode, 3);
+    const QStringList ask = words("request --to prices --id q apples");
+    QCOMPARE(as("shop.token", ask + words("--timeout 0.5")).exitCode, 3);
     QVERIFY(as("admin.token", words("token create prices --allow consume:prices,send:reply.* --out") +
                                   QStringList{file("prices.token")})
                 .ok());
