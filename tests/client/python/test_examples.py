@@ -90,7 +90,8 @@ class TestExamples(ClusterTest):
 
         def done():  # a killed worker may have printed "done" without settling the job
             # Threads that print at the same moment may share a line.
-            return list(dict.fromkeys(re.findall(r"[a-z]+: \d+ is done", log.read_text())))
+            lines = re.findall(r"(?:anna|ben|cleo): \d+ is done", log.read_text())
+            return list(dict.fromkeys(lines))
 
         with open(log, "a") as output:
             workers = [
