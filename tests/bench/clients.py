@@ -50,7 +50,8 @@ def output_of(*command: object) -> bytes:
 
 
 def fill(client: Client, queue: str, count: float) -> None:
-    client.queue(queue).configure(attempts=1)  # creates the queue, so that no take sorts a backlog
+    # Creates the queue, so that no take sorts a backlog. A last attempt is never taken in advance.
+    client.queue(queue).configure(attempts=2)
     for _ in range(0, int(count), 1000):
         client.send_many([Draft("x" * PAYLOAD_BYTES, queue)] * 1000)
 

@@ -34,11 +34,14 @@ def threads() -> None:
             client.send(payload, name)
             next(messages)
 
+    def handle(_: dsmsg.Message) -> None:
+        next(messages)
+
     with ThreadPoolExecutor(at_once) as pool, dsmsg.Client() as client:
         if task == "send":
             loads = [pool.submit(send) for _ in range(at_once)]
         else:
-            loads = [pool.submit(client.work, name, lambda _: next(messages), jobs=at_once)]
+            loads = [pool.submit(client.work, name, handle, jobs=at_once)]
         measure()
         client.stop()
         for load in loads:
