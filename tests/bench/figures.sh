@@ -11,7 +11,7 @@ usage() {
     cat <<END
 usage: tests/bench/figures.sh --nats-server FILE [--rabbitmq-server FILE]
 
-Runs the measurements of this folder one after the other, in 50 minutes on two cores. Keep the machine idle meanwhile.
+Runs the measurements of this folder one after the other, in 45 minutes on two cores. Keep the machine idle meanwhile.
 
   --nats-server FILE      NATS 2.15 or later
   --rabbitmq-server FILE  measure this instead of Debian's
