@@ -19,7 +19,7 @@ usage: ./test.sh [--dev] [--all | NAME...] [--since COMMIT] [--share K/N] [--ci]
        ./test.sh --full [STAGE...]
 
 Installs what is missing (Debian, Ubuntu), builds what the suites need, and runs them. Ends with a list of what was skipped and
-why. Without arguments it runs the quick suites (tests/suites.toml): on two cores, 15 minutes the first time and 3 afterwards.
+why. Without arguments it runs the quick suites (tests/suites.toml): on two cores, 25 minutes the first time and 4 afterwards.
 
   NAME      these suites instead: a suite, a folder of tests/, or a pattern such as 'mqtt_*'
   --dev     in the build for daily work, which is quick to make and not optimised: ./test.sh --dev raft
@@ -112,7 +112,7 @@ fi
 roles=(build run test)
 [ "$preset$full${choice[*]}${more[*]}" = release--quick ] || roles+=(clang)
 if [ -n "$list" ]; then exec 3>&1 1>&2; fi
-[ -d "build/$preset/bin" ] || say "The first run compiles dsmsg. On two cores that takes up to a quarter of an hour."
+[ -d "build/$preset/bin" ] || say "The first run compiles dsmsg. On two cores that takes about 20 minutes."
 stage "Packages" install_packages "${roles[@]}"
 [ -z "$all" ] || [ -n "$list" ] || stage "Celery, Django and Kafka" install_outside_programs || warn "The suites that need what is missing will be skipped."
 stage "Configure" configure "$preset" || fail "the configuration failed; the message is above."
