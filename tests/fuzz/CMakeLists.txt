@@ -23,8 +23,8 @@ if(NOT DSMSG_FUZZ)
 
   # Sanitizer builds have sanitizers in other places; one run of the fuzzers a machine is enough.
   if(NOT DSMSG_SANITIZE)
-    # The first run compiles the fuzzers.
-    dsmsg_suite(fuzz_smoke COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/run.sh --seconds 3 TIMEOUT 360 LABELS fuzz)
+    # The first run compiles the fuzzers. It gets only idle processor time, so it may last as long as all other tests.
+    dsmsg_suite(fuzz_smoke COMMAND nice ${CMAKE_CURRENT_SOURCE_DIR}/run.sh --seconds 3 TIMEOUT 1440 LABELS fuzz)
     dsmsg_busy_tests(fuzz_smoke)
   endif()
   return()
