@@ -39,11 +39,14 @@ class MovingTest(MqttTest):
         writer.publish("news", "1")
         reader.message()
         writer.write(b"".join(writer.publish_packet("flow", "1", 1) for _ in range(5000)))
-        self.cluster.nodes[old].process.terminate()
+        node = self.cluster.nodes[old]
+        node.process.terminate()
         kinds = []
         with contextlib.suppress(ConnectionError):
             while True:
                 kinds.append(writer.read()[0] >> 4)
+        node.process.wait(wire.PATIENCE)  # the reader's session may be saved after the writer's end
+        node.terminate()
         self.cluster.restart(old)
         self.assertEqual(kinds, [wire.PUBACK] * len(self.stored("flow")) + [wire.DISCONNECT])
         self.device(new).publish("news", "end")
