@@ -23,7 +23,7 @@ why. Without arguments it runs the quick suites (tests/suites.toml): on two core
 
   NAME      these suites instead: a suite, a folder of tests/, or a pattern such as 'mqtt_*'
   --dev     in the build for daily work, which is quick to make and not optimised: ./test.sh --dev raft
-  --all     every suite; 40 minutes after the build. Also fetches Celery, Django and Kafka, into build/
+  --all     every suite; 50 minutes after the build. Also fetches Celery, Django and Kafka, into build/
   --since COMMIT  also the suites of the folders that have changed since then
   --share K/N     also the Kth of N shares of all suites
   --ci      a skip for a missing program fails; a suite that fails is repeated alone, and listed as flaky if it passes then
