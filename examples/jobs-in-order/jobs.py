@@ -26,10 +26,15 @@ def add(customer: str, steps: list[str]) -> None:
     client.send_many([dsmsg.Draft(step, QUEUE, key=customer) for step in steps])
 
 
+def say(line: str) -> None:
+    """With its end in one write, so that lines of several threads do not mix."""
+    print(line + "\n", end="", flush=True)
+
+
 def carry_out(job: dsmsg.Message) -> None:
-    print(f"{job.key}: {job.payload} begins", flush=True)
+    say(f"{job.key}: {job.payload} begins")
     time.sleep(0.2)  # the work; it may be done twice if this program dies in the middle
-    print(f"{job.key}: {job.payload} is done", flush=True)
+    say(f"{job.key}: {job.payload} is done")
 
 
 if __name__ == "__main__":
