@@ -89,7 +89,7 @@ class TestExamples(ClusterTest):
         log = self.cluster.folder / "jobs.log"
 
         def done():  # a killed worker may have printed "done" without settling the job
-            lines = re.findall(r"(?m)^\w+: \d+ is done$", log.read_text())
+            lines = re.findall(r"(?m)^(?:anna|ben|cleo): \d+ is done$", log.read_text())
             return list(dict.fromkeys(lines))
 
         with open(log, "a") as output:
