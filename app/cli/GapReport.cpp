@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "app/cli/Console.h"
+#include "app/cli/Texts.h"
 
 namespace dsmsg::cli {
 

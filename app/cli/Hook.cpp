@@ -9,6 +9,7 @@
 #include "app/cli/Hook.h"
 #include "app/cli/HookList.h"
 #include "app/cli/OneRequest.h"
+#include "app/cli/Texts.h"
 #include "app/cli/When.h"
 #include "app/cli/words/Names.h"
 #include "app/program/WebhookSecrets.h"

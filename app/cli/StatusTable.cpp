@@ -7,6 +7,7 @@
 
 #include "app/cli/BridgeText.h"
 #include "app/cli/ConcernText.h"
+#include "app/cli/Members.h"
 #include "app/cli/Texts.h"
 
 namespace dsmsg::cli {

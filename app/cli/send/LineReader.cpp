@@ -10,6 +10,8 @@
 
 #include <QSocketNotifier>
 
+#include "app/cli/Texts.h"
+
 namespace dsmsg::cli {
 
 namespace {

@@ -5,6 +5,7 @@
 #include "core/api/hooks/Delivery.h"
 #include "core/api/json/OutcomeJson.h"
 #include "core/api/routes/Handlers.h"
+#include "core/base/Json.h"
 #include "core/messaging/Payload.h"
 #include "core/signing/Addresses.h"
 #include "core/signing/Crypto.h"

@@ -4,6 +4,8 @@
 // that have arrived, each once and in its place among the stored ones.
 #pragma once
 
+#include <memory>
+
 #include "core/base/LogThrottle.h"
 #include "core/messaging/topics/FilterTree.h"
 #include "core/node/UnstoredInbox.h"
