@@ -97,10 +97,10 @@ void BatchWrites::count(Group& group, const replica::SendResult& result)
 
 void BatchWrites::finishIfComplete(std::uint64_t number)
 {
-    if (groups_.find(number)->missing == 0) {
-        const auto group = groups_.take(number);
+    if (groups_.find(number)->missing != 0)
+        return;
+    if (const auto group = groups_.take(number))
         sink_.answer(group->to, answerTo(*group));
-    }
 }
 
 Response BatchWrites::answerTo(const Group& group)
