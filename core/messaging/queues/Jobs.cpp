@@ -200,7 +200,8 @@ Job readJob(CborReader& reader, Seq from)
     const std::uint64_t state = reader.unsignedInteger();
     if (state > static_cast<std::uint64_t>(all ? JobState::Cancelled : JobState::Dead) || job.seq < from)
         reader.fail();
-    job.state = static_cast<JobState>(state);
+    else
+        job.state = static_cast<JobState>(state);
     job.attempts = readCounter(reader);
     job.lease = reader.unsignedInteger();
     job.key = reader.unsignedInteger();
@@ -212,7 +213,8 @@ Job readJob(CborReader& reader, Seq from)
         const std::uint64_t suspicion = reader.unsignedInteger();
         if (suspicion > static_cast<std::uint64_t>(Suspicion::Apart))
             reader.fail();
-        job.suspicion = static_cast<Suspicion>(suspicion);
+        else
+            job.suspicion = static_cast<Suspicion>(suspicion);
         job.due = readMoment(reader);
     }
     std::uint64_t flags = length == Later ? reader.unsignedInteger() : 0;
