@@ -61,8 +61,9 @@ LogIndex LogGauge::within(const Mark& from, const Mark& to, const Keep& keep) co
 {
     const std::uint64_t spare =
         marks_.back().bytes - from.bytes - std::min(keep.bytes, marks_.back().bytes - from.bytes);
-    return from.index +
-           std::min(spare / ((to.bytes - from.bytes) / (to.index - from.index) + 1), to.index - from.index);
+    const std::uint64_t span = to.index - from.index;
+    // NOLINTNEXTLINE(clang-analyzer-core.DivideZero): no two marks have the same index
+    return from.index + std::min(spare / ((to.bytes - from.bytes) / span + 1), span);
 }
 
 std::optional<LogIndex> LogGauge::target(const Keep& keep) const
