@@ -19,6 +19,7 @@
 #include "app/monitor/screenshots/Recording.h"
 #include "app/monitor/screenshots/Screenshots.h"
 #include "app/program/LogWriter.h"
+#include "app/program/Printable.h"
 #include "app/program/Process.h"
 
 namespace {
@@ -41,7 +42,7 @@ void complain(const QString& text)
 /// Embedded nodes and the window also log warnings; neither may block on a stalled reader of stderr.
 void whileRunning(QtMsgType type, const QMessageLogContext& context, const QString& text)
 {
-    complain(qFormatLogMessage(type, context, text) + QLatin1Char('\n'));
+    complain(qFormatLogMessage(type, context, dsmsg::app::printable(text)) + QLatin1Char('\n'));
     if (type == QtFatalMsg) // Qt aborts next
         dsmsg::app::standardLog().flush(dsmsg::app::lastWordsMax);
 }

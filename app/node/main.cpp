@@ -21,6 +21,7 @@
 #include "app/node/StartObstacles.h"
 #include "app/program/LogWriter.h"
 #include "app/program/Logging.h"
+#include "app/program/Printable.h"
 #include "app/program/Process.h"
 #include "app/program/Signals.h"
 #include "core/net/Urls.h"
@@ -50,7 +51,8 @@ int complain(const std::string& what, ExitCode code)
 {
     std::istringstream lines(what);
     for (std::string line; std::getline(lines, line);)
-        dsmsg::app::standardLog().write(QByteArray::fromStdString("dsmsg-node: " + line + "\n"));
+        dsmsg::app::standardLog().write(
+            "dsmsg-node: " + dsmsg::app::printable(QString::fromStdString(line)).toUtf8() + '\n');
     return code;
 }
 

@@ -7,6 +7,7 @@
 #include <QLoggingCategory>
 
 #include "app/program/LogWriter.h"
+#include "app/program/Printable.h"
 
 namespace dsmsg::app {
 
@@ -39,7 +40,7 @@ QString now()
 QByteArray textLine(QtMsgType type, const char* category, const QString& text)
 {
     return QStringLiteral("%1 %2 %3: %4\n")
-        .arg(now(), QLatin1String(nameOf(type)), QLatin1String(category), text)
+        .arg(now(), QLatin1String(nameOf(type)), QLatin1String(category), printable(text))
         .toUtf8();
 }
 
@@ -50,7 +51,8 @@ QByteArray jsonLine(QtMsgType type, const char* category, const QString& text)
                              {QStringLiteral("node"), nodeId},
                              {QStringLiteral("category"), QLatin1String(category)},
                              {QStringLiteral("message"), text}};
-    return QJsonDocument(object).toJson(QJsonDocument::Compact) + '\n';
+    // JSON leaves U+0085 and U+2028 as they are, at which some readers split lines. Their escapes are JSON's.
+    return printable(QString::fromUtf8(QJsonDocument(object).toJson(QJsonDocument::Compact))).toUtf8() + '\n';
 }
 
 using Format = QByteArray (*)(QtMsgType type, const char* category, const QString& text);

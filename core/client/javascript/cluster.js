@@ -111,9 +111,12 @@ export class Cluster {
         this.report(sentence);
     }
 
-    /** Reports a problem that the program need not act on. Control characters of messages do not reach a terminal. */
+    /**
+     * Reports a problem that the program need not act on. Control characters of messages do not reach a terminal, and further
+     * lines are indented, so that none passes for an entry of the log.
+     */
     report(sentence) {
-        const printable = sentence.replace(/[^\P{Cc}\n\t]/gu, "\ufffd");
+        const printable = sentence.replace(/[^\P{Cc}\n\t]|[\u2028\u2029]/gu, "\ufffd").replaceAll("\n", "\n    ");
         const tell = async () => (this.#options.onProblem ?? console.warn)(printable);
         tell().catch((error) => console.warn(printable, error));
     }

@@ -2,10 +2,23 @@
 """The exceptions of calls and of handlers, and the log."""
 
 import logging
+import re
 from datetime import datetime, timedelta
 from typing import Any
 
+_CONTROL = re.compile("[\x00-\x1f\x7f-\x9f\u2028\u2029]")
+
+
+def _keep_on_one_line(record: logging.LogRecord) -> bool:
+    """Escapes control characters, so that an id or a reason cannot forge a line of the log."""
+    text = record.getMessage()
+    if _CONTROL.search(text):
+        record.msg, record.args = _CONTROL.sub(lambda found: repr(found[0])[1:-1], text), ()
+    return True
+
+
 logger = logging.getLogger("dsmsg")
+logger.addFilter(_keep_on_one_line)
 
 
 class Error(Exception):
