@@ -310,7 +310,7 @@ std::string helpText()
            "  dsmsg-node --id n3 --port 8002 --peers http://127.0.0.1:8000,http://127.0.0.1:8001 --replication-mode sync_quorum\n"
            "\nExit codes: 0 stopped on request, 1 could not start, 2 wrong usage, 3 storage failed while running.\n"
            "\nSignals:\n"
-           "  SIGTERM, SIGINT, SIGQUIT  hand over the leadership, answer the writes in flight, and end; a second one skips the hand-over\n"
+           "  SIGTERM, SIGINT, SIGQUIT  hand over the leadership, answer the requests that were read, and end; a second one ends at once\n"
            "  SIGHUP                    the same in a terminal; otherwise ignored\n"
            "  SIGTSTP, SIGSTOP          pause until SIGCONT; the other nodes elect a leader\n"
            "  SIGABRT, SIGKILL          end at once; nothing acknowledged by a quorum is lost\n"

@@ -141,17 +141,22 @@ int serve(QCoreApplication& application, const dsmsg::app::NodeSettings& setting
                              QCoreApplication::quit();
                      });
     dsmsg::app::ServiceManager manager(**server);
+    bool isFinishing = false;
+    const auto finishRequests = [&] {
+        if (!std::exchange(isFinishing, true))
+            (*server)->finishRequests(&QCoreApplication::quit);
+    };
     QSocketNotifier stopper(stopSignals, QSocketNotifier::Read);
     QObject::connect(&stopper, &QSocketNotifier::activated, &application, [&] {
         startOver = false;
         if (std::exchange(handingOver, true))
-            return QCoreApplication::quit(); // second signal: skip the hand-over
+            return QCoreApplication::quit(); // second signal: skip the hand-over and the last answers
         char byte = 0;
         [[maybe_unused]] const ssize_t taken = ::read(stopSignals, &byte, 1);
         manager.stopping();
         (*server)->drain([&] {
-            QTimer::singleShot(handOverMax, &application, &QCoreApplication::quit);
-            (*server)->handOver(&QCoreApplication::quit);
+            QTimer::singleShot(handOverMax, &application, finishRequests);
+            (*server)->handOver(finishRequests);
         });
     });
 

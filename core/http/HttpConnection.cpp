@@ -150,9 +150,11 @@ void HttpConnection::enter()
 /// Takes the complete request, and returns the number under which it is answered.
 std::uint64_t HttpConnection::takeRequest()
 {
-    const bool last = !framer_.keepAlive();
+    Framing framing = framingOfRequest();
+    framing.keepAlive = framing.keepAlive && !isStopping_;
+    const bool last = !framing.keepAlive;
     upgrading_ = framer_.asksForWebSocket();
-    const std::uint64_t number = open(framingOfRequest());
+    const std::uint64_t number = open(std::move(framing));
     if (last)
         state_ = State::Finishing;
     return number;
@@ -165,6 +167,7 @@ void HttpConnection::carryOut()
     exchanges_.back().cost = front::FairAdmission::costOf(body.size());
     exchanges_.back().since = clockNow();
     exchanges_.back().party = party_;
+    exchanges_.back().isDispensable = framer_.head().starts_with("GET ");
     owner_.requested(*this, number, framer_.head(), body);
     framer_.next(input_);
 }

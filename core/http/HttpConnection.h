@@ -73,6 +73,14 @@ public:
     void enter() override;
     /// Ends what has lasted too long.
     void expire(Now now);
+    /// The node stops: the next request is the last one.
+    void beginStop();
+    /// Reads no further request. A request that only reads or waits is answered with `refusal`.
+    void endRequests(const Response& refusal);
+    /// Answers all requests that are left.
+    void refuseAll(const Response& refusal);
+    /// A request has been read, or a part of one, and the client does not have the answer yet.
+    bool owesAnswer() const;
     /// Closes now, whatever is pending.
     void abort() override;
     /// The same for the end of the node: a stream whose client has everything ends as if by itself.
@@ -108,6 +116,7 @@ private:
         std::size_t cost = 0;                   ///< see FairAdmission; 0 once it is answered
         Now since{};                            ///< when it was admitted
         front::FairAdmission::Party party{};
+        bool isDispensable = false; ///< it only reads, or waits for an event
     };
     enum class State : std::uint8_t
     {
@@ -135,6 +144,7 @@ private:
     void noteHeadProgress();
     std::uint64_t open(Framing framing);
     void refuse(const Refusal& refusal);
+    void refuseIf(const Response& refusal, bool (*applies)(const Exchange&));
     void writeReady();
     bool writeFirst();
     void writeOn();
@@ -173,6 +183,7 @@ private:
     std::size_t heldBytes_ = 0; ///< of answers that wait for the ones before them, or to be written
     bool paused_ = false;       ///< full() stopped the reading
     bool refused_ = false;      ///< the client may still be sending what nobody will read
+    bool isStopping_ = false;
     bool resting_ = false;
     bool held_ = false;
     bool resumePosted_ = false;

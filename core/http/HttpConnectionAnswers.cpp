@@ -51,6 +51,7 @@ void HttpConnection::idles(std::uint64_t number)
     if (number < firstNumber_ || number - firstNumber_ >= exchanges_.size())
         return;
     Exchange& exchange = exchanges_[number - firstNumber_];
+    exchange.isDispensable = true;
     owner_.admission().drop(exchange.party, std::exchange(exchange.cost, 0));
 }
 
@@ -132,7 +133,7 @@ void HttpConnection::finishIfDone()
 {
     if (state_ != State::Finishing || !exchanges_.empty() || !body_.empty() || unsent() != 0)
         return;
-    if (refused_ || stream_)
+    if (refused_ || stream_ || isStopping_)
         return linger();
     socket_->close();
 }

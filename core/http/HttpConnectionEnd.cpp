@@ -82,6 +82,53 @@ void HttpConnection::dropInput()
     socket_->dropInput();
 }
 
+void HttpConnection::beginStop()
+{
+    if (state_ == State::Open)
+        readable();
+    isStopping_ = true;
+}
+
+void HttpConnection::endRequests(const Response& refusal)
+{
+    if (streams())
+        held_ = true;
+    if (state_ == State::Open)
+        readable();
+    if (state_ == State::Open && input_.empty()) {
+        state_ = State::Finishing;
+        if (!exchanges_.empty())
+            exchanges_.back().framing.keepAlive = false;
+        finishIfDone();
+    }
+    refuseIf(refusal, [](const Exchange& exchange) { return exchange.isDispensable; });
+}
+
+void HttpConnection::refuseAll(const Response& refusal)
+{
+    if (std::exchange(awaitsTurn_, std::nullopt)) {
+        takeRequest();
+        framer_.next(input_);
+    }
+    refuseIf(refusal, [](const Exchange&) { return true; });
+}
+
+/// An answer may remove the exchanges up to its own.
+void HttpConnection::refuseIf(const Response& refusal, bool (*applies)(const Exchange&))
+{
+    for (std::uint64_t number = firstNumber_; number < firstNumber_ + exchanges_.size();
+         number = std::max(number + 1, firstNumber_)) {
+        if (applies(exchanges_[number - firstNumber_]))
+            answer(number, refusal);
+    }
+}
+
+bool HttpConnection::owesAnswer() const
+{
+    return (state_ == State::Open || state_ == State::Finishing) &&
+           (!exchanges_.empty() || !input_.empty() || !body_.empty() || unsent() != 0);
+}
+
 void HttpConnection::shutDown()
 {
     dropInput(); // or closing would reset the connection

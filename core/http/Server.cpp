@@ -78,7 +78,41 @@ void Server::adopt(QTcpSocket* socket)
     connection->setParent(this);
     connections_.emplace(id, connection);
     ++counters_.connections;
+    if (finisher_.isActive())
+        connection->beginStop();
     connection->start();
+}
+
+/// A client may be writing its next request just now, and closing would leave it in doubt. So requests are
+/// still served for a moment, with `Connection: close`.
+void Server::finishRequests(Milliseconds longest, std::function<void()> done)
+{
+    static constexpr Milliseconds lastRequestsTime{200};
+    constexpr Milliseconds betweenLooks{10};
+    for (HttpConnection* connection : allConnections())
+        connection->beginStop();
+    const auto began = std::chrono::steady_clock::now();
+    finisher_.callOnTimeout([this, began, longest, done = std::move(done), wasOver = false]() mutable {
+        if (wasOver) { // the last answers have left meanwhile
+            finisher_.stop();
+            return done();
+        }
+        const auto elapsed = std::chrono::steady_clock::now() - began;
+        if (elapsed < lastRequestsTime && !connections_.empty())
+            return;
+        const bool isLate = elapsed >= longest;
+        const Response refusal = refusalResponse(
+            {503,
+             isLate
+                 ? "this node stops, and does not know whether the request was carried out; repeat it at another node"
+                 : "this node stops; ask another node"});
+        for (HttpConnection* connection : allConnections())
+            isLate ? connection->refuseAll(refusal) : connection->endRequests(refusal);
+        // The messages of WebSockets are not among the exchanges.
+        wasOver = isLate || (front_.submissions().waiting() == 0 &&
+                             std::ranges::none_of(allConnections(), &HttpConnection::owesAnswer));
+    });
+    finisher_.start(betweenLooks);
 }
 
 void Server::closeAll()
@@ -277,15 +311,21 @@ std::vector<front::ConnectionView> Server::connections() const
     return all;
 }
 
-void Server::sweep()
+/// A copy, because a call to a connection may close it.
+std::vector<HttpConnection*> Server::allConnections() const
 {
-    date_ = httpDate(front_.clock().wall());
-    const auto now = std::chrono::steady_clock::now();
     std::vector<HttpConnection*> all;
     all.reserve(connections_.size());
     for (const auto& [id, connection] : connections_)
         all.push_back(connection);
-    for (HttpConnection* connection : all)
+    return all;
+}
+
+void Server::sweep()
+{
+    date_ = httpDate(front_.clock().wall());
+    const auto now = std::chrono::steady_clock::now();
+    for (HttpConnection* connection : allConnections())
         connection->expire(now);
 }
 

@@ -65,6 +65,9 @@ public:
 
     /// Takes a connected socket that was moved to this thread; it may hold bytes already.
     void adopt(QTcpSocket* socket);
+    /// For a stop: answers the requests that have come, and takes no more. A long poll gets 503, and so does
+    /// a request without an answer after `longest`. Calls `done` once, if the event loop goes on.
+    void finishRequests(Milliseconds longest, std::function<void()> done);
     /// Closes every connection at once; pending answers are dropped.
     void closeAll();
     /// The same as the end of a killed process does it: by resets.
@@ -94,6 +97,7 @@ private:
     void refusePage(ReplyTo to, const Refusal& refusal);
     void passToApplication(const HttpConnection& connection, ReplyTo to, Request& request);
     void passToPeers(HttpConnection& connection, ReplyTo to, std::string_view head);
+    std::vector<HttpConnection*> allConnections() const;
     void sweep();
 
     front::Front& front_;
@@ -108,6 +112,7 @@ private:
     HttpCounters counters_;
     std::string date_; ///< the Date header's value, refreshed by sweep()
     QTimer sweeper_;
+    QTimer finisher_; ///< runs during finishRequests()
 };
 
 } // namespace dsmsg::http

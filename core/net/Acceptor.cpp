@@ -150,6 +150,19 @@ void Acceptor::setAccepting(bool accepting)
         notifier->setEnabled(accepting);
 }
 
+void Acceptor::closePorts()
+{
+    for (QTcpServer* server : servers()) {
+        // A fixed number, because clients may go on connecting. It empties the longest backlog.
+        constexpr int waitingMax = 8192;
+        for (int taken = 0; taken < waitingMax && server->isListening(); taken += acceptsPerTurn)
+            acceptNew(server->socketDescriptor());
+    }
+    readable_.clear();
+    for (QTcpServer* server : servers())
+        server->close();
+}
+
 void Acceptor::stop()
 {
     readable_.clear();

@@ -88,6 +88,8 @@ public:
     static void pass(QTcpSocket* socket, const Destination& destination);
 
     std::uint16_t port() const { return port_; }
+    /// Accepts the connections that wait, and no further one.
+    void closePorts();
     /// Accepts no more and drops what is not handed over yet. Sockets that were handed over stay open.
     void stop();
     std::shared_ptr<const AcceptorCounters> counters() const { return counters_; }

@@ -192,6 +192,18 @@ void NodeServer::drain(std::function<void()> done)
                std::move(done));
 }
 
+void NodeServer::finishRequests(std::function<void()> done)
+{
+    node::runIn(&inAcceptThread_, [this] { acceptor_->closePorts(); });
+    // The node's own answer to a write comes first, because it knows more about the outcome.
+    const Milliseconds longest = options_.node.writeTimeout + Milliseconds(500);
+    askGateway(
+        [this, longest](node::Gateway&, std::function<void()> back) {
+            api_->server().finishRequests(longest, std::move(back));
+        },
+        std::move(done));
+}
+
 void NodeServer::handOver(std::function<void()> done)
 {
     askGateway(

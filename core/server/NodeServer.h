@@ -88,6 +88,8 @@ public:
     void handOver(std::function<void()> done);
     /// Before that: see mqtt::Broker::drain().
     void drain(std::function<void()> done);
+    /// After it: closes the port, and answers the requests that have come (http::Server::finishRequests()).
+    void finishRequests(std::function<void()> done);
 
 Q_SIGNALS:
     /// Storage failed; the node serves reads only from now on. In the thread of this object.
