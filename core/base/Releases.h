@@ -18,9 +18,10 @@ enum class Release : std::uint8_t
     V0_2 = 7,
     V1_0 = 16,
     V1_1 = 17,
+    V1_2 = 18,
 };
 
-inline constexpr Release thisRelease = Release::V1_1;
+inline constexpr Release thisRelease = Release::V1_2;
 /// The oldest release that can be in one cluster with this one.
 inline constexpr Release oldestMember = Release::V1_0;
 
@@ -50,18 +51,25 @@ struct Formats
 };
 
 // clang-format off
-inline constexpr std::array<Formats, 4> releases{{
+inline constexpr std::array<Formats, 5> releases{{
     // release      name   command snapshot log state
     {Release::V0_1, "0.1", 3,      3,       2,  3},
     {Release::V0_2, "0.2", 8,      5,       2,  5},
     {Release::V1_0, "1.0", 17,     11,      3,  12},
     {Release::V1_1, "1.1", 18,     12,      3,  13},
+    {Release::V1_2, "1.2", 19,     12,      4,  13},
 }};
 // clang-format on
 
 constexpr const Formats& formatsOf(Release release)
 {
     return *std::ranges::find(releases, release, &Formats::release);
+}
+
+/// The formats of the newest release whose level is at most `level`.
+constexpr const Formats& formatsAt(std::uint8_t level)
+{
+    return *(std::ranges::upper_bound(releases, static_cast<Release>(level), {}, &Formats::release) - 1);
 }
 
 } // namespace dsmsg

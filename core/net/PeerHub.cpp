@@ -32,13 +32,13 @@ std::string list(const std::vector<std::string>& urls)
 }
 
 /// Both nodes log this sentence, so it names the old one.
-std::string tooOld(const Hello& hello, std::uint8_t level)
+std::string tooOld(const Hello& hello, std::uint8_t level, std::uint8_t clusterLevel)
 {
     const std::string oldest(formatsOf(oldestMember).name);
     const std::string own(formatsOf(thisRelease).name);
     if (level >= levelOf(oldestMember))
-        return hello.nodeId + " runs release " + oldest + ", but the cluster uses " + own +
-               ". Upgrade that node";
+        return hello.nodeId + " runs release " + std::string(formatsAt(level).name) +
+               ", but the cluster uses " + std::string(formatsAt(clusterLevel).name) + ". Upgrade that node";
     return hello.nodeId + " runs a release before " + oldest +
            ", and cannot be in one cluster with release " + own + ". Upgrade all nodes to " + oldest +
            " first, or stop all nodes and start them with " + own;
@@ -274,7 +274,7 @@ std::string PeerHub::objection(const Hello& hello, const std::string& dialled) c
     if (const auto link = outgoing_.find(hello.url);
         link != outgoing_.end() &&
         link->second->answeredLevel < std::max(clusterLevel_, levelOf(oldestMember)))
-        return tooOld(hello, link->second->answeredLevel);
+        return tooOld(hello, link->second->answeredLevel, clusterLevel_);
     if (hello.nodeId == own.nodeId)
         return "the node at " + hello.url + " has our id \"" + own.nodeId +
                "\". Give every node its own --id, and an empty directory to the one that you rename";

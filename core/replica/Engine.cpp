@@ -56,7 +56,7 @@ void Engine::handle(raft::Ready ready)
     if (!ready.damage.empty())
         ports_.state.condemn(ready.damage);
     for (const raft::SnapshotReadRequest& request : ready.snapshotReads)
-        ports_.state.readPiece({request, runsEarlierRelease(request.forPeer, *this)});
+        ports_.state.readPiece({request, runsReleaseBefore(Release::V1_1, request.forPeer, *this)});
     if (ready.snapshotChunk)
         ports_.state.storePiece(std::move(*ready.snapshotChunk));
     if (ready.install)

@@ -10,14 +10,14 @@ bool allKnow(Release release, const Engine& engine)
 
 const Formats& formatsIn(const Engine& engine)
 {
-    return formatsOf(allKnow(thisRelease, engine) ? thisRelease : oldestMember);
+    return formatsAt(std::max(engine.core().configuration().level, levelOf(oldestMember)));
 }
 
-bool runsEarlierRelease(ServerId peer, const Engine& engine)
+bool runsReleaseBefore(Release release, ServerId peer, const Engine& engine)
 {
-    return !allKnow(thisRelease, engine) &&
-           std::ranges::any_of(engine.ports().links.versions(), [peer](const PeerVersion& met) {
-               return met.server == peer && met.level && *met.level < levelOf(thisRelease);
+    return !allKnow(release, engine) &&
+           std::ranges::any_of(engine.ports().links.versions(), [=](const PeerVersion& met) {
+               return met.server == peer && met.level && *met.level < levelOf(release);
            });
 }
 

@@ -17,8 +17,8 @@ namespace dsmsg::replica {
 bool allKnow(Release release, const Engine& engine);
 /// The formats that the cluster writes now.
 const Formats& formatsIn(const Engine& engine);
-/// Whether that peer is known to run an earlier release than this node.
-bool runsEarlierRelease(ServerId peer, const Engine& engine);
+/// Whether that peer is known to run an earlier release than `release`.
+bool runsReleaseBefore(Release release, ServerId peer, const Engine& engine);
 
 /// Why the cluster cannot carry this out before it is upgraded; none: it can.
 std::optional<Error> whyNotYet(const Need& need, const Engine& engine);

@@ -8,7 +8,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 
 COMPARISON = re.compile(
-    r"\b(allKnow|runsEarlierRelease|formatsIn|formatsOf)\(|\b(thisRelease|oldestMember)\b"
+    r"\b(allKnow|runsReleaseBefore|formats(In|Of|At))\(|\b(thisRelease|oldestMember)\b"
     r"|\bversion (<|>|==|!=|<=|>=) (?!mqtt::|Version::|\"HTTP)|(<|>|<=|>=) \*?version\b"
     r"|(\.|configuration->)level (<|>|<=|>=) "
 )
@@ -20,10 +20,11 @@ MAY_COMPARE = {
     "raft/Snapshot.cpp",
     "the codec of a format": "messaging/Command.cpp messaging/Command.h messaging/Properties.cpp "
     "messaging/Snapshot.cpp messaging/StateMachine.cpp storage/directory/DirectoryIdentity.cpp "
-    "storage/log/LogRecovery.cpp storage/repair/Salvage.cpp storage/snapshots/Backup.cpp "
+    "storage/log/LogRecovery.cpp storage/log/LogStore.cpp storage/repair/Salvage.cpp "
+    "storage/snapshots/Backup.cpp "
     "storage/snapshots/SnapshotInstall.cpp storage/sqlite/Migrations.cpp",
     "what is sent to a member of release 1.0": "replica/Engine.cpp replica/Leadership.cpp "
-    "replica/Reads.h replica/queues/Queues.cpp replica/sessions/Sessions.cpp",
+    "replica/Reads.cpp replica/queues/Queues.cpp replica/sessions/Sessions.cpp",
 }
 
 

@@ -82,6 +82,28 @@ private Q_SLOTS:
         QCOMPARE(value("PRAGMA user_version"), formatsOf(thisRelease).state);
     }
 
+    void release11OpensALogUntilItsClusterIsUpgraded()
+    {
+        const auto known = raftMigrations().first(raftMigrations().size() - 1);
+        QCOMPARE(known.back().version, formatsOf(Release::V1_1).log);
+        std::uint64_t index = 0;
+        const auto opensAfter = [&](Release release) {
+            raft::Configuration members;
+            members.level = levelOf(release);
+            raft::Write write;
+            write.hardState = raft::HardState{Term(1), {}};
+            write.entries = {std::make_shared<const raft::Entry>(
+                raft::Entry{Term(1), LogIndex(++index), raft::EntryKind::Configuration,
+                            raft::encodeConfiguration(members)})};
+            const auto written = LogStore::open(place_->directory()).value()->write({&write, 1});
+            const auto file = Database::open(place_->directory().raftDatabase(), {}).value();
+            return written ? checkedVersion(*file, known) : written.error();
+        };
+        QVERIFY(opensAfter(Release::V1_1).ok());
+        for (int repeat = 0; repeat < 2; ++repeat)
+            QCOMPARE(opensAfter(Release::V1_2).error().kind, Error::Kind::Refused);
+    }
+
     /// state.db as the first version with tokens left it.
     void aStoredTokenIsFound()
     {

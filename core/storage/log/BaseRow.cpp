@@ -42,11 +42,12 @@ Result<raft::LogBase> BaseRow::load()
     base.index = LogIndex(fromSql(select_.integer(0)));
     base.term = Term(fromSql(select_.integer(1)));
     const QByteArray encoded = select_.bytes(2);
-    auto configuration = raft::decodeConfiguration(viewOf(encoded));
-    if (!configuration ||
-        select_.integer(3) != std::int64_t{checksum(base.index, base.term, viewOf(encoded))})
+    if (select_.integer(3) != std::int64_t{checksum(base.index, base.term, viewOf(encoded))})
         return Error{Error::Kind::Corrupt,
                      database_.path().toStdString() + ": the row of the log's beginning is damaged"};
+    auto configuration = raft::decodeConfiguration(viewOf(encoded));
+    if (!configuration) // with a good checksum, it is of a later release
+        return Error{Error::Kind::Refused, configuration.error().text};
     base.configuration = std::move(*configuration);
     return base;
 }

@@ -15,6 +15,7 @@
 #include "core/storage/log/LogRecovery.h"
 #include "core/storage/log/MarkFile.h"
 #include "core/storage/sqlite/Database.h"
+#include "core/storage/sqlite/Migrations.h"
 #include "core/storage/sqlite/WalUpkeep.h"
 
 namespace dsmsg::storage {
@@ -47,6 +48,23 @@ Result<MarkFile> openMark(const DataDirectory& directory)
             return created.error();
     }
     return MarkFile::open(directory.markFile());
+}
+
+/// Whether the write has members of a cluster that releases before 1.2 cannot be a part of.
+bool hasLaterMembers(const raft::Write& write)
+{
+    const auto isLater = [](const raft::Configuration& members) {
+        return members.level >= levelOf(Release::V1_2);
+    };
+    return (write.reset && isLater(write.reset->configuration)) ||
+           std::ranges::any_of(write.entries, [&](const raft::EntryPtr& entry) {
+               const bool configures =
+                   entry->kind == raft::EntryKind::Form || entry->kind == raft::EntryKind::Configuration;
+               if (!configures)
+                   return false;
+               const auto members = raft::decodeConfiguration(entry->data);
+               return members && isLater(*members);
+           });
 }
 
 class SqliteLogStore final : public LogStore
@@ -233,7 +251,10 @@ Result<void> SqliteLogStore::transact(std::span<const raft::Write> writes, LogPo
     wal_.grew(transactionOverheadBytes);
     files_.begin(position.last);
     for (const raft::Write& write : writes) {
-        if (auto done = changes_.perform(write, position); !done)
+        Result<void> done = changes_.perform(write, position);
+        if (done && hasLaterMembers(write))
+            done = takeDeferredStep(*database_, raftMigrations());
+        if (!done)
             return done;
     }
     if (position.hardState != position_.hardState) {

@@ -103,15 +103,13 @@ Result<void> migrate(Database& database, std::span<const Migration> migrations)
     return done;
 }
 
-Result<void> markLaterFields(Database& database)
+Result<void> takeDeferredStep(Database& database, std::span<const Migration> migrations)
 {
-    const auto there = database.hasTable(QStringLiteral("later_fields"));
-    if (!there)
-        return there.error();
-    constexpr int layout = 13;
-    return *there
-               ? Result<void>()
-               : runStatements(database, *std::ranges::find(stateMigrations(), layout, &Migration::version));
+    const auto version = database.integer(QStringLiteral("PRAGMA user_version"));
+    if (!version)
+        return version.error();
+    return *version >= migrations.back().version ? Result<void>()
+                                                 : runStatements(database, migrations.back());
 }
 
 // A row in marked_remnants means that remnants are not marked yet.
@@ -148,6 +146,7 @@ std::span<const Migration> raftMigrations()
                              " log_index INTEGER NOT NULL, term INTEGER NOT NULL,"
                              " configuration BLOB NOT NULL, crc INTEGER NOT NULL);")},
         Migration{3, QLatin1String("CREATE TABLE entry_files (id INTEGER PRIMARY KEY);")},
+        Migration{4, QLatin1String("CREATE TABLE later_members (id INTEGER PRIMARY KEY);"), true},
     };
     static_assert(steps.back().version == formatsOf(thisRelease).log);
     return steps;

@@ -18,7 +18,7 @@ struct Migration
 {
     int version = 0;   ///< ascending in the list, the first is 1
     QLatin1String sql; ///< statements, each ended by a semicolon; they must change the tables
-    /// As the last step, it waits for markLaterFields(). Until then the release before can open the file.
+    /// As the last step, it waits for takeDeferredStep(). Until then the release before can open the file.
     bool isDeferred = false;
 };
 
@@ -29,9 +29,9 @@ Result<std::int64_t> checkedVersion(Database& database, std::span<const Migratio
 /// Applies every step after checkedVersion(), in one transaction.
 Result<void> migrate(Database& database, std::span<const Migration> migrations);
 
-/// Takes the deferred step of a state, in the caller's transaction. Release 1.0 then refuses the file as a
-/// newer program's. It would otherwise take the fields that it does not know for damage.
-Result<void> markLaterFields(Database& database);
+/// Takes the deferred step, in the caller's transaction. The release before then refuses the file as a newer
+/// program's. It would otherwise take the fields that it does not know for damage.
+Result<void> takeDeferredStep(Database& database, std::span<const Migration> migrations);
 
 /// From markRemnants() on, a state gives its remnants the Marks of their messages.
 Result<void> markRemnants(Database& database);

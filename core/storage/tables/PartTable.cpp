@@ -30,7 +30,7 @@ Result<void> PartTable::set(const messaging::StatePart& part)
     if (part.value.empty())
         return remove_.run(rawBlob(part.key));
     if (part.key == messaging::laterFieldsMark) {
-        if (auto marked = markLaterFields(database_); !marked)
+        if (auto marked = takeDeferredStep(database_, stateMigrations()); !marked)
             return marked;
     }
     return replace_.run(rawBlob(part.key), rawBlob(part.value), qint64(crc32(part.value, crc32(part.key))));
