@@ -38,7 +38,7 @@ struct Hello
     ServerId server;
     ClusterId cluster;                    ///< zero while not formed
     std::vector<std::string> initialUrls; ///< the voter set at first start, sorted
-    std::string mode;                     ///< "async" or "sync_quorum": a difference is warned about
+    std::string mode;                     ///< "async" or "sync_quorum"
     std::uint64_t quorum = 0;
     /// The dialling node sends 16 random bytes for the other side to sign. The answer needs no nonce, and
     /// carries the sender's level here instead: earlier versions ignore this field of an answer, but would
@@ -47,6 +47,7 @@ struct Hello
     std::string proof; ///< HMAC-SHA-256 of the other side's nonce; empty when no secret is set
     bool operator==(const Hello&) const = default;
 
+    bool syncs() const { return mode == "sync_quorum"; }
     /// The level of the sender's release; only an answer has it.
     std::uint8_t level() const { return nonce.size() == 1 ? static_cast<std::uint8_t>(nonce[0]) : 0; }
 };

@@ -169,7 +169,8 @@ void OutgoingLink::onHello(const Hello& hello)
                encrypted_ ? ", encrypted" : "");
     hub_.warnOfDifferences(hello);
     if (news && hub_.callbacks_.identified)
-        hub_.callbacks_.identified({hello.url, hello.nodeId, hello.server, hello.cluster, hello.level()});
+        hub_.callbacks_.identified({hello.url, hello.nodeId, hello.server, hello.cluster, hello.level(),
+                                    hello.syncs(), hello.quorum});
     if (first && state_ == State::Up)
         probe();
 }

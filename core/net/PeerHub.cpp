@@ -310,7 +310,7 @@ void PeerHub::warnOfDifferences(const Hello& hello)
         return;
     qCWarning(
         lcPeers,
-        "Node %s runs with replication mode %s and quorum %llu, this one with %s and %llu. The settings of the leader apply. Start every node with the same ones.",
+        "Node %s runs with replication mode %s and quorum %llu, this one with %s and %llu. The safer mode and the leader's quorum apply. Start every node with the same ones.",
         hello.nodeId.c_str(), hello.mode.c_str(), static_cast<unsigned long long>(hello.quorum),
         own.mode.c_str(), static_cast<unsigned long long>(own.quorum));
 }

@@ -11,6 +11,12 @@ namespace {
 
 constexpr std::uint64_t plainVersion = 2; ///< without a level: every version reads it
 constexpr std::uint64_t leveledVersion = 3;
+constexpr std::uint64_t modesVersion = 4; ///< with Member::syncs
+
+std::uint64_t versionAt(std::uint8_t level)
+{
+    return level >= levelOf(Release::V1_2) ? modesVersion : level > 0 ? leveledVersion : plainVersion;
+}
 
 } // namespace
 
@@ -64,18 +70,21 @@ std::vector<ServerId> Configuration::others(ServerId self) const
 std::string encodeConfiguration(const Configuration& configuration)
 {
     CborWriter writer;
-    const bool leveled = configuration.level > 0;
+    const std::uint64_t version = versionAt(configuration.level);
+    const bool leveled = version >= leveledVersion;
     writer.array(leveled ? 5 : 4);
-    writer.unsignedInteger(leveled ? leveledVersion : plainVersion);
+    writer.unsignedInteger(version);
     writer.bytes(configuration.cluster.view());
     writer.array(configuration.members.size());
     for (const Member& member : configuration.members) {
-        writer.array(5);
+        writer.array(version == modesVersion ? 6 : 5);
         writer.unsignedInteger(member.server.value);
         writer.text(member.id);
         writer.text(member.url);
         writer.unsignedInteger(static_cast<std::uint64_t>(member.role));
         writer.unsignedInteger(member.replaces.value);
+        if (version == modesVersion)
+            member.syncs ? writer.boolean(*member.syncs) : writer.null();
     }
     writer.array(configuration.oldVoters.size());
     for (ServerId server : configuration.oldVoters)
@@ -91,7 +100,7 @@ Result<Configuration> decodeConfiguration(std::string_view data)
     Configuration configuration;
     const std::uint64_t fields = reader.array();
     const std::uint64_t version = reader.unsignedInteger();
-    const bool leveled = version == leveledVersion;
+    const bool leveled = version == leveledVersion || version == modesVersion;
     if (fields != (leveled ? 5 : 4) || (!leveled && version != plainVersion))
         return Error{Error::Kind::Invalid,
                      "This configuration entry is damaged or was written by a newer version."};
@@ -102,7 +111,7 @@ Result<Configuration> decodeConfiguration(std::string_view data)
         std::ranges::copy(cluster, reinterpret_cast<char*>(configuration.cluster.bytes.data()));
     for (std::uint64_t n = reader.array(); n > 0 && reader.ok(); --n) {
         Member member;
-        if (reader.array() != 5)
+        if (reader.array() != (version == modesVersion ? 6 : 5))
             reader.fail();
         member.server = ServerId(reader.unsignedInteger());
         member.id = reader.text();
@@ -112,6 +121,8 @@ Result<Configuration> decodeConfiguration(std::string_view data)
             reader.fail();
         member.role = static_cast<MemberRole>(role);
         member.replaces = ServerId(reader.unsignedInteger());
+        if (version == modesVersion && !reader.skipNull())
+            member.syncs = reader.boolean();
         configuration.members.push_back(std::move(member));
     }
     for (std::uint64_t n = reader.array(); n > 0 && reader.ok(); --n)

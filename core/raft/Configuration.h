@@ -36,6 +36,9 @@ struct Member
     MemberRole role = MemberRole::Voter;
     /// Joining: this voter leaves in the change that makes this one a voter; 0: nobody.
     ServerId replaces{};
+    /// Whether it was set to sync_quorum when a leader met it last. None: no leader has met it, or the
+    /// cluster's level is below that of 1.2.
+    std::optional<bool> syncs{};
 
     bool bound() const { return static_cast<bool>(server); }
     bool operator==(const Member&) const = default;

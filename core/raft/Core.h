@@ -181,6 +181,11 @@ struct Raft::Impl
     void rebindSlots();
     std::uint8_t levelOfMet() const;
     void raiseLevel();
+    /// What the server said of itself on its link; null: it has none.
+    const PeerIdentified* linkTo(ServerId server) const;
+    Configuration withModes(Configuration members) const;
+    void noteModes();
+    bool anySyncs() const;
     void raiseToOldestMember();
     const Member* tooEarly(const Configuration& target) const;
 

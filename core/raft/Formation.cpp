@@ -165,7 +165,7 @@ void Raft::Impl::bindSlots()
         auto& member = *std::ranges::find(bound.members, slot.url, &Member::url);
         member.server = peer.server;
         member.id = peer.id;
-        appendOwn(EntryKind::Configuration, encodeConfiguration(bound));
+        appendOwn(EntryKind::Configuration, encodeConfiguration(withModes(bound)));
         report(Event::Kind::MemberBound, member.id + " at " + member.url, peer.server, log.last());
         replicate();
         return;

@@ -191,7 +191,8 @@ const Member* Raft::Impl::tooEarly(const Configuration& target) const
 
 void Raft::Impl::changeMembers(Configuration target, const std::string& why)
 {
-    appendOwn(EntryKind::Configuration, encodeConfiguration(firstStep(config(), std::move(target))));
+    appendOwn(EntryKind::Configuration,
+              encodeConfiguration(firstStep(config(), withModes(std::move(target)))));
     report(Event::Kind::MembersChanging, why, {}, log.last());
     replicate();
 }
@@ -219,6 +220,7 @@ void Raft::Impl::tendMembers()
     bindSlots();
     rebindSlots();
     raiseLevel();
+    noteModes();
 }
 
 /// A leader that is no voter any more leads no longer than its own removal takes to commit (Raft, section 6),
@@ -277,6 +279,50 @@ void Raft::Impl::raiseLevel()
     Configuration raised = config();
     raised.level = levelOfMet();
     changeMembers(std::move(raised), "every member runs a version that knows more");
+}
+
+const PeerIdentified* Raft::Impl::linkTo(ServerId server) const
+{
+    const auto found =
+        std::ranges::find(identified, server, [](const auto& known) { return known.second.server; });
+    return found == identified.end() ? nullptr : &found->second;
+}
+
+/// With the modes of this node and of the members that it has links to. The others keep theirs.
+Configuration Raft::Impl::withModes(Configuration members) const
+{
+    if (members.level < levelOf(Release::V1_2))
+        return members;
+    for (Member& member : members.members) {
+        if (member.server == identity.server)
+            member.syncs = identity.syncs;
+        else if (const PeerIdentified* met = linkTo(member.server))
+            member.syncs = met->syncs;
+    }
+    return members;
+}
+
+/// The modes go through the log, so that every later leader knows that of a voter which it has never met.
+void Raft::Impl::noteModes()
+{
+    const auto hasChanged = [this](const Member& member) {
+        const PeerIdentified* met = linkTo(member.server);
+        return member.server == identity.server ? member.syncs != identity.syncs
+                                                : met != nullptr && member.syncs != met->syncs;
+    };
+    if (mayChangeMembers() && config().level >= levelOf(Release::V1_2) &&
+        std::ranges::any_of(config().members, hasChanged))
+        changeMembers(config(), "a member has another replication mode");
+}
+
+/// A link tells of a mode before the log does, and during an upgrade instead of it.
+bool Raft::Impl::anySyncs() const
+{
+    return identity.syncs || std::ranges::any_of(config().members, [this](const Member& member) {
+               const PeerIdentified* met = linkTo(member.server);
+               return config().isVoter(member.server) &&
+                      (member.syncs.value_or(false) || (met != nullptr && met->syncs));
+           });
 }
 
 /// A leader never writes older formats than those of oldestMember, so the level must say so before its first

@@ -93,6 +93,16 @@ bool Raft::mayWrite(Cost cost) const
     return impl_->mayWrite(cost);
 }
 
+ServerId Raft::successor() const
+{
+    return impl_->mostAdvancedVoter();
+}
+
+bool Raft::anySyncs() const
+{
+    return impl_->anySyncs();
+}
+
 bool Raft::handingOver() const
 {
     return static_cast<bool>(impl_->transferTo);

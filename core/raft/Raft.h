@@ -95,6 +95,8 @@ struct PeerIdentified
     ServerId server;
     ClusterId cluster;
     std::uint8_t level = nodeLevel;
+    bool syncs = false;       ///< see Identity
+    std::uint64_t quorum = 0; ///< its setting
 };
 
 /// The link to this server broke: what was in flight may be lost.
@@ -319,6 +321,7 @@ struct Identity
     std::vector<std::string> initialUrls; ///< the voter set at first start, own URL included, normalised
     bool joinsOnly = false;               ///< never forms a cluster: it waits until one takes it in
     std::uint8_t level = nodeLevel;       ///< the level of this program
+    bool syncs = false; ///< it is set to sync_quorum. Raft only carries that; the replica acts on it
 };
 
 struct PeerStatus
@@ -403,6 +406,10 @@ public:
     bool serving() const;
     /// Leader: leadership is being transferred, proposals are refused.
     bool handingOver() const;
+    /// Leader: the voter that a TransferLeadership without a name goes to; 0: none is heard.
+    ServerId successor() const;
+    /// Whether this node or any voter is set to sync_quorum. A voter that is away counts, too.
+    bool anySyncs() const;
     /// Leader: its own disk, and those of a majority, have room for an entry of that cost.
     bool mayWrite(Cost cost) const;
     /// Whether the configuration in force is committed and not joint.

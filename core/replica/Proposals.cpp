@@ -215,7 +215,7 @@ void Proposals::settle(const Facts& facts, Instant now)
 void Proposals::settleEntry(Entry& entry, const Facts& facts, Instant now)
 {
     const LogIndex index = entry.at->index;
-    const bool onLeader = entry.foreseen && index <= facts.ownDurable;
+    const bool onLeader = facts.maySkipQuorum && entry.foreseen && index <= facts.ownDurable;
     const bool onQuorum = entry.result && index <= facts.durableOn(facts.quorum);
     if (entry.unanswered == 0 || (!onLeader && !onQuorum))
         return;

@@ -50,6 +50,8 @@ public:
         LogIndex commit;
         std::size_t quorum = 1; ///< effective
         std::size_t voters = 1;
+        bool maySkipQuorum =
+            true; ///< false: a voter is set to sync_quorum, so AckLevel::Leader awaits one, too
         Constant<std::string> leaderUrl;
         bool hasTokens = false; ///< then an id that belongs to another recipient's message is denied
     };

@@ -10,6 +10,12 @@ namespace {
 /// The interval between two checks for requests that have timed out.
 constexpr Milliseconds expiryInterval{20};
 
+raft::Identity withMode(raft::Identity identity, ReplicationMode mode)
+{
+    identity.syncs = mode == ReplicationMode::SyncQuorum;
+    return identity;
+}
+
 /// Estimates the message count from the share of all entries still in the log. The gauge needs no more.
 LogGauge gaugeOf(const Settings& settings, const Replica::Found& found)
 {
@@ -36,7 +42,7 @@ LogGauge gaugeOf(const Settings& settings, const Replica::Found& found)
 Replica::Replica(Settings settings, raft::Identity identity, const Found& found, const Clock& clock,
                  std::uint64_t seed, Ports ports)
     : settings_(std::move(settings))
-    , identity_(std::move(identity))
+    , identity_(withMode(std::move(identity), settings_.mode))
     , ports_(std::move(ports))
     , core_(settings_.raft, identity_, found.log, seed, clock.now())
     , time_(identity_.server, identity_.id, clock, settings_.time, Random(seed ^ 3).next() | 1,

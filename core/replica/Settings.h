@@ -23,6 +23,12 @@ constexpr const char* toString(ReplicationMode mode)
     return mode == ReplicationMode::Async ? "async" : "sync_quorum";
 }
 
+/// See raft::Identity::syncs.
+constexpr ReplicationMode modeOf(bool syncs)
+{
+    return syncs ? ReplicationMode::SyncQuorum : ReplicationMode::Async;
+}
+
 /// Fixed at start.
 struct Settings
 {

@@ -62,7 +62,7 @@ AckLevel Writes::levelOf(AckLevel asked) const
 {
     if (asked != AckLevel::Default)
         return asked;
-    return settings_.mode == ReplicationMode::Async ? AckLevel::Leader : AckLevel::Quorum;
+    return engine_.core().anySyncs() ? AckLevel::Quorum : AckLevel::Leader;
 }
 
 bool Writes::mayPropose() const
@@ -215,6 +215,7 @@ Proposals::Facts Writes::facts() const
     facts.commit = core.commitIndex();
     facts.voters = core.configuration().voterSlots();
     facts.quorum = raft::effectiveQuorum(facts.voters, settings_.quorum);
+    facts.maySkipQuorum = !core.anySyncs();
     facts.leaderUrl = url_;
     facts.hasTokens = screening_.hasTokens();
     return facts;

@@ -63,6 +63,8 @@ private Q_SLOTS:
         QCOMPARE(plain->level, std::uint8_t(0));
         QCOMPARE(leveled->members, plain->members);
         QCOMPARE(leveled->level, std::uint8_t(2));
+        const auto withModes = read("850450" + cluster + "818601626e316161" + "0000f580" + "12");
+        QVERIFY(withModes.ok() && withModes->members.at(0).syncs == true && !leveled->members.at(0).syncs);
     }
 
     /// So that earlier versions read it until all members know more.
@@ -70,10 +72,14 @@ private Q_SLOTS:
     {
         Configuration now = sample();
         QCOMPARE(encodeConfiguration(now)[1], '\x02');
-        now.level = nodeLevel;
+        now.level = levelOf(Release::V1_1);
         const std::string leveled = encodeConfiguration(now);
         QCOMPARE(leveled[1], '\x03');
         QCOMPARE(decodeConfiguration(leveled).value(), now);
+        now.level = levelOf(Release::V1_2);
+        now.members.front().syncs = false;
+        QCOMPARE(encodeConfiguration(now)[1], '\x04');
+        QCOMPARE(decodeConfiguration(encodeConfiguration(now)).value(), now);
     }
 
     void whatOnlyALaterVersionReadsIsRefusedInWords()
@@ -89,7 +95,7 @@ private Q_SLOTS:
     {
         std::string bytes = encodeConfiguration(sample());
         QCOMPARE(bytes[1], '\x02');
-        bytes[1] = '\x04';
+        bytes[1] = '\x05';
         const auto decoded = decodeConfiguration(bytes);
         QVERIFY(!decoded.ok());
         QVERIFY(decoded.error().text.find("newer version") != std::string::npos);

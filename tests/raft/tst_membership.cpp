@@ -206,6 +206,28 @@ private Q_SLOTS:
         QCOMPARE(level(), nodeLevel);
     }
 
+    void aVotersModeCountsWhileItIsAway()
+    {
+        Subject leader({.level = nodeLevel});
+        const auto commit = [&leader] {
+            leader.persist();
+            leader.acknowledge(second, leader.last());
+        };
+        leader.lead();
+        commit();
+        leader.step(met(2));
+        QVERIFY(!leader.raft.anySyncs());
+        PeerIdentified careful = met(3);
+        careful.syncs = true;
+        leader.step(careful);
+        commit();
+        leader.step(PeerDisconnected{third});
+        QVERIFY(leader.raft.anySyncs());
+        QVERIFY(leader.raft.configuration().find(third)->syncs == true);
+        leader.step(met(3)); // restarted in async
+        QVERIFY(!leader.raft.anySyncs());
+    }
+
     /// Otherwise a leader of release 1.0 could follow it, and write the formats of 0.1 again.
     void aLeaderRaisesAnOldLevelBeforeItsFirstCommand()
     {

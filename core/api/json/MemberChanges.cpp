@@ -7,6 +7,7 @@
 #include "core/api/json/OrderReader.h"
 #include "core/base/Json.h"
 #include "core/net/Urls.h"
+#include "core/replica/Settings.h"
 
 namespace dsmsg::api {
 
@@ -153,6 +154,9 @@ void writeMembers(JsonWriter& json, const raft::Configuration& configuration)
             .field("role", memberRoleName(member.role))
             .field("joining", member.role == raft::MemberRole::Joining)
             .field("incarnation", member.bound() ? std::optional(toHex(member.server)) : std::nullopt)
+            .field("replication_mode",
+                   member.syncs ? std::optional<std::string>(toString(replica::modeOf(*member.syncs)))
+                                : std::nullopt)
             .endObject();
     }
     json.endArray().field("changing", configuration.joint());

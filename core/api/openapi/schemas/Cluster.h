@@ -12,7 +12,9 @@ MemberChange = exactly{id: text "of the node", action?: 'add'|'remove'|'promote'
     url?: text "needed to add it", role?: 'voter'|'learner', incarnation?: text "as the node shows it",
     replaces?: text "the id of the member that leaves when this one has caught up"}
 MemberChanges = MemberChange | exactly{changes: MemberChange[] "made in one step"}
-Member = {id url: text, role: 'voter'|'learner', joining: bool, incarnation: text|null}
+Member = {id url: text, role: 'voter'|'learner', joining: bool, incarnation: text|null,
+    replication_mode: 'async'|'sync_quorum'|null "its setting when the leader met it last"}
+Force = {force?: bool "also if the cluster would stop; without it that gets 409"}
 Members = {...Ok, members: Member[], changing: bool}
 
 Secret = {token?: text "the secret to use, 32 bytes or more; with it the request can be repeated"}
