@@ -4,7 +4,7 @@ dsmsg_layer(replica WITHOUT_MOC HEADERS dsmsg_precompiled_gateway
           DeliveryPacer.h Divergence.cpp Divergence.h DivergenceWatch.cpp DivergenceWatch.h Engine.cpp Engine.h EntryWaits.cpp EntryWaits.h
           Inboxes.cpp Inboxes.h InboxAcks.cpp InboxAcks.h Levels.cpp Levels.h Leadership.cpp Leadership.h LogGauge.cpp LogGauge.h Members.cpp Members.h
           Orders.cpp Orders.h Part.h Ports.h Proposals.cpp Proposals.h Requests.h
-          Reads.h ReadWaits.cpp ReadWaits.h RecoveryWatch.h
+          Reads.cpp Reads.h ReadWaits.cpp ReadWaits.h RecoveryWatch.h
            Replica.cpp Replica.h Retention.cpp Retention.h RetentionPacer.cpp RetentionPacer.h Screening.cpp Screening.h Settings.h SpaceGauge.cpp SpaceGauge.h Stamping.cpp Stamping.h
           ChangeHook.cpp ChangeUsers.cpp State.cpp State.h Submission.cpp Submission.h Timekeeper.cpp Timekeeper.h TimeStatus.h Tokens.cpp Tokens.h TokenKnowledge.h TokenWatch.cpp TokenWatch.h Writes.cpp Writes.h
           forwarding/Codec.h forwarding/Forwarding.cpp forwarding/Forwarding.h forwarding/LeaderRequest.h forwarding/PeerMessage.cpp forwarding/PeerMessage.h

@@ -8,7 +8,8 @@ namespace dsmsg::replica {
 
 std::optional<raft::ReadIndex> ReadWaits::add(const ReadBarrier& wish, Answer answer, Instant now)
 {
-    Waiting read{std::move(answer), now + wish.timeout, wish.level.has_value(), {}, wish.minSeq};
+    Waiting read{
+        std::move(answer), now + wish.timeout, wish.level.has_value(), {}, wish.minSeq, wish.level, now};
     if (served(read)) {
         read.answer({});
         return std::nullopt;
@@ -21,6 +22,25 @@ std::optional<raft::ReadIndex> ReadWaits::add(const ReadBarrier& wish, Answer an
     ++lastId_;
     waiting_.emplace(lastId_, std::move(read));
     return wish.level ? std::optional(raft::ReadIndex{lastId_, *wish.level}) : std::nullopt;
+}
+
+std::vector<raft::ReadIndex> ReadWaits::askAll(Instant now)
+{
+    for (auto& [id, read] : waiting_)
+        read.indexWanted = read.level.has_value();
+    return askUnanswered(Duration::zero(), now);
+}
+
+std::vector<raft::ReadIndex> ReadWaits::askUnanswered(Duration timeout, Instant now)
+{
+    std::vector<raft::ReadIndex> questions;
+    for (auto& [id, read] : waiting_) {
+        if (!read.level || !read.indexWanted || now - read.askedAt < timeout)
+            continue;
+        read.askedAt = now;
+        questions.push_back({id, *read.level});
+    }
+    return questions;
 }
 
 void ReadWaits::indexKnown(const raft::ReadReady& ready)

@@ -8,6 +8,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <vector>
 
 #include "core/base/Clock.h"
 #include "core/base/Result.h"
@@ -28,6 +29,10 @@ public:
 
     /// Takes a read; returns what the core must be asked first, if anything.
     std::optional<raft::ReadIndex> add(const ReadBarrier& wish, Answer answer, Instant now);
+    /// Repeats the questions of all reads that have one, and forgets the answers.
+    std::vector<raft::ReadIndex> askAll(Instant now);
+    /// Repeats the questions that have had no answer for `timeout`.
+    std::vector<raft::ReadIndex> askUnanswered(Duration timeout, Instant now);
     void indexKnown(const raft::ReadReady& ready);
     void applied(LogIndex index, Seq seq);
     void expire(Instant now);
@@ -45,6 +50,8 @@ private:
         bool indexWanted = false; ///< the core has not named it yet
         LogIndex index;
         Seq minSeq;
+        std::optional<raft::ReadLevel> level;
+        Instant askedAt;
     };
     bool served(const Waiting& read) const
     {

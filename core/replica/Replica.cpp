@@ -66,7 +66,7 @@ Replica::Replica(Settings settings, raft::Identity identity, const Found& found,
           engine_, leadership_, screening_, time_, identity_, settings_,
           [this](std::vector<Outcome> outcomes) { forwarding_.settled(std::move(outcomes)); }, queues_)
     , inboxes_(engine_, leadership_, orders_, settings_)
-    , reads_(engine_, settings_.readsWaitingMax)
+    , reads_(engine_, settings_)
     , retention_(
           engine_, leadership_, orders_, settings_, [this] { return whyRemovalIsLate(); },
           [this] { writes_.forgetsNothing(); })

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/replica/Reads.h"
+
+#include <utility>
+
+#include "core/replica/Levels.h"
+
+namespace dsmsg::replica {
+
+namespace {
+
+/// Time for a split vote, and the election after it.
+constexpr int timeoutsOfElection = 2;
+
+} // namespace
+
+Reads::Reads(Engine& engine, const Settings& settings)
+    : engine_(engine)
+    , timeouts_(settings.raft)
+    , waits_(settings.readsWaitingMax)
+{
+    waits_.applied(engine.applied().index, engine.applied().lastSeq);
+}
+
+void Reads::handle(const ReadBarrier& wish, AnswerTo<ReadBarrier> answer)
+{
+    if (engine_.stopped())
+        return answer(Error{Error::Kind::Busy, engine_.whyStopped()});
+    engine_.used();
+    if (const auto question = waits_.add(wish, std::move(answer), engine_.now()))
+        ask(*question);
+    engine_.wake();
+}
+
+void Reads::ask(raft::ReadIndex question)
+{
+    if (engine_.core().role() != raft::Role::Leader && !allKnow(Release::V1_1, engine_))
+        question.level = std::min(question.level, raft::ReadLevel::Linearizable);
+    engine_.run(question);
+}
+
+void Reads::stepped(const raft::Ready& ready)
+{
+    const std::pair leader(engine_.core().term(), engine_.core().leader());
+    if (const auto before = std::exchange(leader_, leader); before != leader) {
+        hasNewLeader_ = leader.second && !waits_.empty();
+        if (before.second)
+            electionEnds_ = engine_.now() + timeoutsOfElection * timeouts_.electionTimeoutMax;
+    }
+    // A known leader refuses when it has just stepped down.
+    for (const raft::ReadReady& read : ready.reads) {
+        if (read.index || (!leader.second && engine_.now() >= electionEnds_))
+            waits_.indexKnown(read);
+    }
+}
+
+/// The index that a former leader has named may lie beyond the new leader's log, so those reads ask, too.
+void Reads::settle()
+{
+    if (!std::exchange(hasNewLeader_, false))
+        return;
+    for (const raft::ReadIndex& question : waits_.askAll(engine_.now()))
+        ask(question);
+}
+
+void Reads::expire(Instant now)
+{
+    waits_.expire(now);
+    settle();
+    for (const raft::ReadIndex& question : waits_.askUnanswered(timeouts_.electionTimeoutMax, now))
+        ask(question);
+}
+
+} // namespace dsmsg::replica
