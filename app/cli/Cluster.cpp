@@ -28,7 +28,8 @@ CommandLine commandLine()
         "  transfer [ID]           hand over leadership, to the most advanced voter when no ID is given\n"
         "  compact                 on the node that is asked, remove the log entries that are applied already\n\n"
         "add ends when the node is a learner; members shows when it votes. For the other actions, dsmsg waits until\n"
-        "the change is complete. Exit codes: 0 done; 1 refused; 2 wrong usage; 3 no answer in time.",
+        "the change is complete. A command that would stop the cluster is refused.\n"
+        "Exit codes: 0 done; 1 refused; 2 wrong usage; 3 no answer in time.",
         "  dsmsg cluster members\n"
         "  dsmsg cluster add n4 http://10.0.0.4:8000\n"
         "  dsmsg cluster add n4 http://10.0.0.4:8000 --replaces n2\n"
@@ -37,6 +38,7 @@ CommandLine commandLine()
     static constexpr CommandLine::Option options[] = {
         {"learner", "", "add: as a learner, which gets all data and never counts for a quorum"},
         {"replaces", "ID", "add: remove voter ID in the same step that makes the new node a voter"},
+        {"force", "", "remove, demote, transfer: do it although the cluster would stop"},
     };
     return CommandLine(page, {options});
 }
@@ -104,7 +106,7 @@ void show(const QByteArray& answer, bool asJson)
 
 int run(const CommandLine& line)
 {
-    const auto request = requestFor(line.positional(), line);
+    auto request = requestFor(line.positional(), line);
     if (!request)
         return line.wrongAction();
     const auto options = line.clientOptions();
@@ -113,6 +115,8 @@ int run(const CommandLine& line)
     client::Client client(*options);
     const bool anyNode =
         line.positional().first() == "members"_L1 || line.positional().first() == "compact"_L1;
+    if (!anyNode && line.isSet("force"))
+        request->query = u"force=true"_s;
     return runOneRequest(client, *request, anyNode ? client::Client::To::AnyNode : client::Client::To::Leader,
                          [&line](const QByteArray& answer) { show(answer, line.isSet("json")); });
 }

@@ -234,7 +234,7 @@ void Raft::Impl::resign()
 
 /// Makes voters of those that have caught up and are still there: one that went away since would be counted
 /// in every quorum from then on, and of two voters one alone decides nothing. Nor one that is being probed:
-/// it may be about to reseed.
+/// it may be about to reseed. Nor one with a full disk, which would cost the majority that has room.
 void Raft::Impl::promoteReady()
 {
     if (!mayChangeMembers())
@@ -244,7 +244,7 @@ void Raft::Impl::promoteReady()
         const auto peer = progress.find(member.server);
         const bool fit = member.role == MemberRole::Joining && peer != progress.end() &&
                          peer->second.caughtUp(log.last(), now, settings.electionTimeoutMin) &&
-                         !peer->second.regressionProbe && !peer->second.forgetful &&
+                         !peer->second.regressionProbe && !peer->second.forgetful && !peer->second.noSpace &&
                          now - peer->second.lastContact() < settings.electionTimeoutMin;
         if (fit)
             caughtUp.push_back(member.server);

@@ -89,8 +89,13 @@ public:
     bool quietSinceLastCheck();
 
     Instant lastContact() const { return lastContact_; }
-    void contact(Instant now) { lastContact_ = now; }
+    void contact(Instant now)
+    {
+        lastContact_ = now;
+        hasAnswered = true;
+    }
 
+    bool hasAnswered = false;         ///< in this term, and since its link last broke
     bool noSpace = false;             ///< the follower's disk is below its reserve
     bool refusesForSpace = false;     ///< it refused an entry for space; until it has room, or the next check
     bool logReadPending = false;      ///< the host is reading entries for it

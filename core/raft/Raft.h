@@ -342,6 +342,9 @@ struct PeerStatus
     bool noSpace = false;
     bool voter = true;
     SnapshotProgress snapshot{}; ///< in State::Snapshot
+    bool hasAnswered = true;     ///< in this term, and since its link last broke
+    bool forgetful = false;      ///< it has lost entries, and counts for no quorum
+    std::uint64_t quorum = 0;    ///< its setting; 0: it has no link
 
     /// The entries up to `last` that the peer lacks; none: it has not told this leader yet.
     std::optional<std::uint64_t> lag(LogIndex last) const

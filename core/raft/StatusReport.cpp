@@ -82,9 +82,11 @@ Status Raft::Impl::status(Instant at) const
     s.applied = applied;
     s.configuration = config();
     for (const auto& [server, peer] : progress) {
+        const PeerIdentified* met = linkTo(server);
         s.peers.push_back({server, peer.state(), peer.next(), peer.match(), peer.inflightMessages(),
                            peer.inflightBytes(), positive(at - peer.lastContact()), peer.noSpace,
-                           config().isVoter(server), peer.snapshot});
+                           config().isVoter(server), peer.snapshot, peer.hasAnswered, peer.forgetful,
+                           met != nullptr ? met->quorum : 0});
     }
     s.electionTimeout = electionTimeoutArmed;
     s.electionRemaining = leads() ? Duration::zero() : positive(electionDeadline - at);

@@ -185,6 +185,7 @@ void Raft::Impl::on(const PeerDisconnected& peer)
     replaced.erase(peer.server);
     if (const auto found = progress.find(peer.server); found != progress.end()) {
         found->second.restart();
+        found->second.hasAnswered = false;
         report(Event::Kind::PeerLost, "the link is down", peer.server);
     }
 }

@@ -3,6 +3,7 @@ dsmsg_layer(replica WITHOUT_MOC HEADERS dsmsg_precompiled_gateway
   SOURCES Admission.cpp Admission.h ApplyPacer.h ReseedPolicy.cpp ReseedPolicy.h Bridges.cpp Bridges.h CatchUp.cpp CatchUp.h CatchUpStatus.h Clocks.cpp Clocks.h Compaction.cpp Compaction.h Deliveries.cpp Deliveries.h
           DeliveryPacer.h Divergence.cpp Divergence.h DivergenceWatch.cpp DivergenceWatch.h Engine.cpp Engine.h EntryWaits.cpp EntryWaits.h
           Inboxes.cpp Inboxes.h InboxAcks.cpp InboxAcks.h Levels.cpp Levels.h Leadership.cpp Leadership.h LogGauge.cpp LogGauge.h Members.cpp Members.h
+          MemberGuard.cpp MemberGuard.h Redundancy.cpp Redundancy.h
           Orders.cpp Orders.h Part.h Ports.h Proposals.cpp Proposals.h Requests.h
           Reads.cpp Reads.h ReadWaits.cpp ReadWaits.h RecoveryWatch.h
            Replica.cpp Replica.h Retention.cpp Retention.h RetentionPacer.cpp RetentionPacer.h Screening.cpp Screening.h Settings.h SpaceGauge.cpp SpaceGauge.h Stamping.cpp Stamping.h

@@ -26,6 +26,13 @@ Members::Answer Members::refused(const Leadership::Elsewhere& elsewhere)
     return Error{Error::Kind::Busy, std::get<Unavailable>(elsewhere).reason};
 }
 
+MemberGuard Members::guard() const
+{
+    const raft::Raft& core = engine_.core();
+    return {core.status(engine_.now()), engine_.space().sufficient, core.anySyncs(), settings_.quorum,
+            settings_.raft.electionTimeoutMax};
+}
+
 std::optional<Error> Members::begin(raft::Input order)
 {
     raft::Ready ready = engine_.step(std::move(order));
@@ -43,6 +50,9 @@ void Members::handle(const ChangeMembers& order, AnswerTo<ChangeMembers> answer)
     auto changes = order.resolved(engine_.core().configuration());
     if (!changes)
         return answer(changes.error());
+    const auto target = raft::withChanges(engine_.core().configuration(), *changes);
+    if (const auto why = target && !order.isForced ? guard().objectionTo(*target) : std::nullopt)
+        return answer(*why);
     if (const auto why = begin(raft::ChangeMembers{std::move(*changes)}))
         return answer(*why);
     const Instant now = engine_.now();
@@ -58,6 +68,10 @@ void Members::handle(const TransferLeadership& order, AnswerTo<TransferLeadershi
     const raft::Member* successor = engine_.core().configuration().findId(order.to);
     if (!order.to.empty() && (successor == nullptr || !successor->bound()))
         return answer(Error{Error::Kind::NotFound, "There is no member " + order.to + "."});
+    const raft::Member* next =
+        order.to.empty() ? engine_.core().configuration().find(engine_.core().successor()) : successor;
+    if (const auto why = next != nullptr && !order.isForced ? guard().objectionToLeader(*next) : std::nullopt)
+        return answer(*why);
     if (const auto why =
             begin(raft::TransferLeadership{successor != nullptr ? successor->server : ServerId{}}))
         return answer(*why);

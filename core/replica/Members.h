@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/replica/Leadership.h"
+#include "core/replica/MemberGuard.h"
 #include "core/replica/RecoveryWatch.h"
 
 namespace dsmsg::replica {
@@ -43,6 +44,7 @@ private:
         LogIndex entry; ///< 0: a transfer, done when another leads
     };
     static Answer refused(const Leadership::Elsewhere& elsewhere);
+    MemberGuard guard() const;
     /// Why the change cannot begin; none: it has begun.
     std::optional<Error> begin(raft::Input order);
     std::optional<Answer> outcome(const Pending& order) const;

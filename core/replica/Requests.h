@@ -42,6 +42,7 @@ struct ChangeMembers
     std::vector<raft::MemberChange> changes;
     std::vector<std::string>
         replaced{}; ///< for each change, the id of the member that it replaces; empty: none
+    bool isForced = false; ///< also if the cluster would stop (MemberGuard.h)
 
     /// The changes with those ids looked up. NotFound: no member has one of them.
     Result<std::vector<raft::MemberChange>> resolved(const raft::Configuration& members) const;
@@ -53,6 +54,7 @@ struct TransferLeadership
     using Answer = FromLeader<raft::Configuration>;
     static constexpr bool isUnrepeatable = true;
     std::string to; ///< a node id; empty: the most advanced voter
+    bool isForced = false; ///< as for ChangeMembers
 };
 
 /// Makes the applied state durable and lets the log forget everything before it. The index where the log

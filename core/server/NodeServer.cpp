@@ -208,8 +208,9 @@ void NodeServer::handOver(std::function<void()> done)
 {
     askGateway(
         [](node::Gateway& gateway, std::function<void()> back) {
-            gateway.ask(replica::ToLeader{replica::TransferLeadership{}, replica::Requester::thisNode()},
-                        [back = std::move(back)](const auto&) { back(); });
+            gateway.ask(
+                replica::ToLeader{replica::TransferLeadership{{}, true}, replica::Requester::thisNode()},
+                [back = std::move(back)](const auto&) { back(); });
         },
         std::move(done));
 }

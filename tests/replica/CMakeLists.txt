@@ -8,6 +8,6 @@ dsmsg_test(dropping SOURCES tst_dropping.cpp APART DEPENDS dsmsg_replica dsmsg_m
 foreach(subject job_options job_stories queue_dispatcher queue_limits queue_numbers queue_policies queue_retiming queue_turns queue_upgrade refused_turn)
   dsmsg_test(${subject} SOURCES tst_${subject}.cpp Office.h DEPENDS dsmsg_replica dsmsg_memory_store)
 endforeach()
-foreach(subject reseed_policy batch_linger delivery_pacer divergence entry_waits forwarding gathering inbox_acks lease_clock log_gauge peer_message read_waits recovery_watch replica request_forwarding retention_pacer space_gauge timekeeper token_watch)
+foreach(subject reseed_policy batch_linger delivery_pacer divergence entry_waits forwarding gathering inbox_acks lease_clock log_gauge member_guard peer_message read_waits reads recovery_watch replica request_forwarding retention_pacer space_gauge timekeeper token_watch)
   dsmsg_test(${subject} SOURCES tst_${subject}.cpp DEPENDS dsmsg_replica)
 endforeach()

@@ -3,6 +3,7 @@
 #include <array>
 #include <charconv>
 
+#include "core/api/QueryFlag.h"
 #include "core/api/json/MemberChanges.h"
 #include "core/api/json/OrderReader.h"
 #include "core/api/routes/Handlers.h"
@@ -25,6 +26,17 @@ Response membersResponse(const raft::Configuration& configuration)
     return response;
 }
 
+constexpr std::array<std::string_view, 1> onlyForce{"force"};
+
+/// Checks a request that steers the members, and reads its parameter `force`.
+std::optional<Refusal> readForce(const Request& request, const Caller& caller, Names parameters,
+                                 bool& isForced)
+{
+    if (auto refusal = changeRefusal(request, caller, parameters))
+        return refusal;
+    return readQueryFlag(*Query::parse(request.query, caller.limits().queryPairsMax), "force", isForced);
+}
+
 } // namespace
 
 void listMembers(const Request&, const Caller& caller)
@@ -35,9 +47,9 @@ void listMembers(const Request&, const Caller& caller)
 
 void changeMembers(const Request& request, const Caller& caller)
 {
-    if (const auto refusal = changeRefusal(request, caller))
-        return caller.refuse(*refusal);
     replica::ChangeMembers change;
+    if (const auto refusal = readForce(request, caller, onlyForce, change.isForced))
+        return caller.refuse(*refusal);
     if (const auto refusal = readMemberChanges(request.body, caller.limits(), change))
         return caller.refuse(*refusal);
     caller.administer(request, std::move(change), membersResponse);
@@ -45,8 +57,9 @@ void changeMembers(const Request& request, const Caller& caller)
 
 void removeMember(const Request& request, const Caller& caller)
 {
-    constexpr std::array<std::string_view, 1> parameters{"id"};
-    if (const auto refusal = changeRefusal(request, caller, parameters))
+    constexpr std::array<std::string_view, 2> parameters{"id", "force"};
+    bool isForced = false;
+    if (const auto refusal = readForce(request, caller, parameters, isForced))
         return caller.refuse(*refusal);
     const auto query = Query::parse(request.query, caller.limits().queryPairsMax);
     const auto id = query->find("id");
@@ -54,7 +67,7 @@ void removeMember(const Request& request, const Caller& caller)
         return caller.refuse({400, "say which member: DELETE /cluster/members?id=n3"});
     const raft::MemberChange change{raft::MemberChange::Kind::Remove,
                                     {{}, std::string(*id), {}, raft::MemberRole::Voter, {}}};
-    caller.administer(request, replica::ChangeMembers{{change}}, membersResponse);
+    caller.administer(request, replica::ChangeMembers{{change}, {}, isForced}, membersResponse);
 }
 
 /// Transfers leadership to the node of that id, or to the most advanced voter.
@@ -63,7 +76,8 @@ void transferLeadership(const Request& request, const Caller& caller)
     constexpr std::array<std::string_view, 1> names{"to"};
     std::array<JsonValue, 1> values;
     const std::string_view body = request.body.empty() ? "{}" : request.body;
-    if (const auto refusal = changeRefusal(request, caller))
+    bool isForced = false;
+    if (const auto refusal = readForce(request, caller, onlyForce, isForced))
         return caller.refuse(*refusal);
     if (const auto refusal = readOrder(body, caller.limits(), names, values))
         return caller.refuse(*refusal);
@@ -72,7 +86,7 @@ void transferLeadership(const Request& request, const Caller& caller)
                                                                 : std::nullopt;
     if (!successor)
         return caller.refuse({400, "to must be the id of a node"});
-    caller.administer(request, replica::TransferLeadership{*successor}, membersResponse);
+    caller.administer(request, replica::TransferLeadership{*successor, isForced}, membersResponse);
 }
 
 /// Makes this node's state durable, and discards the log before it.

@@ -58,8 +58,8 @@ void parts(auto& io, A<raft::MemberChange> auto& v)
     record(io, v.kind, v.member.server, v.member.id, v.member.url, v.member.role, v.member.replaces);
 }
 
-void parts(auto& io, A<ChangeMembers> auto& v) { record(io, v.changes, v.replaced); }
-void parts(auto& io, A<TransferLeadership> auto& v) { record(io, v.to); }
+void parts(auto& io, A<ChangeMembers> auto& v) { record(io, v.changes, v.replaced, v.isForced); }
+void parts(auto& io, A<TransferLeadership> auto& v) { record(io, v.to, v.isForced); }
 void parts(auto& io, A<messaging::UnstoredBatch> auto& v) { record(io, v.run, v.number, v.after, v.messages); }
 void parts(auto& io, A<ExchangeSessions> auto& v) { record(io, v.batch, v.messages, v.wanted, v.unstored, v.unstoredKnown); }
 

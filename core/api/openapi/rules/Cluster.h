@@ -65,7 +65,8 @@ round trip late.
 )rules";
 
 inline constexpr std::string_view members = R"rules(
-Is answered when the change is complete. One change runs at a time.
+Is answered when the change is complete. One change runs at a time. 409: too few of the remaining voters are
+heard and can store messages. A new voter stays a learner until it is heard, has caught up and has room on its disk.
 )rules";
 
 inline constexpr std::string_view ticket = R"rules(
