@@ -432,6 +432,11 @@ MUTATIONS: list[tuple[str, str | list[str], str | list[str], str | list[str]]] =
     ("rounds: the ids of the tail are unknown", "messaging/StateMachineCommits.cpp", "(*found)[i] = tail_.find(ids[i]);", "(void)i;"),
     ("rounds: queues are committed ahead of the tail", "messaging/queues/QueueUpkeep.cpp", "holdsWrites_ || ", ""),
     ("rounds: readers do not see the tail", "storage/reading/TailReader.cpp", "if (!tail || !found)", "if (true)"),
+    # Modes, and the guard of the members
+    ("modes: the leader's own mode counts", "raft/Membership.cpp", "return identity.syncs ||", "return identity.syncs &&"),
+    ("modes: a voter that is away does not count", "raft/Membership.cpp", "member.syncs.value_or(false) ||", "false ||"),
+    ("guard: a change may cost the majority", "replica/Members.cpp", "target && !order.isForced", "target && false"),
+    ("guard: a voter that has not answered this leader counts", "replica/MemberGuard.cpp", "!peer->hasAnswered", "false"),
     # Entry files
     ("entry files: an entry has neither a seal nor a synced row", "storage/log/LogStore.cpp",
      "lone != nullptr && !files_.seal(*lone, position.hardState.term)", "false"),

@@ -27,7 +27,7 @@ SCENARIOS = [("suites_sim", "Scenarios" + subject) for subject in (
     ("suites_timesync", "peer_clock")] + [
     ("suites_replica", subject) for subject in (
         "replica", "forwarding", "request_forwarding", "queue_dispatcher", "queue_limits", "queue_numbers", "queue_policies",
-        "queue_turns", "refused_turn", "dropping")] + [
+        "queue_turns", "refused_turn", "dropping", "member_guard")] + [
     ("suites_storage", "entry_files"), ("suites_storage", "faulty_disk"),
     ("suites_storage", "forgetting"), ("suites_storage", "tail")]
 

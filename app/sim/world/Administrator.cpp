@@ -109,10 +109,38 @@ bool Administrator::change(SimNode& leading, const Changes& changes)
     if (target && !canRecover(lab_.cluster, *target))
         return false;
     lab_.trace.line("order to ", nameOfSlot(leading.slot()), ": ", changes.size(), " changes of members");
-    const bool taken = leading.process()->administer(replica::ChangeMembers{changes});
+    const raft::Configuration before = leading.view().configuration;
+    const bool isForced = random_.chance(1, 2);
+    const bool taken = leading.process()->administer(replica::ChangeMembers{changes, {}, isForced});
     if (!taken)
         lab_.coverage.seen(Kind::OrderRefused);
+    if (!target || isForced || !raft::firstStep(before, *target).joint())
+        return taken;
+    const std::size_t dead = countDead(*target, leading);
+    const bool wouldStop = target->voterSlots() - dead < raft::majorityOf(target->voterSlots());
+    if (wouldStop && taken)
+        lab_.judge.condemn({"MemberGuard", text(nameOfSlot(leading.slot()), " takes a change after which ",
+                                                dead, " of ", target->voterSlots(), " voters are down")});
+    else if (wouldStop)
+        lab_.coverage.seen(Kind::OrderWouldStop);
+    else if (taken && countDead(before, leading) > 0)
+        lab_.coverage.seen(Kind::OrderBesideDead);
     return taken;
+}
+
+/// The voters that are down, and that the leader has not heard lately. The last messages of a dead node may
+/// arrive seconds late.
+std::size_t Administrator::countDead(const raft::Configuration& configuration, const SimNode& leading) const
+{
+    const raft::Status status = leading.process()->status();
+    return static_cast<std::size_t>(
+        std::ranges::count_if(configuration.members, [&](const raft::Member& member) {
+            const NodeView* node = lab_.cluster.find(member.server);
+            const auto peer = std::ranges::find(status.peers, member.server, &raft::PeerStatus::server);
+            const bool isSilent =
+                peer == status.peers.end() || !peer->hasAnswered || peer->sinceContact > seconds(1);
+            return member.role == raft::MemberRole::Voter && (node == nullptr || !node->up) && isSilent;
+        }));
 }
 
 bool Administrator::transfer(SimNode& leading, ServerId to)
@@ -121,7 +149,7 @@ bool Administrator::transfer(SimNode& leading, ServerId to)
                     to ? lab_.cluster.nameOf(to) : "the best");
     const raft::Member* member = leading.view().configuration.find(to);
     const bool taken = leading.process()->administer(
-        replica::TransferLeadership{member != nullptr ? member->id : std::string()});
+        replica::TransferLeadership{member != nullptr ? member->id : std::string(), random_.chance(1, 2)});
     if (taken)
         watchTransfer(leading.server(), to);
     else

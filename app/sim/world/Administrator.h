@@ -2,7 +2,7 @@
 //
 // Gives orders to whoever leads: changes of members in every shape, and transfers. Sees to one thing only,
 // that of the voters it leaves behind a majority can still come back; a disk that was wiped cannot. All else
-// is the cluster's affair.
+// is the cluster's affair. Half of the orders are forced; the others must not cost the majority.
 #pragma once
 
 #include <memory>
@@ -40,6 +40,7 @@ private:
     void giveOne();
     SimNode* leader() const;
     bool change(SimNode& leader, const Changes& changes);
+    std::size_t countDead(const raft::Configuration& configuration, const SimNode& leader) const;
     bool transfer(SimNode& leader, ServerId to);
     void watchTransfer(ServerId from, ServerId to);
     /// A node that belongs to no member; null when there is none.

@@ -67,6 +67,9 @@ namespace dsmsg::sim {
     X(OrderTransferTo, "order: hand leadership to a named voter")                                            \
     X(OrderTransferBest, "order: hand leadership to the most advanced voter")                                \
     X(OrderRefused, "order refused")                                                                         \
+    X(OrderBesideDead, "order taken although a voter is down")                                               \
+    X(OrderWouldStop, "order refused that would cost the majority")                                          \
+    X(AcknowledgedInSaferMode, "an asynchronous leader awaited a quorum for another voter's sake")           \
     X(TransferDone, "leadership arrived where it was to go")                                                 \
     X(RoleFollower, "role: became follower")                                                                 \
     X(RolePreCandidate, "role: became pre-candidate")                                                        \

@@ -107,6 +107,18 @@ void SimProcess::acknowledge(const Submitted& submitted, const replica::Accepted
 void SimProcess::judgeOwn(const replica::Accepted& accepted, replica::AckLevel ack)
 {
     const std::string& msgId = accepted.message.msgId;
+    // Until the cluster is upgraded, a leader knows only the modes of the nodes that it has links to.
+    const raft::Configuration& members = replica_->core().configuration();
+    const auto syncing = std::ranges::find_if(members.members, [&](const raft::Member& member) {
+        const NodeView* node = lab_.cluster.find(member.server);
+        return members.level >= levelOf(Release::V1_2) && member.role == raft::MemberRole::Voter &&
+               node != nullptr && node->syncs;
+    });
+    if (syncing != members.members.end() && !accepted.committed)
+        return lab_.judge.condemn({"SafestMode", text(msgId, " is acknowledged without a quorum, although ",
+                                                      syncing->id, " is set to sync_quorum")});
+    if (syncing != members.members.end() && !machine_.view.syncs)
+        lab_.coverage.seen(Kind::AcknowledgedInSaferMode);
     if (!accepted.committed) {
         lab_.coverage.seen(Kind::AcknowledgedByLeader);
         return lab_.judge.foresee(machine_.view, {msgId,
@@ -118,7 +130,7 @@ void SimProcess::judgeOwn(const replica::Accepted& accepted, replica::AckLevel a
                                                   false,
                                                   {}});
     }
-    const std::size_t voters = replica_->core().configuration().voterSlots();
+    const std::size_t voters = members.voterSlots();
     // An asynchronous leader promises no copy but its own. It may know by chance that a majority has the
     // entry, perhaps one of fewer voters than there are now.
     const bool leaderAlone =

@@ -24,6 +24,7 @@ SimNode::SimNode(Lab& lab, NodeHost& host, const Options& options)
     machine_.clock->setRate(lab.events.now(), options.clockRate);
     machine_.clock->setWall(lab.events.now(), trueTime(lab.events.now()) + options.wallError);
     machine_.view.slot = options.slot;
+    machine_.view.syncs = options.settings.mode == replica::ReplicationMode::SyncQuorum;
     machine_.identity.id = nameOfSlot(options.slot);
     machine_.identity.url = options.url;
     machine_.identity.joinsOnly = options.initialUrls.empty();

@@ -65,6 +65,7 @@ public:
     bool everWiped() const { return !lostDisks_.empty(); }
     int slot() const { return machine_.view.slot; }
     const raft::Identity& identity() const { return machine_.identity; }
+    const replica::Settings& settings() const { return machine_.settings; }
     ServerId server() const { return machine_.identity.server; }
     const NodeView& view() const { return machine_.view; }
     const messaging::AppliedState& applied() const { return machine_.view.state.applied; }

@@ -93,6 +93,7 @@ struct NodeView
     ServerId server;
     std::uint32_t run = 0; ///< counts the starts of the process, all nodes together
     bool up = false;
+    bool syncs = false; ///< the machine is set to sync_quorum
     raft::Role role = raft::Role::Follower;
     Term term;
     LogIndex commit;

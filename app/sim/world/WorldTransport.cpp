@@ -135,8 +135,10 @@ void World::helloChanged(int slot)
 std::function<void()> World::hello(int from, int to)
 {
     const SimNode& speaker = node(from);
-    raft::PeerIdentified said{speaker.identity().url, speaker.identity().id, speaker.server(),
-                              speaker.process()->announcedCluster(), speaker.identity().level};
+    raft::PeerIdentified said{speaker.identity().url,   speaker.identity().id,
+                              speaker.server(),         speaker.process()->announcedCluster(),
+                              speaker.identity().level, speaker.view().syncs,
+                              speaker.settings().quorum};
     return [this, to, said = std::move(said)] {
         if (!node(to).up())
             return;
