@@ -65,6 +65,25 @@ std::string commandFor(const messaging::RetentionLimits& rule)
     return command;
 }
 
+std::string roundedSize(std::uint64_t bytes)
+{
+    return bytes >> 30 >= 10 ? std::to_string(bytes >> 30) + " GiB" : std::to_string(bytes >> 20) + " MiB";
+}
+
+std::string adviseAboutExtras(const DiskLook& look)
+{
+    const std::string& name = look.largestExtra;
+    const std::string fact = "The data directory has " + roundedSize(look.extras) +
+                             " beside the messages and the log, most of it in " + name + ". ";
+    if (name.starts_with("damaged-"))
+        return fact +
+               "That is damaged data which the node has set aside. Delete it, or move it to another disk.";
+    if (name.starts_with("staging.db") || name.starts_with("staged-"))
+        return fact +
+               "That is a snapshot which the node receives; the old data goes when it is complete. If it does not fit, free space on the file system.";
+    return fact + "The node does not use that. Move it to another disk.";
+}
+
 void advise(DiskOutlook& outlook, const messaging::KeptMessages& kept, const Keeping& keeping, double room)
 {
     if (outlook.log / 8 > outlook.messages + outlook.removedIds) {
@@ -124,9 +143,42 @@ void DiskTrend::note(const DiskLook& look, Instant now)
         return;
     const auto reusable = static_cast<double>(look.reusableInLog + look.reusableInState);
     samples_.push_back({now, static_cast<double>(look.free) + reusable,
-                        static_cast<double>(look.log + look.state) - reusable});
+                        static_cast<double>(look.log + look.state) - reusable,
+                        static_cast<double>(look.extras)});
     if (samples_.size() > samplesMax)
         samples_.pop_front();
+}
+
+/// Several nodes may share the disk. So a node is the cause as long as it has an eighth of the growth, or
+/// without growth an eighth of the files.
+std::string DiskTrend::adviseAboutFiles(const DiskOutlook& outlook, std::uint64_t reserveBytes,
+                                        bool isFull) const
+{
+    constexpr std::uint64_t share = 8;
+    const Sample& first = samples_.front();
+    const Sample& last = samples_.back();
+    const double lost = first.room - last.room;
+    const bool fills = lost > noticeableBytes || !isFull;
+    const bool ownGrows = fills && (last.used - first.used) * share >= lost;
+    const std::uint64_t own = outlook.messages + outlook.removedIds + outlook.log;
+    const double missing = std::max(static_cast<double>(reserveBytes) - last.room, 0.0);
+
+    const bool extrasGrow = fills && (last.extras - first.extras) * 2 >= lost;
+    if (static_cast<double>(outlook.extras) >= std::max(missing, noticeableBytes) &&
+        (extrasGrow || outlook.extras * 2 >= own))
+        return adviseAboutExtras(last_);
+    if (fills && !ownGrows)
+        return "Other files on the same file system grow. Remove some, or give the node a disk of its own.";
+    const bool ownIsTooLittle = static_cast<double>(own) < missing;
+    if ((ownIsTooLittle && outlook.others > own) || (!ownGrows && outlook.others > own * share))
+        return "Other files on the same file system take " + roundedSize(outlook.others) +
+               ", and this node only " + roundedSize(own) +
+               ". Remove some of those files, or give the node a disk of its own.";
+    if (ownIsTooLittle)
+        return "Even without messages it would be below its reserve. Enlarge it, or lower --disk-reserve-bytes.";
+    if (isFull && last.room < static_cast<double>(reserveBytes) / 4)
+        return "There is no room even to remove messages. Free space on the file system.";
+    return {};
 }
 
 DiskOutlook DiskTrend::outlook(const messaging::AppliedState& state, const Keeping& keeping,
@@ -138,6 +190,8 @@ DiskOutlook DiskTrend::outlook(const messaging::AppliedState& state, const Keepi
     outlook.messages = inState - outlook.removedIds;
     outlook.log = last_.log - std::min(last_.log, last_.reusableInLog);
     outlook.reusable = last_.reusableInLog + last_.reusableInState;
+    outlook.extras = last_.extras;
+    outlook.others = last_.fileSystem - std::min(last_.fileSystem, last_.log + last_.state + last_.extras);
     const bool hasTrend = samples_.size() >= samplesLeast;
     const double room =
         isFull || !hasTrend ? 0 : std::max(samples_.back().room - static_cast<double>(reserveBytes), 0.0);
@@ -155,14 +209,8 @@ DiskOutlook DiskTrend::outlook(const messaging::AppliedState& state, const Keepi
     outlook.fullIn = fullIn;
     const Sample& first = samples_.front();
     const Sample& last = samples_.back();
-    // Several nodes may share the disk, and each has its part of the growth.
-    const double lost = first.room - last.room;
-    if ((lost > noticeableBytes || !isFull) && (last.used - first.used) * 8 < lost)
-        outlook.advice =
-            "Other files on the same file system grow. Remove some, or give the node a disk of its own.";
-    else if (isFull && last.room < static_cast<double>(reserveBytes) / 4)
-        outlook.advice = "There is no room even to remove messages. Free space on the file system.";
-    else
+    outlook.advice = adviseAboutFiles(outlook, reserveBytes, isFull);
+    if (outlook.advice.empty())
         advise(outlook, state.kept, keeping, room);
     if (room == 0)
         outlook.warning = "The disk is full. " + outlook.advice;

@@ -21,6 +21,9 @@ struct DiskLook
     std::uint64_t state = 0;
     std::uint64_t reusableInLog = 0;
     std::uint64_t reusableInState = 0;
+    std::uint64_t fileSystem = 0; ///< all files on it
+    std::uint64_t extras = 0;     ///< in the data directory, beside log and state
+    std::string largestExtra{};   ///< its name
 };
 
 /// The facts that decide which messages are kept.
@@ -37,6 +40,8 @@ struct DiskOutlook
     std::uint64_t removedIds = 0; ///< an estimate
     std::uint64_t log = 0;
     std::uint64_t reusable = 0; ///< free pages that are not given back yet
+    std::uint64_t extras = 0;   ///< see DiskLook
+    std::uint64_t others = 0;   ///< files outside the data directory
 
     double growth = 0;              ///< of the whole file system, in bytes a second
     std::optional<Duration> fullIn; ///< until the reserve; none: it does not fill
@@ -59,8 +64,12 @@ private:
     {
         Instant at;
         double room = 0; ///< free or reusable
-        double used = 0; ///< by this node
+        double used = 0; ///< by the log and the state
+        double extras = 0;
     };
+
+    /// Advice for the cases in which no removal of messages helps; empty: it is not one of them.
+    std::string adviseAboutFiles(const DiskOutlook& outlook, std::uint64_t reserveBytes, bool isFull) const;
 
     DiskLook last_;
     std::deque<Sample> samples_;

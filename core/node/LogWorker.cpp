@@ -170,7 +170,8 @@ void LogWorker::checkSpace()
     if (watchTimer_.intervalAsDuration() != interval)
         watchTimer_.start(interval);
     const storage::DataDirectory::Usage usage = directory_.usage();
-    callbacks_.space({free, usage.log, usage.state, store_ ? store_->reusableBytes() : 0});
+    callbacks_.space(
+        {free, usage.log, usage.state, store_ ? store_->reusableBytes() : 0, 0, usage.fileSystem});
 }
 
 void LogWorker::fail(const Error& error)

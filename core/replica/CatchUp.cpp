@@ -12,7 +12,7 @@ constexpr Duration pausePerFailure = std::chrono::seconds(2);
 constexpr Duration retryPauseMax = std::chrono::seconds(10);
 
 constexpr const char* makeRoomOrEmpty =
-    "Free space on this disk, or keep fewer messages (dsmsg retention). If the other nodes have a leader, you can "
+    "Free space on this disk; dsmsg status says what takes it. If the other nodes have a leader, you can "
     "also stop this node, empty its directory and start it with --peers or --join: then it needs room for one copy only.";
 
 } // namespace

@@ -45,8 +45,7 @@ void Compaction::spaceIs(const SpaceGauge::Free& free)
             {Severity::Warning, "disk_full",
              "Only " + std::to_string(free.disk) + " bytes are free, below the reserve of " +
                  std::to_string(settings_.diskReserveBytes) +
-                 ": no messages are taken until there is space. Free some, or keep fewer messages "
-                 "(dsmsg retention)."});
+                 ": no messages are taken until there is space. Free some; dsmsg status says what takes it."});
     if (!space.sufficient)
         compactForSpace();
     else

@@ -79,10 +79,7 @@ std::optional<Leadership::Elsewhere> Leadership::cannotServe(raft::Cost cost) co
         return std::nullopt;
     return rejected(
         "the leader's disk is full: less than its reserve of " + std::to_string(settings_.diskReserveBytes) +
-            " bytes is free, and no other node could take over. Free some space" +
-            (space.scarce
-                 ? ", or keep fewer messages (dsmsg retention). dsmsg status names the command that helps"
-                 : ""),
+            " bytes is free, and no other node could take over. Free some space; dsmsg status says what takes it",
         true);
 }
 
@@ -142,7 +139,7 @@ Unavailable Leadership::inWords(raft::Refusal refusal)
     }
     return rejected(
         "of the nodes that answer, too few have their reserve of disk space free. Free some space "
-        "there, or keep fewer messages (dsmsg retention)",
+        "there; dsmsg status says what takes it",
         true);
 }
 

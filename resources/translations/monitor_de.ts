@@ -6731,8 +6731,8 @@
         <translation>Der Datenträger hat wieder Platz: Nachrichten werden angenommen.</translation>
     </message>
     <message>
-        <source>Only %1 bytes are free, below the reserve of %2: no messages are taken until there is space. Free some, or keep fewer messages (dsmsg retention).</source>
-        <translation>Nur %1 Bytes sind frei, weniger als die Reserve von %2: Nachrichten werden erst angenommen, wenn wieder Platz ist. Platz schaffen oder weniger Nachrichten behalten (dsmsg retention).</translation>
+        <source>Only %1 bytes are free, below the reserve of %2: no messages are taken until there is space. Free some; dsmsg status says what takes it.</source>
+        <translation>Nur %1 Bytes sind frei, weniger als die Reserve von %2: Nachrichten werden erst angenommen, wenn wieder Platz ist. Platz schaffen; dsmsg status sagt, was ihn belegt.</translation>
     </message>
     <message>
         <source>The clock is synchronised: cluster time minus own clock is %1, certain within %2.</source>

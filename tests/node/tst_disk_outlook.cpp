@@ -81,6 +81,31 @@ private Q_SLOTS:
         QVERIFY(full().command.empty());
     }
 
+    /// As after a restart, when no growth has been seen.
+    void noRemovalIsAdvisedThatCannotHelp()
+    {
+        const auto adviceFor = [](std::uint64_t messages, std::uint64_t others, std::uint64_t extras,
+                                  const char* name = "") {
+            DiskTrend trend;
+            trend.note({.free = 40 * megabyte,
+                        .state = messages * megabyte,
+                        .fileSystem = (messages + others + extras) * megabyte,
+                        .extras = extras * megabyte,
+                        .largestExtra = name},
+                       Instant(1h));
+            return trend.outlook({}, {}, 64 * megabyte, true).advice;
+        };
+        QVERIFY(adviceFor(3, 250, 0).starts_with("Other files on the same file system take 250 MiB"));
+        QVERIFY(adviceFor(30, 250, 0).starts_with("Other files"));
+        QVERIFY(adviceFor(10, 0, 0).find("--disk-reserve-bytes") != std::string::npos);
+        QVERIFY(adviceFor(100, 0, 100, "damaged-1").find("in damaged-1. That is damaged data") !=
+                std::string::npos);
+        QVERIFY(adviceFor(100, 0, 60, "monday.backup").ends_with("Move it to another disk."));
+        QVERIFY(adviceFor(100, 0, 90, "staging.db").find("snapshot") != std::string::npos);
+        // Three nodes share the disk.
+        QVERIFY(adviceFor(100, 200, 1, "lock").find("dsmsg retention") != std::string::npos);
+    }
+
     void oneLargeFileIsNoTrend()
     {
         Machine machine;

@@ -41,7 +41,7 @@ constexpr std::array phrases{
     QT_TRANSLATE_NOOP("NodeWords", "The disk has space again: messages are taken."),
     QT_TRANSLATE_NOOP("NodeWords",
                       "Only %1 bytes are free, below the reserve of %2: no messages are taken until there "
-                      "is space. Free some, or keep fewer messages (dsmsg retention)."),
+                      "is space. Free some; dsmsg status says what takes it."),
     QT_TRANSLATE_NOOP("NodeWords",
                       "The clock is synchronised: cluster time minus own clock is %1, certain within %2."),
     QT_TRANSLATE_NOOP("NodeWords",

@@ -245,7 +245,35 @@ DataDirectory::Usage DataDirectory::usage() const
                sizeOf(database + QStringLiteral("-wal")).value_or(FileSize()).room;
     };
     const EntryCatalog::Room files = entryCatalog_->room();
-    return {roomOf(raftDatabase()) + files.log, roomOf(stateDatabase()) + files.state};
+    struct statvfs space = {};
+    const bool isKnown = ::statvfs(QFile::encodeName(path_).constData(), &space) == 0;
+    return {roomOf(raftDatabase()) + files.log, roomOf(stateDatabase()) + files.state,
+            isKnown ? std::uint64_t{space.f_blocks - space.f_bfree} * space.f_frsize : 0};
+}
+
+DataDirectory::Extras DataDirectory::extras() const
+{
+    int filesLeft = 20'000; // the rest counts as other programs' files
+    Extras extras;
+    std::uint64_t largest = 0;
+    const auto names = namesIn(path_);
+    for (const QString& name : names ? *names : QStringList()) {
+        const QString path = path_ + QLatin1Char('/') + name;
+        if (name.startsWith(QLatin1String("entries-")) || path.startsWith(raftDatabase()) ||
+            path.startsWith(stateDatabase()) || --filesLeft < 0 || QFileInfo(path).isSymLink())
+            continue;
+        std::uint64_t bytes = sizeOf(path).value_or(FileSize()).room;
+        QDirIterator inside(path, QDir::Files | QDir::Hidden | QDir::NoSymLinks,
+                            QDirIterator::Subdirectories);
+        while (inside.hasNext() && --filesLeft >= 0)
+            bytes += sizeOf(inside.next()).value_or(FileSize()).room;
+        extras.bytes += bytes;
+        if (bytes > largest) {
+            largest = bytes;
+            extras.largest = name.toStdString();
+        }
+    }
+    return extras;
 }
 
 } // namespace dsmsg::storage

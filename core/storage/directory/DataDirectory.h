@@ -95,9 +95,18 @@ public:
     {
         std::uint64_t log = 0;
         std::uint64_t state = 0;
+        std::uint64_t fileSystem = 0; ///< all files on it, whoever's they are
     };
     /// The room that the two databases take with their WALs and entry files, without holes. Any thread.
     Usage usage() const;
+    /// What lies in the directory beside the databases in use.
+    struct Extras
+    {
+        std::uint64_t bytes = 0;
+        std::string largest{}; ///< the name of the file or folder
+    };
+    /// Walks the directory, so it takes a moment. Any thread.
+    Extras extras() const;
 
 private:
     DataDirectory();

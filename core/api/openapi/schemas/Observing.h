@@ -27,6 +27,7 @@ Status = {node_id host version incarnation state_hash: text, port: int, state: R
     behind: bool "it has not caught up with its leader",
     snapshot: {seq failures: int, problem: text|null}|null "the one that this node receives",
     disk: {...Disk, last_sync: num, used: {messages removed_ids log reusable: int} "bytes of this node",
+        extra_bytes: int "in the data directory beside those", other_bytes: int "of other files on the file system",
         growth: num "bytes a second by which the file system fills",
         full_in: num|null "seconds until the reserve is reached", advice command warning: text|null},
     process: {uptime cpu_seconds: num|null, memory_bytes threads open_files open_files_max: int|null},
