@@ -28,6 +28,7 @@ CommandLine commandLine()
         "  dsmsg bridges remove archive"};
     static constexpr CommandLine::Option options[] = {
         {"forget", "NAME", "forget a bridge that is gone for good, so that retention does not wait for it"},
+        {"accept-loss", "NAME", "end the concern about the messages that a bridge has missed"},
         CommandLine::localOption,
     };
     return CommandLine(page, {options});
@@ -51,6 +52,15 @@ int run(const CommandLine& line)
         return showNamed(
             line, client, nouns::bridge, line.positional().first(),
             [](const QJsonObject& bridge) { return bridgesInWords(QJsonArray() << bridge).join(u'\n'); });
+    if (line.isSet("accept-loss") && line.isSet("forget"))
+        return line.wrongAction();
+    if (const QString name = line.text("accept-loss"); line.isSet("accept-loss"))
+        return runOneRequest(
+            client, {Method::Delete, path + u'/' + encoded(name) + "/loss"_L1, {}, {}},
+            client::Client::To::Leader, [&](const QByteArray& answer) {
+                line.isSet("json") ? print(answer)
+                                   : print(filled("the loss of the bridge %1 is accepted", printable(name)));
+            });
     if (!line.isSet("forget"))
         return runOneRequest(
             client, {Method::Get, path, {}, {}}, client::Client::To::AnyNode,

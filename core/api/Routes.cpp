@@ -100,6 +100,8 @@ constexpr Route routes[] = {
      "body: BridgeReport, 200: Ok", rules::bridgeReport},
     {Method::Delete, "/bridges/{name}", op::manage, forgetBridge, "Forget a bridge",
      "200: Ok"},
+    {Method::Delete, "/bridges/{name}/loss", op::manage, acceptLoss, "Accept what a bridge has lost, which ends that concern",
+     "200: Ok, 404: Refusal"},
     {Method::Get, "/events", op::read, streamEvents, "Messages as server-sent events",
      "query: Subscription, header: Resume, 200: text @text/event-stream, x-events: {message: Message, ...Notices}", rules::events},
     {Method::Get, "/ws", op::identify, openWebSocket, "Send and subscribe over a WebSocket",

@@ -13,6 +13,25 @@ namespace {
 
 constexpr std::uint64_t keyFields = 1;
 
+Bridge updated(Bridge before, Bridge report)
+{
+    if (report.acceptsLoss) {
+        before.lost = 0;
+        before.loss.clear();
+        return before;
+    }
+    if (!report.through)
+        report.through = before.through;
+    if (report.setAside == 0 && !report.trouble.empty())
+        report.setAside = before.setAside;
+    if (report.lost == 0)
+        report.loss = before.loss;
+    report.moved += before.moved;
+    report.failures += before.failures;
+    report.lost += before.lost;
+    return report;
+}
+
 } // namespace
 
 bool Bridge::needs(Seq seq, std::string_view recipient) const
@@ -51,14 +70,10 @@ std::optional<StatePart> BridgeRegistry::set(const SetBridge& order)
         return std::nullopt;
     Bridges bridges = *bridges_;
     std::optional<Bridge> bridge = order.bridge;
-    if (const auto before = bridges.find(order.name); bridge && before != bridges.end()) {
-        if (!bridge->through)
-            bridge->through = before->second.through;
-        if (bridge->setAside == 0 && !bridge->trouble.empty())
-            bridge->setAside = before->second.setAside;
-        bridge->moved += before->second.moved;
-        bridge->failures += before->second.failures;
-    }
+    if (const auto before = bridges.find(order.name); bridge && before != bridges.end())
+        bridge = updated(before->second, std::move(*bridge));
+    else if (bridge && bridge->acceptsLoss)
+        bridge.reset();
     CborWriter key(order.name.size() + 16);
     key.array(keyFields);
     key.text(order.name);

@@ -40,6 +40,9 @@ struct Bridge
     /// The recipient patterns that its token may read. A needed bridge holds back only the messages to these
     /// recipients. Empty: all.
     std::vector<std::string> holds{};
+    std::uint64_t lost = 0;   ///< messages that will never cross, until an operator accepts that
+    std::string loss{};       ///< the latest loss, in words
+    bool acceptsLoss = false; ///< only in a command, which then is no report and only clears those two
 
     /// Whether retention must keep this message for the bridge.
     bool needs(Seq seq, std::string_view recipient) const;
@@ -57,8 +60,8 @@ struct Bridge
     static const Table table;
 };
 
-/// Replaces the status of a bridge; without a status, removes the bridge. `moved` and `failures` are added to
-/// the previous values, since several programs may run the bridge in turn.
+/// Replaces the status of a bridge; without a status, removes the bridge. `moved`, `failures` and `lost` are
+/// added to the previous values, since several programs may run the bridge in turn.
 struct SetBridge
 {
     std::string name;

@@ -36,6 +36,9 @@ void Bridges::handle(const NoteBridge& note, AnswerTo<NoteBridge> answer)
     if (const auto why = leadership_.cannotOrder())
         return answer(Leadership::refused<messaging::SetBridge>(*why));
     messaging::SetBridge order = note.order;
+    if (order.bridge && order.bridge->acceptsLoss && !bridges_->contains(order.name))
+        return answer(
+            Error{Error::Kind::NotFound, "there is no bridge " + order.name + "; dsmsg bridges lists them"});
     if (order.bridge && note.holder && !bridges_->contains(order.name)) {
         const messaging::NamedThings bridges{"bridges",
                                              {bridges_->size() + arriving_.size(), messaging::bridgesMax},

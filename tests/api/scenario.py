@@ -259,7 +259,10 @@ def bridges(s: Session) -> None:
     s.ask("PUT /bridges/out", {"engine": "e", "direction": "out", "needed": False, "seq": 1})
     s.ask("PUT /bridges/in", {"direction": "in", "waiting": 2, "trouble": "away", "moved": 1})
     s.ask("PUT /bridges/out", {"direction": "both"}, 400)
+    s.ask("PUT /bridges/in", {"direction": "in", "lost": 2, "loss": "removed"})
     s.ask("GET /bridges")
+    s.ask("DELETE /bridges/in/loss")
+    s.ask("DELETE /bridges/unknown/loss", None, 404)
     s.ask("DELETE /bridges/in")
     s.ask("DELETE /bridges/in?now=true", None, 400)
 

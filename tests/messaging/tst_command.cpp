@@ -219,6 +219,16 @@ private Q_SLOTS:
         QCOMPARE(encodeBatch({}, {}, orders, std::uint8_t(command[1])), command);
     }
 
+    void aStoredCommandWithALossStaysReadable()
+    {
+        const std::string command =
+            QByteArray::fromHex("86130100808183086162a30161650d030e617800").toStdString();
+        const auto batch = readBatch(command);
+        QVERIFY(batch.ok());
+        const Bridge lossy{.engine = "e", .through = {}, .trouble = {}, .lost = 3, .loss = "x"};
+        QVERIFY((batch->orders == std::vector<Order>{SetBridge{"b", lossy}}));
+    }
+
     void aStoredMessageWithAKeyStaysReadable()
     {
         const std::string command =

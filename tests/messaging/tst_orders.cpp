@@ -83,6 +83,25 @@ private Q_SLOTS:
         QCOMPARE(countAfter(0, ""), 0);
     }
 
+    void aLossStaysUntilItIsAccepted()
+    {
+        Subject node;
+        const auto after = [&](const Bridge& report) {
+            node.order(SetBridge{"b", report});
+            StateMachine restarted(node.store);
+            return restarted.load().ok() ? restarted.bridges().all()->at("b") : Bridge();
+        };
+        const Bridge calm{.engine = "nats", .through = Seq(4), .trouble = {}};
+        Bridge losing = calm;
+        losing.lost = 3;
+        losing.loss = "removed";
+        after(losing);
+        after(losing);
+        QCOMPARE(after(calm).lost, 6);
+        QCOMPARE(after(calm).loss, "removed");
+        QCOMPARE(after({.engine = {}, .through = {}, .trouble = {}, .acceptsLoss = true}), calm);
+    }
+
     /// As the first version with bridges left it in state.db.
     void aStoredBridgeIsFound()
     {

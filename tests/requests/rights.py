@@ -106,7 +106,7 @@ def may_use(caller, operation, segment=""):
         return caller.may_some("send")
     if name in ("GET /inboxes", "GET /queues"):
         return caller.may_some("consume", "observe")
-    if operation.path == "/bridges/{name}":  # its name is not that of a recipient
+    if operation.path.startswith("/bridges/{"):  # its name is not that of a recipient
         return caller.has("consume", segment)
     return operation.path.startswith(("/inbox/{", "/queue/{")) and caller.may("consume", segment)
 

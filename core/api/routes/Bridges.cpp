@@ -53,6 +53,15 @@ void noteBridge(const Request& request, const Caller& caller)
     caller.administer(request, replica::NoteBridge{{request.segment, std::move(report.values)}}, noted);
 }
 
+void acceptLoss(const Request& request, const Caller& caller)
+{
+    if (const auto refusal = changeRefusal(request, caller))
+        return caller.refuse(*refusal);
+    messaging::Bridge accepted;
+    accepted.acceptsLoss = true;
+    caller.administer(request, replica::NoteBridge{{request.segment, std::move(accepted)}}, noted);
+}
+
 void forgetBridge(const Request& request, const Caller& caller)
 {
     if (const auto refusal = changeRefusal(request, caller))

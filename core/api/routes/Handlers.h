@@ -88,6 +88,7 @@ void removeSchedule(const Request& request, const Caller& caller);
 // Bridges.cpp
 void listBridges(const Request& request, const Caller& caller);
 void noteBridge(const Request& request, const Caller& caller);
+void acceptLoss(const Request& request, const Caller& caller);
 void forgetBridge(const Request& request, const Caller& caller);
 
 // Streams.cpp

@@ -170,6 +170,9 @@ constexpr Field bridge[]{
     {9, "trouble", member<&Bridge::trouble>, orNull(text(1000)), Both, V0_2, "why it does not work; empty: it does"},
     {10, "reported", member<&Bridge::at>, plain, See, V0_2},
     {12, "holds", member<&Bridge::holds>, plain, Nothing, V1_0},
+    {13, "lost", member<&Bridge::lost>, number, Both, V1_2, "messages that will never cross; a report counts since the last one"},
+    {14, "loss", member<&Bridge::loss>, orNull(text(1000)), Both, V1_2, "the latest loss, in words"},
+    {15, "accepts_loss", member<&Bridge::acceptsLoss>, plain, Nothing, V1_2},
 };
 
 // clang-format on
