@@ -6,7 +6,6 @@
 #include <QLoggingCategory>
 
 #include "app/bridge/Fenced.h"
-#include "app/program/Printable.h"
 
 namespace dsmsg::bridge {
 
@@ -106,7 +105,7 @@ void Bridge::reportTrouble(const Error& why)
     const char* const next = fenced ? "looks again in a minute" : "tries again every second";
     if (troubles_.met(why.text, SystemClock().now()))
         qCWarning(lcBridge, "%s: does not work, and %s: %s", name().c_str(), next,
-                  qUtf8Printable(app::printable(QString::fromStdString(why.text))));
+                  qUtf8Printable(QString::fromStdString(why.text)));
     isInTrouble_ = true;
     fenced ? report_.rest() : report_.failed(why.text);
 }
@@ -121,8 +120,8 @@ void Bridge::moved()
 
 void Bridge::hasSetAside(const QString& msgId, const QString& reason)
 {
-    qCWarning(lcBridge, "%s: sets message %s aside: %s", name().c_str(),
-              qUtf8Printable(app::printable(msgId)), qUtf8Printable(app::printable(reason)));
+    qCWarning(lcBridge, "%s: sets message %s aside: %s", name().c_str(), qUtf8Printable(msgId),
+              qUtf8Printable(reason));
     nextLook_ = {};
 }
 
@@ -130,8 +129,33 @@ void Bridge::hasOmittedHeaders(const QString& msgId, const QString& reason)
 {
     if (troubles_.met("headers: " + reason.toStdString(), SystemClock().now()))
         qCWarning(lcBridge, "%s: omits headers of message %s, and of later ones for the same reason: %s",
-                  name().c_str(), qUtf8Printable(app::printable(msgId)),
-                  qUtf8Printable(app::printable(reason)));
+                  name().c_str(), qUtf8Printable(msgId), qUtf8Printable(reason));
+}
+
+Result<void> Bridge::checkClaim(Side& side)
+{
+    const auto claim = side.claim();
+    return claim ? claims_.check(settings_, *claim, clusterId_, SystemClock().now()) : claim.error();
+}
+
+Result<void> Bridge::renewClaimIfDue(Side& side)
+{
+    if (!nextRenewal_.hasExpired())
+        return {};
+    nextRenewal_.setRemainingTime(claimRenewalInterval);
+    return side.renewClaim();
+}
+
+void Bridge::hasLost(const Loss& loss, std::function<void()> then)
+{
+    qCWarning(lcBridge, "%s: %s.", name().c_str(), qUtf8Printable(loss.text));
+    report_.lose(loss.count, loss.text, std::move(then));
+}
+
+void Bridge::reportLosses(Side& side)
+{
+    for (const Loss& loss : side.takeLosses())
+        hasLost(loss);
 }
 
 bool Bridge::isTimeToLook()

@@ -9,6 +9,7 @@
 #include <QObject>
 #include <QTimer>
 
+#include "app/bridge/ClaimWatch.h"
 #include "app/bridge/Report.h"
 #include "app/bridge/Rights.h"
 #include "core/base/LogThrottle.h"
@@ -41,6 +42,13 @@ protected:
     void hasSetAside(const QString& msgId, const QString& reason);
     /// Logs the first message for each reason, and another one every ten minutes.
     void hasOmittedHeaders(const QString& msgId, const QString& reason);
+    /// Fails while the position at that side is not this cluster's to move. Call it before the side is
+    /// opened.
+    Result<void> checkClaim(Side& side);
+    Result<void> renewClaimIfDue(Side& side);
+    /// Logs the loss, and has the cluster keep it as a concern. `then`: see Report::lose().
+    void hasLost(const Loss& loss, std::function<void()> then = {});
+    void reportLosses(Side& side);
     /// Whether the engine is due to be checked: every few seconds, and after an error or a refusal.
     bool isTimeToLook();
     std::string name() const { return settings_.name.toStdString(); }
@@ -59,6 +67,8 @@ private:
 
     QTimer next_;
     QDeadlineTimer nextLook_;
+    ClaimWatch claims_;
+    QDeadlineTimer nextRenewal_{claimRenewalInterval};
     QDeadlineTimer nextQuestion_;
     bool isStopping_ = false;
     LogThrottle troubles_;

@@ -35,6 +35,9 @@ QString obstacleOf(const client::SendResult& result, const client::Draft& draft)
 
 Result<void> Incoming::begin()
 {
+    if (auto checked = checkedFor_ == clusterId_ ? Result<void>() : checkClaim(*source_); !checked)
+        return checked;
+    checkedFor_ = clusterId_;
     if (auto opened = source_->open(clusterId_); !opened)
         return opened;
     if (auto looked = look(); !looked)
@@ -42,6 +45,7 @@ Result<void> Incoming::begin()
     auto batch = source_->next();
     if (!batch)
         return batch.error();
+    reportLosses(*source_);
     if (batch->items.isEmpty()) {
         moved();
         workIn(batch->pause);
@@ -62,8 +66,17 @@ Result<void> Incoming::begin()
     return {};
 }
 
+void Incoming::leave()
+{
+    checkedFor_.reset();
+    source_->close();
+    reportLosses(*source_);
+}
+
 Result<void> Incoming::look()
 {
+    if (auto renewed = renewClaimIfDue(*source_); !renewed)
+        return renewed;
     if (!isTimeToLook())
         return {};
     const auto counts = source_->look();

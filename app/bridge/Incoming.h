@@ -27,7 +27,7 @@ public:
 
 private:
     Result<void> begin() override;
-    void leave() override { source_->close(); }
+    void leave() override;
     Result<void> look();
     void sendOn();
     QList<client::Draft> nextDrafts();
@@ -35,6 +35,8 @@ private:
     void settle(const QString& obstacle);
 
     const std::unique_ptr<Source> source_;
+    std::optional<QString>
+        checkedFor_; ///< the cluster with which the claim was compared since the last error
     HeaderSupport headerSupport_{client_};
     QList<Source::Item> items_; ///< of the batch in flight
     QStringList refusals_;      ///< one for each finished item, as Source::settle() takes them

@@ -13,6 +13,7 @@ namespace {
 
 /// Pages grow again while the target takes less than this for one.
 constexpr Milliseconds quickStore{3000};
+constexpr Milliseconds betweenPlacings{200};
 constexpr Milliseconds wait{5'000}; ///< for new messages, in one request
 
 /// Tables, streams and their consumers identify a message by one id, so it must include the id space.
@@ -32,10 +33,15 @@ Result<void> Outgoing::begin()
         return Error{Error::Kind::Invalid, "the cluster: " + lack +
                                                ". The bridge would pass over messages. Give the token that "
                                                "right, or set recipient, or only-readable = true"};
+    if (auto checked = checkClaim(*target_); !checked)
+        return checked;
+    checkedFor_ = clusterId_;
     const auto position = target_->open();
     if (!position)
         return position.error();
     position_ = position->value_or(Position());
+    if (!*position)
+        copiesUntil_ = toSeconds(SystemClock().wall());
     if (auto looked = look(); !looked)
         return looked;
     readFrom(position_, {});
@@ -46,6 +52,7 @@ void Outgoing::leave()
 {
     ++asked_;
     target_->close();
+    reportLosses(*target_);
 }
 
 void Outgoing::readFrom(const Position& from, Reading reading)
@@ -70,13 +77,19 @@ void Outgoing::readFrom(const Position& from, Reading reading)
 
 void Outgoing::take(const client::Page& page, Reading reading)
 {
-    if (page.gap)
-        qCWarning(lcBridge, "%s: %s", name().c_str(), qPrintable(page.gap->text));
-    // Two clusters' bridges share this position. Going on would repeat all messages whenever they alternate.
-    if (page.renumberedAfter == 0U && page.clusterId == storedFor_)
-        return beginAnew({Error::Kind::Invalid,
-                          "a bridge of another cluster has overwritten the position. Give "
-                          "one of the two another name"});
+    // The cluster has changed since begin(), or the position, or a proxy hides the cluster's id.
+    const bool isPlaced = page.clusterId == checkedFor_ && lastSharedSeq(position_.clusterId, page.clusterId);
+    if (page.renumberedAfter && !isPlaced) {
+        clusterId_ = page.clusterId;
+        leave();
+        return workIn(betweenPlacings);
+    }
+    // The cluster hears of a loss before the position passes it, so that a crash cannot hide it.
+    if (const auto loss = page.gap ? lossIn(*page.gap) : std::nullopt)
+        return hasLost(*loss, [this, page, reading, number = asked_] {
+            if (number == asked_)
+                take(page, reading);
+        });
     if (page.renumberedAfter)
         qCWarning(
             lcBridge,
@@ -85,6 +98,9 @@ void Outgoing::take(const client::Page& page, Reading reading)
     report_.confirm(page.renumberedAfter.value_or(position_.seq));
     const Position next{page.clusterId, page.nextAfter.value_or(position_.seq)};
     const bool isNew = next != position_;
+    const bool hasReachedEnd = !isNew || (page.messages.isEmpty() && reading.waits);
+    if (hasReachedEnd || (!isAtEnd_.hasExpired() && quint32(page.messages.size()) < pageSize_))
+        isAtEnd_.setRemainingTime(wait + quickStore);
     // Prefetches the next page while the target stores this one.
     readFrom(next, {.isLinearizable = !isNew, .waits = isNew || reading.isLinearizable});
     const QDeadlineTimer quick(quickStore);
@@ -98,17 +114,47 @@ void Outgoing::take(const client::Page& page, Reading reading)
         return beginAnew(stored.error());
     if (position_ != next)
         readFrom(position_, {});
+    else if (hasReachedEnd ||
+             (!page.messages.isEmpty() && page.messages.constLast().correctedTs >= copiesUntil_))
+        copiesUntil_.reset();
     if (auto looked = look(); !looked)
         return beginAnew(looked.error());
     if (isNew || reading.isLinearizable)
         moved();
 }
 
+/// With a filter, a node cannot tell whether the removed messages were selected. They were not if the bridge
+/// was waiting for them, and retention keeps them for a needed one.
+std::optional<Loss> Outgoing::lossIn(const client::MessageGap& gap)
+{
+    const quint64 known = gap.after == lastGap_.after ? lastGap_.removed : 0;
+    if (gap.removed <= known)
+        return std::nullopt;
+    lastGap_ = gap;
+    if (copiesUntil_ || (gap.filtered && (settings_.needed || !isAtEnd_.hasExpired()))) {
+        if (isAtEnd_.hasExpired())
+            qCWarning(lcBridge, "%s: %s", name().c_str(), qPrintable(gap.text));
+        return std::nullopt;
+    }
+    QString text = QStringLiteral("between the messages %1 and %2, %3 removed before the bridge read them")
+                       .arg(QString::number(gap.after), QString::number(gap.firstKept),
+                            gap.removed == 1 ? QStringLiteral("1 message was")
+                                             : QStringLiteral("%1 messages were").arg(gap.removed));
+    if (gap.filtered)
+        text += QLatin1String(", and it is unknown how many of them it would have selected");
+    if (!settings_.needed)
+        text += QLatin1String(". With needed = true, retention waits for it");
+    return Loss{gap.removed - known, text};
+}
+
 Result<void> Outgoing::look()
 {
+    if (auto renewed = renewClaimIfDue(*target_); !renewed)
+        return renewed;
     if (!isTimeToLook())
         return {};
     const auto setAside = target_->look();
+    reportLosses(*target_);
     if (!setAside)
         return setAside.error();
     report_.keeps(*setAside);
@@ -141,7 +187,6 @@ Result<void> Outgoing::store(const QList<client::Message>& messages, const Posit
         hasSetAside(messages.first().msgId, reason);
     }
     position_ = next;
-    storedFor_ = next.clusterId;
     report_.stands(position_.seq);
     return {};
 }

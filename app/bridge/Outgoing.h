@@ -34,6 +34,7 @@ private:
     void readFrom(const Position& position, Reading reading);
     void take(const client::Page& page, Reading reading);
     Result<void> look();
+    std::optional<Loss> lossIn(const client::MessageGap& gap);
     Result<void> store(const QList<client::Message>& messages, const Position& next, QDeadlineTimer time);
     void reportOmittedHeaders(const QList<client::Message>& messages);
 
@@ -42,7 +43,12 @@ private:
     const std::unique_ptr<Target> target_;
     quint32 pageSize_ = pageSizeMax;
     Position position_; ///< the position that is stored at the target
-    QString storedFor_; ///< the cluster of the last position that this program has written
+    QString checkedFor_; ///< the cluster with which begin() has compared the claim
+    /// Set while a new bridge copies the messages from before this time, in seconds since the epoch. What was
+    /// removed among them is no loss.
+    std::optional<double> copiesUntil_;
+    QDeadlineTimer isAtEnd_;     ///< until then, no selected message can have come and gone unseen
+    client::MessageGap lastGap_; ///< already reported; a page is read again after an error
     int asked_ = 0;     ///< counts requests for pages; the answer to an earlier one is ignored
 };
 

@@ -16,7 +16,7 @@ constexpr Milliseconds interval{5'000};
 constexpr Milliseconds unchangedInterval{30'000};
 constexpr Milliseconds confirmationLasts{12'000}; ///< two requests that wait for messages
 constexpr std::chrono::minutes untilUpgraded{5};
-constexpr qsizetype troubleMax = 300; ///< characters; within the cluster's limit in any alphabet
+constexpr qsizetype troubleMax = 330; ///< characters; within the cluster's limit in any alphabet
 
 } // namespace
 
@@ -34,6 +34,19 @@ void Report::confirm(quint64 seq)
 {
     count_ = seq;
     confirmation_.setRemainingTime(confirmationLasts);
+}
+
+void Report::lose(quint64 messages, const QString& why, std::function<void()> then)
+{
+    lost_ += messages;
+    loss_ = why.left(troubleMax);
+    if (then)
+        afterLoss_ = std::move(then);
+    if (state_ == State::Finished)
+        return;
+    state_ = State::Telling;
+    told_.clear();
+    tell();
 }
 
 void Report::failed(const std::string& why)
@@ -98,14 +111,20 @@ void Report::tell()
     const QString path =
         QLatin1String("/bridges/") + QString::fromLatin1(QUrl::toPercentEncoding(settings_.name));
     client_.request({client::HttpRequest::Method::Put, path, {}, text}, client::Client::To::Leader,
-                    [this, isLast = state_ == State::Finished](const Result<QByteArray>& answer) {
+                    [this, isLast = state_ == State::Finished, lost = lostToTell(),
+                     then = std::exchange(afterLoss_, {})](const Result<QByteArray>& answer) {
                         isInFlight_ = false;
+                        lost_ -= answer ? lost : 0;
+                        if (lost > 0)
+                            told_.clear(); // an equal report is another loss
                         wasTaken_ = wasTaken_ || answer.ok();
                         answer ? sinceTaken_.start() : notTaken(answer.error());
                         if (isLast)
                             Q_EMIT finished();
                         else if (isDue_)
                             tell();
+                        if (then)
+                            then();
                     });
 }
 
@@ -114,6 +133,8 @@ void Report::notTaken(const Error& why)
     told_.clear();
     if (why.text.find("set_aside") != std::string::npos) // the error texts of releases up to 1.0
         return withoutSetAside_.setRemainingTime(untilUpgraded);
+    if (lostToTell() > 0 && (why.code == Code::NeedsUpgrade || why.code == Code::Invalid))
+        return withoutLoss_.setRemainingTime(unchangedInterval);
     const bool mayPass = why.kind == Error::Kind::Busy && !sinceTaken_.hasExpired(unchangedInterval.count());
     if (mayPass || !refusals_.met(why.text, SystemClock().now()))
         return;
@@ -140,6 +161,10 @@ QByteArray Report::textWith(quint64 perMinute) const
         report.insert(QStringLiteral("waiting"), qint64(count_));
     if (setAside_ > 0 && withoutSetAside_.hasExpired())
         report.insert(QStringLiteral("set_aside"), qint64(setAside_));
+    if (lostToTell() > 0) {
+        report.insert(QStringLiteral("lost"), qint64(lost_));
+        report.insert(QStringLiteral("loss"), loss_);
+    }
     return QJsonDocument(report).toJson(QJsonDocument::Compact);
 }
 

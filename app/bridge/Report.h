@@ -5,6 +5,8 @@
 // sides.
 #pragma once
 
+#include <functional>
+
 #include <QDeadlineTimer>
 #include <QElapsedTimer>
 #include <QObject>
@@ -32,6 +34,9 @@ public:
     /// none, because retention would trust the position of another cluster, or one from before a restore.
     void confirm(quint64 seq);
     void keeps(quint64 setAside) { setAside_ = setAside; }
+    /// Is reported at once, and again until the cluster has taken it. `then`, if any, is called after the
+    /// first attempt.
+    void lose(quint64 messages, const QString& why, std::function<void()> then);
     void failed(const std::string& why);
     /// The two halves of failed().
     void countFailure() { ++failures_; }
@@ -56,6 +61,7 @@ private:
     void become(const QString& trouble);
     void tell();
     void notTaken(const Error& why);
+    quint64 lostToTell() const { return withoutLoss_.hasExpired() ? lost_ : 0; }
     QByteArray textWith(quint64 perMinute) const;
 
     const BridgeSettings& settings_;
@@ -67,6 +73,10 @@ private:
     quint64 setAside_ = 0;
     quint64 moved_ = 0;    ///< since the last report
     quint64 failures_ = 0; ///< same
+    quint64 lost_ = 0;     ///< since the last report that the cluster has taken
+    QString loss_;
+    std::function<void()> afterLoss_;
+    QDeadlineTimer withoutLoss_; ///< as withoutSetAside_
     QString trouble_;
     State state_ = State::Silent;
     bool isInFlight_ = false;        ///< a report is in flight; a second one could overtake it

@@ -4,12 +4,13 @@
 // each bridge has its own thread. After an error the source is closed and opened again.
 #pragma once
 
+#include "app/bridge/Side.h"
 #include "core/base/Result.h"
 #include "core/client/Types.h"
 
 namespace dsmsg::bridge {
 
-class Source
+class Source : public Side
 {
 public:
     struct Item
@@ -31,10 +32,9 @@ public:
         quint64 setAside = 0;
     };
 
-    virtual ~Source() = default;
-
-    /// Connects, unless it is connected; called before each next(). The id of the cluster is empty if it is
+    /// Called after claim(), and before each next(). The id of the cluster is empty if it is
     /// not known, and changes when the cluster is restored from a backup, which may lack what was settled.
+    /// The claim becomes that of this cluster.
     virtual Result<void> open(const QString& clusterId) = 0;
     /// The first unsettled messages, in their order: at most a thousand and a few MiB. Each has an id that
     /// stays the same when it is read again, and that no other message will ever have.
@@ -46,7 +46,6 @@ public:
     virtual Result<void> settle(const QStringList& refusals) = 0;
     /// Counts the messages. Called after open() and then every few seconds.
     virtual Result<Counts> look() = 0;
-    virtual void close() = 0;
 };
 
 /// Bytes of the other side as one JSON value, which can set no other field of a message: JSON stays as it is,

@@ -6,6 +6,7 @@
 
 #include <optional>
 
+#include "app/bridge/Side.h"
 #include "core/base/Result.h"
 #include "core/client/Types.h"
 
@@ -19,11 +20,9 @@ struct Position
     bool operator==(const Position&) const = default;
 };
 
-class Target
+class Target : public Side
 {
 public:
-    virtual ~Target() = default;
-
     /// Connects, and returns the stored position. None: no message has crossed.
     virtual Result<std::optional<Position>> open() = 0;
     /// Stores the next messages, which may be none, and the position behind them, atomically. If the outcome
@@ -39,7 +38,6 @@ public:
     /// Asks the other side whether it answers and still has the position, as it may not after a failover.
     /// Called after open() and then every few seconds. Returns how many messages are set aside there.
     virtual Result<quint64> look() = 0;
-    virtual void close() = 0;
     /// Why store() leaves the headers of messages out, and what to do. Empty: it stores them.
     virtual QString whyOmitsHeaders() const { return {}; }
 };

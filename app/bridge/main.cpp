@@ -15,6 +15,7 @@
 #include "app/bridge/Engines.h"
 #include "app/bridge/Incoming.h"
 #include "app/bridge/Outgoing.h"
+#include "app/bridge/TakeOver.h"
 #include "app/program/LogWriter.h"
 #include "app/program/Logging.h"
 #include "app/program/Printable.h"
@@ -36,7 +37,7 @@ constexpr std::chrono::seconds stopMax{3};
 /// For those that await the answers of receivers. The unit of systemd allows 30 s.
 constexpr std::chrono::seconds stopOfWorkerMax{29};
 
-constexpr auto help = R"(usage: dsmsg-bridge [--create | --set-aside] FILE
+constexpr auto help = R"(usage: dsmsg-bridge [--create | --set-aside | --take-over NAME [--from WHERE]] FILE
 
 Moves messages between a cluster of dsmsg and PostgreSQL or NATS JetStream, and to Kafka, each exactly once, and
 delivers queues and endpoints as signed webhooks. FILE has the cluster and a table for each bridge:
@@ -49,10 +50,12 @@ delivers queues and endpoints as signed webhooks. FILE has the cluster and a tab
 
   --create     creates what is missing at the other side, shows it, and ends
   --set-aside  lists the messages that were refused and set aside, with the reasons, and ends
+  --take-over  gives the position of the bridge NAME, which belongs to another cluster, to this one, and ends
+  --from       with --take-over, the first message that crosses: first, next, or a seq. Not needed after a restore
   --version    prints the version
   --help       prints this text
 
-Exit codes: 0 stopped or done, 1 --create or --set-aside failed at the other side, 2 wrong usage, or a mistake in FILE
+Exit codes: 0 stopped or done, 1 a command failed at the other side, 2 wrong usage, or a mistake in FILE
 
 Settings of a bridge to postgresql, nats or kafka:
   recipient, sender  only the messages with this name
@@ -80,7 +83,8 @@ int complain(const std::string& what, ExitCode code)
 {
     std::istringstream lines(what);
     for (std::string line; std::getline(lines, line);)
-        dsmsg::app::standardLog().write(QByteArray::fromStdString("dsmsg-bridge: " + line + "\n"));
+        dsmsg::app::standardLog().write(
+            "dsmsg-bridge: " + dsmsg::app::printable(QString::fromStdString(line)).toUtf8() + '\n');
     return code;
 }
 
@@ -123,6 +127,16 @@ int listSetAside(const dsmsg::bridge::Settings& settings)
                      Stopped);
     }
     return exitCode;
+}
+
+int decide(const dsmsg::bridge::Settings& settings, const QString& name, const QString& from)
+{
+    const auto done = dsmsg::bridge::takeOver(settings, name, from);
+    if (!done)
+        return complain(name.toStdString() + ": " + done.error().text,
+                        done.error().kind == dsmsg::Error::Kind::Invalid ? WrongUsage : Failed);
+    std::printf("%s: %s\n", qUtf8Printable(dsmsg::app::printable(name)), done->c_str());
+    return Stopped;
 }
 
 std::unique_ptr<dsmsg::bridge::Bridge> begin(const dsmsg::bridge::ClusterSettings& cluster,
@@ -198,6 +212,8 @@ int obey()
     for (const QString& option : {QStringLiteral("help"), QStringLiteral("version"), QStringLiteral("create"),
                                   QStringLiteral("set-aside")})
         line.addOption(QCommandLineOption(option));
+    for (const QString& option : {QStringLiteral("take-over"), QStringLiteral("from")})
+        line.addOption(QCommandLineOption(option, {}, option));
     const bool understood = line.parse(QCoreApplication::arguments());
     if (!understood)
         return complain(line.errorText().toStdString() + " See: dsmsg-bridge --help", WrongUsage);
@@ -214,6 +230,10 @@ int obey()
         return complain("name one configuration file. See: dsmsg-bridge --help", WrongUsage);
     if (line.isSet(QStringLiteral("create")) && line.isSet(QStringLiteral("set-aside")))
         return complain("give --create or --set-aside, not both", WrongUsage);
+    const bool takesOver = line.isSet(QStringLiteral("take-over"));
+    if (takesOver ? line.isSet(QStringLiteral("create")) || line.isSet(QStringLiteral("set-aside"))
+                  : line.isSet(QStringLiteral("from")))
+        return complain("--take-over goes with no option but --from, and --from only with it", WrongUsage);
     auto settings = dsmsg::bridge::readSettings(line.positionalArguments().constFirst());
     if (!settings)
         return complain(settings.error().text, WrongUsage);
@@ -221,6 +241,8 @@ int obey()
         return create(*settings);
     if (line.isSet(QStringLiteral("set-aside")))
         return listSetAside(*settings);
+    if (takesOver)
+        return decide(*settings, line.value(QStringLiteral("take-over")), line.value(QStringLiteral("from")));
     if (const auto shared = shareOpenFiles(*settings); !shared)
         return complain(shared.error().text, WrongUsage);
     dsmsg::app::installLogging("info", dsmsg::app::LogFormat::Text, {});

@@ -77,6 +77,7 @@ class TestNatsSource(SingleServerTest):
         self.start_bridge()
         self.assert_cluster_gets(range(5))
         self.await_log("has removed 2 of its messages 6 to 7")
+        self.await_report(lost=3)
         self.assertNotIn("made anew", self.log.read_text())
 
     def test_an_earlier_position_keeps_the_ids_of_its_batch(self):
@@ -127,7 +128,7 @@ class TestNatsSource(SingleServerTest):
         self.assertEqual([one["sender"] for one in self.stored("bob")[1:]], ["anna", "100%sure"])
         self.assertEqual(self.stored("bob%00x")[0]["payload"], -1)
 
-    def test_a_cluster_with_another_id_gets_what_it_lacks(self):
+    def test_a_cluster_with_another_id_gets_what_it_lacks_when_it_takes_over(self):
         self.serve()
         self.configure(*self.lines("from"))
         self.publish(range(3))
@@ -136,8 +137,10 @@ class TestNatsSource(SingleServerTest):
         self.setUp()
         self.publish([3])
         self.begin(*self.lines("from"))
+        self.await_trouble("belongs to another cluster")
+        self.assertEqual(self.stored("bob"), [])
+        self.assertEqual(self.run_bridge("--take-over=b").returncode, 0)
         self.assert_cluster_gets(range(4))
-        self.await_log("the position is of another cluster")
 
     def test_bridges_share_ids_only_for_the_same_recipient(self):
         self.serve()

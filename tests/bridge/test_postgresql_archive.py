@@ -219,7 +219,7 @@ class TestArchive(PostgresTest):
         self.assertEqual(self.server.number("SELECT max(seq) FROM dsmsg_positions"), 5000)
         self.send(range(100))
         self.start_bridge()
-        self.await_trouble("message 1 is refused")
+        self.await_trouble("belongs to another cluster")
         self.assertEqual(self.report()["seq"], 0)
 
     def test_a_lock_is_named_and_no_sessions_pile_up(self):

@@ -40,6 +40,27 @@ KafkaTarget::KafkaTarget(const BridgeSettings& settings)
 {
 }
 
+/// Without a producer, which would fence the one of a bridge that runs.
+Result<Claim> KafkaTarget::claim()
+{
+    deadline_.setRemainingTime(Kafka::callMax);
+    const auto opened = openReader();
+    const auto checked = opened ? checkTopics(settings_, reader_) : opened.error();
+    const auto found = checked ? lastSettledCheckpoint(name_, reader_) : checked.error();
+    if (!found)
+        return found.error();
+    return *found ? Claim{(*found)->position.clusterId, QString::number((*found)->offset)} : Claim();
+}
+
+Result<void> KafkaTarget::renewClaim()
+{
+    if (!stored_)
+        return {};
+    const auto written = store({}, stored_->position);
+    // An empty transaction does not time out, so another process has started.
+    return !written && written.error().code == Code::Timeout ? fencedError() : written;
+}
+
 Result<std::optional<Position>> KafkaTarget::open()
 {
     deadline_.setRemainingTime(Kafka::callMax);
@@ -225,7 +246,8 @@ Error KafkaTarget::whyFenced()
     return {
         Error::Kind::Busy,
         "Kafka: the transaction was aborted, because it took longer than transaction.timeout.ms or the same "
-        "bridge was started elsewhere. Its messages are written again"};
+        "bridge was started elsewhere. Its messages are written again",
+        Code::Timeout};
 }
 
 Result<void> KafkaTarget::checkPosition()
@@ -281,12 +303,13 @@ void KafkaTarget::settle()
     for (const std::int32_t partition : history_.settle(stored_))
         partitions << QString::number(partition);
     if (!partitions.isEmpty())
-        qCWarning(
-            lcBridge,
-            "%s: topic %s has lost records in partition %s, by an unclean leader election or because it was "
-            "created anew. The bridge does not write them again, and goes on after message %llu.",
-            qPrintable(settings_.name), topic_.c_str(), qPrintable(partitions.join(u", ")),
-            stored_ ? stored_->position.seq : 0);
+        lose(
+            {1,
+             QStringLiteral(
+                 "topic %1 has lost records in partition %2, by an unclean leader election or because it was "
+                 "created anew; their number is unknown. The bridge does not write them again, and goes on after message %3")
+                 .arg(QString::fromStdString(topic_), partitions.join(u", "),
+                      QString::number(stored_ ? stored_->position.seq : 0))});
 }
 
 } // namespace dsmsg::bridge

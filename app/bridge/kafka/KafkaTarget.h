@@ -17,6 +17,8 @@ class KafkaTarget final : public Target
 public:
     explicit KafkaTarget(const BridgeSettings& settings);
 
+    Result<Claim> claim() override;
+    Result<void> renewClaim() override;
     Result<std::optional<Position>> open() override;
     Result<void> store(const QList<client::Message>& messages, const Position& next) override;
     Result<void> setAside(const client::Message& message, const QString& reason,

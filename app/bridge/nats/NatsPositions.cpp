@@ -11,6 +11,7 @@ namespace dsmsg::bridge {
 
 namespace {
 
+constexpr const char* renewalKey = "alive";
 constexpr int attemptsMax = 300;
 constexpr int pauseMaxUs = 100'000;
 
@@ -144,6 +145,23 @@ Result<void> NatsPositions::writeBeside(const char* key, const QJsonObject& valu
     if (!answer)
         return answer.error();
     return answer->errorCode == 0 ? Result<void>() : notWritten(*answer);
+}
+
+Result<Claim> NatsPositions::claim(QString (*clusterIn)(const QJsonObject&)) const
+{
+    const auto bucket = bucket_.info(); // for its error, if the bucket is missing
+    const auto position = bucket ? bucket_.lastOf(subject_) : bucket.error();
+    const auto renewal = position ? bucket_.lastOf(subject_ + '.' + renewalKey) : position;
+    if (!renewal)
+        return renewal.error();
+    const quint64 newest =
+        std::max(*position ? (*position)->sequence : 0, *renewal ? (*renewal)->sequence : 0);
+    return Claim{clusterIn(valueOf(*position)), QString::number(newest)};
+}
+
+void NatsPositions::renewClaim()
+{
+    static_cast<void>(writeBeside(renewalKey, {}));
 }
 
 } // namespace dsmsg::bridge

@@ -10,6 +10,7 @@
 
 #include <QMap>
 
+#include "app/bridge/Side.h"
 #include "app/bridge/nats/NatsStream.h"
 
 namespace dsmsg::bridge {
@@ -49,6 +50,12 @@ public:
     Result<QJsonObject> readBeside(const char* key) const;
     /// Does nothing once the permission was found missing: the bridge works without the value.
     Result<void> writeBeside(const char* key, const QJsonObject& value);
+
+    /// `clusterIn` finds the cluster's id in a position. Leaves revision() as it is.
+    Result<Claim> claim(QString (*clusterIn)(const QJsonObject&)) const;
+    /// Writes beside the position, so that a second process of the bridge is not fenced. A failure is
+    /// ignored: messages can cross without it.
+    void renewClaim();
 
 private:
     NatsFound look();

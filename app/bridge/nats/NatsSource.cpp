@@ -3,13 +3,10 @@
 
 #include <algorithm>
 
-#include <QLoggingCategory>
 
 #include "app/bridge/nats/NatsHeaders.h"
 
 namespace dsmsg::bridge {
-
-Q_DECLARE_LOGGING_CATEGORY(lcBridge)
 
 namespace {
 
@@ -35,8 +32,7 @@ QByteArray filterFor(const NatsStreamInfo& stream, const NatsSubjects& subjects)
 } // namespace
 
 NatsSource::NatsSource(const BridgeSettings& settings)
-    : name_(settings.name)
-    , recipient_(settings.option("recipient"))
+    : recipient_(settings.option("recipient"))
     , subjects_(settings.option("subject"))
     , nats_(settings)
     , stream_(nats_, settings.option("stream").toUtf8())
@@ -89,6 +85,20 @@ Result<void> NatsSource::checkSubjects(const NatsStreamInfo& info) const
                                            info.subjects().join(", ").toStdString() + ", and nothing of " +
                                            subjects_.filter().toStdString() +
                                            "; correct subject or the stream"};
+}
+
+Result<Claim> NatsSource::claim()
+{
+    const auto opened = nats_.open();
+    return opened ? position_.claim() : opened.error();
+}
+
+Result<void> NatsSource::renewClaim()
+{
+    auto opened = nats_.open();
+    if (opened)
+        position_.renewClaim();
+    return opened;
 }
 
 void NatsSource::close()
@@ -186,12 +196,13 @@ void NatsSource::reportRemovedBefore(quint64 first)
 
 void NatsSource::reportRemoved(quint64 count, quint64 first, quint64 last)
 {
-    qCWarning(
-        lcBridge,
-        "%s: the stream %s has removed %llu of its messages %llu to %llu before the bridge read them%s. "
-        "Raise its limits if they were needed.",
-        qUtf8Printable(name_), stream_.name().constData(), count, first, last,
-        filter_ == everything ? "" : ", whatever their subjects");
+    lose(
+        {count,
+         QStringLiteral(
+             "the stream %1 has removed %2 of its messages %3 to %4 before the bridge read them%5. Raise its limits if they were needed")
+             .arg(QString::fromUtf8(stream_.name()), QString::number(count), QString::number(first),
+                  QString::number(last),
+                  QLatin1String(filter_ == everything ? "" : ", whatever their subjects"))});
 }
 
 client::Draft NatsSource::draftOf(const NatsStored& message, const QString& recipient) const

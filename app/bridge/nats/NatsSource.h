@@ -18,6 +18,8 @@ class NatsSource final : public Source
 public:
     explicit NatsSource(const BridgeSettings& settings);
 
+    Result<Claim> claim() override;
+    Result<void> renewClaim() override;
     Result<void> open(const QString& clusterId) override;
     Result<Batch> next() override;
     Result<void> settle(const QStringList& refusals) override;
@@ -32,7 +34,6 @@ private:
     void reportRemoved(quint64 count, quint64 first, quint64 last);
     client::Draft draftOf(const NatsStored& message, const QString& recipient) const;
 
-    const QString name_;
     const QString recipient_; ///< of all messages; empty: taken from each subject
     const NatsSubjects subjects_;
     Nats nats_;

@@ -33,6 +33,11 @@ NatsSourcePosition::NatsSourcePosition(Nats& nats, const NatsStream& stream, con
 {
 }
 
+Result<Claim> NatsSourcePosition::claim() const
+{
+    return positions_.claim([](const QJsonObject& json) { return json[u"cluster"].toString(); });
+}
+
 Result<void> NatsSourcePosition::open(const NatsStreamInfo& info, const QString& clusterId)
 {
     const auto entry = positions_.read();
@@ -125,7 +130,7 @@ void NatsSourcePosition::beginAgain(const NatsStreamInfo& info)
 Result<void> NatsSourcePosition::adopt(const QString& clusterId, const NatsStreamInfo& info)
 {
     const bool wasKnown = !std::exchange(clusterId_, clusterId).isEmpty();
-    if (sequence_ == 0)
+    if (sequence_ == 0 && !wasKnown)
         return {};
     if (wasKnown) {
         qCWarning(

@@ -40,6 +40,9 @@ public:
     /// The id of the message in the cluster. Two bridges make the same id for the same recipient.
     QString idOf(const NatsStored& message, const QString& recipient) const;
 
+    Result<Claim> claim() const;
+    void renewClaim() { positions_.renewClaim(); }
+
 private:
     Result<bool> fits(const NatsStreamInfo& info) const;
     Result<void> convert(const NatsStreamInfo& info, const QString& label, qint64 writtenAt);

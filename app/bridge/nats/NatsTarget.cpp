@@ -60,6 +60,20 @@ Result<std::optional<Position>> NatsTarget::open()
     return beginsWithFirst ? std::nullopt : std::optional(position_.reached());
 }
 
+Result<Claim> NatsTarget::claim()
+{
+    const auto opened = nats_.open();
+    return opened ? position_.claim() : opened.error();
+}
+
+Result<void> NatsTarget::renewClaim()
+{
+    auto opened = nats_.open();
+    if (opened)
+        position_.renewClaim();
+    return opened;
+}
+
 void NatsTarget::close()
 {
     nats_.close();

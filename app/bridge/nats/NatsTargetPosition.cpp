@@ -60,6 +60,11 @@ NatsTargetPosition::NatsTargetPosition(Nats& nats, const NatsStream& stream, con
 {
 }
 
+Result<Claim> NatsTargetPosition::claim() const
+{
+    return positions_.claim([](const QJsonObject& json) { return json[u"to"][u"cluster"].toString(); });
+}
+
 Result<void> NatsTargetPosition::open()
 {
     // The position is read before the stream. If another process moves the bridge on in between, the next

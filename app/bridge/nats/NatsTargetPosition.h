@@ -69,6 +69,9 @@ public:
     /// Writes the position to the bucket. No message may be in flight.
     Result<void> confirm();
 
+    Result<Claim> claim() const;
+    void renewClaim() { positions_.renewClaim(); }
+
 private:
     /// The last message of this bridge in the stream.
     struct Trace

@@ -2,6 +2,7 @@
 #include "app/bridge/postgresql/Archive.h"
 
 #include "app/bridge/postgresql/Catalog.h"
+#include "app/bridge/postgresql/Positions.h"
 
 namespace dsmsg::bridge {
 
@@ -19,13 +20,6 @@ constexpr auto messagesTable = R"(CREATE TABLE IF NOT EXISTS %1 (
     %2 json
 ))";
 
-constexpr auto positionsTable = R"(CREATE TABLE IF NOT EXISTS %1 (
-    bridge text PRIMARY KEY,
-    cluster_id text NOT NULL,
-    seq bigint NOT NULL,
-    moved_at timestamptz NOT NULL
-))";
-
 constexpr auto refusedTable = R"(CREATE TABLE IF NOT EXISTS %1 (
     bridge text NOT NULL,
     msg_id text NOT NULL,
@@ -35,31 +29,6 @@ constexpr auto refusedTable = R"(CREATE TABLE IF NOT EXISTS %1 (
     refused_at timestamptz NOT NULL DEFAULT now(),
     PRIMARY KEY (bridge, msg_id)
 ))";
-
-/// The schema of the shared tables: "" for the search path, or the schema of the messages and a dot. A role
-/// may have rights in that schema alone. A schema that already has the bridge's position is preferred.
-Result<QString> sharedSchema(Postgres& postgres, const BridgeSettings& settings)
-{
-    const QString table = settings.option("table");
-    const QString own = table.left(table.lastIndexOf(QLatin1Char('.')) + 1);
-    std::optional<QString> usable;
-    for (const QString& schema : {QString(), own}) {
-        const QString positions = quotedTable(schema + QLatin1String("dsmsg_positions"));
-        const auto readable = isReadable(postgres, positions);
-        if (!readable)
-            return readable.error();
-        if (!*readable)
-            continue;
-        const auto rows = postgres.run(QStringLiteral("SELECT '' FROM %1 WHERE bridge = $1").arg(positions),
-                                       {settings.name.toUtf8()});
-        if (!rows)
-            return rows.error();
-        if (rows->size() > 0)
-            return schema;
-        usable = schema;
-    }
-    return usable.value_or(own);
-}
 
 QString headersColumnOf(const BridgeSettings& settings)
 {
@@ -75,18 +44,8 @@ Result<Archive> namesOf(Postgres& postgres, const BridgeSettings& settings)
     return Archive{quotedTable(settings.option("table")),
                    {},
                    quotedName(headersColumnOf(settings)),
-                   quotedTable(*schema + QLatin1String("dsmsg_positions")),
+                   positionsIn(*schema),
                    quotedTable(*schema + QLatin1String("dsmsg_refused"))};
-}
-
-/// Runs the statements if the table is missing. IF NOT EXISTS needs the right to create even if the table
-/// exists.
-Result<QStringList> unlessThere(Postgres& postgres, const QString& table, const QStringList& statements)
-{
-    const auto columns = columnsOf(postgres, table);
-    if (!columns)
-        return columns.error();
-    return runAll(postgres, columns->isEmpty() ? statements : QStringList());
 }
 
 } // namespace
@@ -142,9 +101,9 @@ Result<QStringList> createArchive(Postgres& postgres, const BridgeSettings& sett
                     {QString::fromLatin1(messagesTable).arg(archive->messages, archive->headers), index});
     if (!made)
         return made;
-    for (const auto& [table, statement] :
-         {std::pair(archive->positions, positionsTable), std::pair(archive->refused, refusedTable)}) {
-        const auto more = unlessThere(postgres, table, {QString::fromLatin1(statement).arg(table)});
+    for (const auto& [table, create] :
+         {std::pair(archive->positions, &createPositions), std::pair(archive->refused, &createRefused)}) {
+        const auto more = create(postgres, table);
         if (!more)
             return more;
         *made += *more;

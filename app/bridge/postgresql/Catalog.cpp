@@ -74,4 +74,12 @@ Result<QStringList> runAll(Postgres& postgres, const QStringList& statements)
     return statements;
 }
 
+Result<QStringList> unlessThere(Postgres& postgres, const QString& table, const QStringList& statements)
+{
+    const auto columns = columnsOf(postgres, table);
+    if (!columns)
+        return columns.error();
+    return runAll(postgres, columns->isEmpty() ? statements : QStringList());
+}
+
 } // namespace dsmsg::bridge

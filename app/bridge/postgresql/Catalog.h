@@ -38,4 +38,8 @@ QString indexName(const QString& table, const char* suffix);
 /// Runs the statements in their order, and returns them.
 Result<QStringList> runAll(Postgres& postgres, const QStringList& statements);
 
+/// Runs the statements if the table is missing. IF NOT EXISTS needs the right to create even if the table
+/// exists.
+Result<QStringList> unlessThere(Postgres& postgres, const QString& table, const QStringList& statements);
+
 } // namespace dsmsg::bridge

@@ -5,6 +5,7 @@ target_sources(dsmsg-bridge PRIVATE
   postgresql/Archive.cpp postgresql/Archive.h
   postgresql/Catalog.cpp postgresql/Catalog.h
   postgresql/Outbox.cpp postgresql/Outbox.h
+  postgresql/Positions.cpp postgresql/Positions.h
   postgresql/Postgres.cpp postgresql/Postgres.h
   postgresql/PostgresEngine.cpp
   postgresql/PostgresSource.cpp postgresql/PostgresSource.h

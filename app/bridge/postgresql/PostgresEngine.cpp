@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/bridge/Engines.h"
+#include "app/bridge/postgresql/Positions.h"
 #include "app/bridge/postgresql/PostgresSource.h"
 #include "app/bridge/postgresql/PostgresTarget.h"
 
@@ -26,7 +27,17 @@ Result<QStringList> createTables(const BridgeSettings& settings)
     Postgres postgres(settings.option("database"), rewriteMax);
     if (const auto opened = postgres.open(); !opened)
         return opened.error();
-    return settings.outgoing ? createArchive(postgres, settings) : createOutbox(postgres, settings);
+    if (settings.outgoing)
+        return createArchive(postgres, settings);
+    const auto made = createOutbox(postgres, settings);
+    const auto schema = made ? sharedSchema(postgres, settings) : made.error();
+    if (!schema)
+        return schema.error();
+    // The owner of an outbox may have no right to create tables, and the bridge works without this one.
+    const auto more = createPositions(postgres, positionsIn(*schema));
+    return *made + (more ? *more
+                         : QStringList{QLatin1String("-- no table dsmsg_positions: ") +
+                                       QString::fromStdString(more.error().text).simplified()});
 }
 
 Result<QList<SetAside>> listRefusedRows(const BridgeSettings& settings)

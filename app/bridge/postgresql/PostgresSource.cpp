@@ -4,11 +4,15 @@
 #include <algorithm>
 
 #include <QElapsedTimer>
+#include <QLoggingCategory>
 #include <QSet>
 
+#include "app/bridge/postgresql/Positions.h"
 #include "core/client/HeadersJson.h"
 
 namespace dsmsg::bridge {
+
+Q_DECLARE_LOGGING_CATEGORY(lcBridge)
 
 namespace {
 
@@ -81,16 +85,77 @@ Result<void> PostgresSource::connect()
     return {};
 }
 
-Result<void> PostgresSource::open(const QString& /*clusterId*/)
+/// An outbox has no position, but a bridge of another cluster would take its rows away.
+Result<Claim> PostgresSource::claim()
 {
-    if (postgres_.isOpen())
+    const auto connected = connect();
+    const auto schema = connected ? sharedSchema(postgres_, settings_) : connected.error();
+    if (!schema)
+        return schema.error();
+    const QString table = positionsIn(*schema);
+    const auto readable = isReadable(postgres_, table);
+    if (!readable)
+        return readable.error();
+    const auto writable =
+        *readable
+            ? postgres_.run(
+                  QStringLiteral(
+                      "SELECT '' WHERE has_table_privilege($1::text, 'INSERT') AND has_table_privilege($1::text, 'UPDATE')"),
+                  {table.toUtf8()})
+            : Rows();
+    if (!writable)
+        return writable.error();
+    positions_ = writable->size() > 0 ? table : QString();
+    if (positions_.isEmpty() && !std::exchange(hasWarned_, true))
+        qCWarning(
+            lcBridge,
+            "%s: nothing keeps a bridge of another cluster from taking the rows of this outbox. Run dsmsg-bridge --create, and let the role select, insert and update in %s.",
+            qUtf8Printable(settings_.name), qUtf8Printable(table));
+    auto claim = *readable ? readClaim(postgres_, table, settings_) : Claim();
+    if (claim)
+        claimed_ = claim->clusterId;
+    return claim;
+}
+
+Result<void> PostgresSource::renewClaim()
+{
+    return writeClaim(claimed_);
+}
+
+Result<void> PostgresSource::writeClaim(const QString& clusterId)
+{
+    if (positions_.isEmpty() || clusterId.isEmpty())
         return {};
-    if (auto connected = connect(); !connected)
-        return connected;
-    limit_ = rowsLeast;
-    // A missing right or a standby shows now, and not when a row has been sent.
-    const auto tried = postgres_.run(QLatin1String("DELETE FROM %1 WHERE false").arg(outbox_.table));
-    return tried ? Result<void>() : tried.error();
+    const auto written = postgres_.run(
+        QStringLiteral(
+            "INSERT INTO %1 AS claim (bridge, cluster_id, seq, moved_at) VALUES ($1, $2, 0, now()) ON CONFLICT (bridge) "
+            "DO UPDATE SET cluster_id = $2 WHERE claim.cluster_id IN ($2, $3)")
+            .arg(positions_),
+        {keyOfPosition(settings_), clusterId.toUtf8(), claimed_.toUtf8()});
+    if (!written)
+        return written.error();
+    if (written->affected() == 0)
+        return Error{Error::Kind::Busy, "PostgreSQL: the outbox now belongs to another cluster"};
+    claimed_ = clusterId;
+    return {};
+}
+
+Result<void> PostgresSource::open(const QString& clusterId)
+{
+    if (!std::exchange(isTried_, true)) {
+        limit_ = rowsLeast;
+        // A missing right or a standby shows now, and not when a row has been sent.
+        if (const auto tried = postgres_.run(QLatin1String("DELETE FROM %1 WHERE false").arg(outbox_.table));
+            !tried)
+            return tried.error();
+    }
+    return clusterId == claimed_ ? Result<void>() : writeClaim(clusterId);
+}
+
+void PostgresSource::close()
+{
+    isTried_ = false;
+    postgres_.close();
 }
 
 /// An expression that reads the column as bytes. As text, one row that is not UTF-8 would fail the whole

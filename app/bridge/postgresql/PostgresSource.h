@@ -21,11 +21,13 @@ class PostgresSource final : public Source
 public:
     explicit PostgresSource(const BridgeSettings& settings);
 
+    Result<Claim> claim() override;
+    Result<void> renewClaim() override;
     Result<void> open(const QString& clusterId) override;
     Result<Batch> next() override;
     Result<void> settle(const QStringList& refusals) override;
     Result<Counts> look() override;
-    void close() override { postgres_.close(); }
+    void close() override;
 
     Result<QList<SetAside>> listSetAside();
 
@@ -41,6 +43,7 @@ private:
     };
 
     Result<void> connect();
+    Result<void> writeClaim(const QString& clusterId);
     QString bytesOf(const QString& column) const;
     QString payloadBytes() const;
     QString digest() const;
@@ -53,6 +56,10 @@ private:
     const BridgeSettings settings_;
     Postgres postgres_;
     Outbox outbox_;
+    QString positions_;    ///< the table for the claim; empty: the role may write to none
+    QString claimed_;      ///< the cluster of the claim, as read or written last
+    bool isTried_ = false; ///< the role may delete rows, as found on this connection
+    bool hasWarned_ = false;
     Rows rows_;             ///< the rows of the last next()
     int limit_ = 0;         ///< rows to read next
     Milliseconds pause_{0}; ///< after the last query that found no row

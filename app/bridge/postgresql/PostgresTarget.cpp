@@ -5,6 +5,7 @@
 
 #include "app/bridge/Fenced.h"
 #include "app/bridge/postgresql/Catalog.h"
+#include "app/bridge/postgresql/Positions.h"
 #include "core/client/JsonText.h"
 
 namespace dsmsg::bridge {
@@ -69,6 +70,21 @@ Result<void> PostgresTarget::connect()
     return {};
 }
 
+Result<Claim> PostgresTarget::claim()
+{
+    const auto connected = connect();
+    return connected ? readClaim(postgres_, archive_.positions, settings_) : connected.error();
+}
+
+Result<void> PostgresTarget::renewClaim()
+{
+    const auto renewed =
+        postgres_.run(QStringLiteral("UPDATE %1 SET seq = seq WHERE bridge = $1 AND cluster_id = $2")
+                          .arg(archive_.positions),
+                      {keyOfPosition(settings_), position_.value_or(Position()).clusterId.toUtf8()});
+    return renewed ? Result<void>() : renewed.error();
+}
+
 Result<std::optional<Position>> PostgresTarget::open()
 {
     if (const auto connected = connect(); !connected)
@@ -101,6 +117,8 @@ Result<void> PostgresTarget::checkPosition()
         return stored.error();
     if (*stored == position_)
         return {};
+    if (*stored && position_ && (*stored)->clusterId != position_->clusterId)
+        return Error{Error::Kind::Busy, "PostgreSQL: the bridge's position now belongs to another cluster"};
     if (*stored && (!position_ || (*stored)->seq > position_->seq))
         return fencedError();
     return Error{Error::Kind::Busy,

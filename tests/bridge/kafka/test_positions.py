@@ -3,6 +3,7 @@
 
 import threading
 
+from claims import Copy
 from cluster import await_that
 
 from .fixture import KafkaTest
@@ -82,7 +83,23 @@ class TestPositions(KafkaTest):
         self.create_anew(self.topic, partitions=1)
         self.cross(4)
         self.await_log(f"topic {self.topic} has lost records in partition 0")
+        self.await_report(lost=1)
         self.assertEqual(self.payloads(), [4])
+
+    def test_a_copy_for_another_cluster_fences_no_bridge(self):
+        self.configure(*self.lines())
+        self.cross(1)
+        copy = Copy(self, restored=True)
+        copy.client.send("restored", "anna")
+        copy.start()
+        copy.await_trouble("whose bridge still works")
+        self.cross(2)
+        self.assertEqual(self.payloads(), [1, 2])
+        self.assertNotIn("does not work", self.log.read_text())
+        self.stop_bridge()
+        self.assertEqual(copy.take_over(self.name).returncode, 0)
+        self.await_records(3)
+        self.assertEqual(self.payloads(), [1, 2, "restored"])
 
     def test_idle_bridges(self):
         """One outlives its transactional id. The other notices silent brokers in that time."""
