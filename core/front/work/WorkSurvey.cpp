@@ -8,8 +8,11 @@ namespace dsmsg::front {
 namespace {
 
 constexpr std::size_t surveyedQueuesMax = 10'000;
+constexpr std::size_t followedQueuesMax = 1000;
 constexpr std::size_t surveyedInboxesMax = 100;
 constexpr std::chrono::seconds surveyInterval{2};
+constexpr std::chrono::seconds followInterval{5};
+constexpr Milliseconds firstLook{300};
 constexpr std::chrono::seconds surveyPauseMax{20};
 constexpr Milliseconds quickLookMax{50};
 constexpr int regularPauseFactor = 100;
@@ -24,18 +27,24 @@ WorkSurvey::WorkSurvey(PendingRequests& requests, messaging::MessageReader& read
     , lags_(lags)
     , clock_(clock)
 {
-    QObject::connect(&timer_, &QTimer::timeout, &timer_, [this] {
-        const bool isDue = !began_ || clock_.now() - *began_ >=
-                                          std::min<Duration>(regularPauseFactor * took_, surveyPauseMax);
-        // Without a new entry, no job has come, and no node has been elected.
-        if (isDue && (!last_.queues.empty() || applied() != applied_))
-            look();
-    });
+    timer_.callOnTimeout([this] { lookIfDue(); });
 }
 
 void WorkSurvey::start()
 {
-    timer_.start(surveyInterval);
+    timer_.start(firstLook); // in a rolling update, this node may lead in a moment
+}
+
+/// Without a new entry, no job has come, and no node has been elected.
+void WorkSurvey::lookIfDue()
+{
+    timer_.setInterval(surveyInterval);
+    const bool isDue =
+        !began_ || clock_.now() - *began_ >= std::min<Duration>(regularPauseFactor * took_, surveyPauseMax);
+    if (isDue && (!last_.queues.empty() || applied() != applied_))
+        look(Whose::Own);
+    if (!last_.leads && clock_.now() >= followsAt_ && (leaderIsBusy_ || applied() != followed_))
+        look(Whose::Leaders);
 }
 
 LogIndex WorkSurvey::applied() const
@@ -50,56 +59,97 @@ void WorkSurvey::queues(std::function<void(const QueueSurvey&)> then)
         clock_.now() - *began_ < std::min<Duration>(askedPauseFactor * took_, surveyPauseMax))
         return then(last_);
     waiting_.push_back(std::move(then));
-    look();
+    look(Whose::Own);
 }
 
-void WorkSurvey::look()
+void WorkSurvey::look(Whose whose)
 {
-    if (std::exchange(isLooking_, true))
+    const bool isOwn = whose == Whose::Own;
+    if (std::exchange(isOwn ? isLooking_ : isFollowing_, true))
         return;
-    began_ = clock_.now();
-    applied_ = applied();
-    replica::ShowQueues request{.queue = {}, .limit = surveyedQueuesMax};
+    (isOwn ? began_.emplace() : followedAt_) = clock_.now();
+    (isOwn ? applied_ : followed_) = applied();
+    replica::ShowQueues request{.queue = {}, .limit = isOwn ? surveyedQueuesMax : followedQueuesMax};
     request.sort = replica::ShowQueues::Sort::Worst;
     request.onlyBusy = true;
-    ask(request, [this, request](replica::QueueReport& report) mutable {
+    ask(request, whose, [this, request, whose](replica::QueueReport& report) mutable {
         const auto survey = std::make_shared<QueueSurvey>(QueueSurvey{true});
         if (report.more)
             survey->problem =
                 "only the " + std::to_string(surveyedQueuesMax) + " queues with the oldest jobs are judged";
         survey->queues = std::move(report.queues);
-        survey->trends = trends_.note(survey->queues, clock_.now());
+        if (whose == Whose::Own || !last_.leads)
+            survey->trends = trends_.note(survey->queues, clock_.now());
+        followIdle(*survey);
         if (std::ranges::none_of(
                 survey->queues, [](const auto& one) { return one.ready > 0 && one.idle > Duration::zero(); }))
-            return finish(std::move(*survey));
+            return finish(std::move(*survey), whose);
         request.idle = idleMax;
-        ask(request, [this, survey](replica::QueueReport& idle) {
-            for (replica::QueueSummary& queue : idle.queues)
+        ask(request, whose, [this, survey, whose](replica::QueueReport& idle) {
+            for (replica::QueueSummary& queue : idle.queues) {
+                if (const auto known = idle_.find(queue.queue); known != idle_.end())
+                    known->second.since = std::min<Instant>(known->second.since, clock_.now() - idleMax);
                 survey->unattended.insert(std::move(queue.queue));
-            finish(std::move(*survey));
+            }
+            finish(std::move(*survey), whose);
         });
     });
 }
 
-void WorkSurvey::ask(replica::ShowQueues request, std::function<void(replica::QueueReport&)> then)
+/// An election begins the idle time of every queue anew. That is no sign of a worker, unless a job is
+/// touched.
+void WorkSurvey::followIdle(QueueSurvey& survey)
 {
-    requests_.askLeader({std::move(request), replica::Requester::thisNode()}, {},
-                        [this, then = std::move(then)](Outcome<replica::LeaderAnswer> outcome) {
+    constexpr std::chrono::seconds delayMax{1}; // of a report
+    const Instant now = clock_.now();
+    const auto state = reader_.applied();
+    std::map<std::string, Idle> found;
+    for (const replica::QueueSummary& queue : survey.queues) {
+        if (queue.ready == 0 || queue.idle == Duration::zero() || queue.rule.paused)
+            continue;
+        Idle idle{now - queue.idle, now - queue.idle, state ? state->term : Term(), queue.totals};
+        if (const auto known = idle_.find(queue.queue);
+            known != idle_.end() && known->second.totals == idle.totals &&
+            (known->second.term != idle.term || idle.sinceHere < known->second.sinceHere + delayMax)) {
+            idle.since = std::min(idle.since, known->second.since);
+            if (known->second.term == idle.term)
+                idle.sinceHere = known->second.sinceHere;
+        }
+        if (now - idle.since >= idleMax)
+            survey.unattended.insert(queue.queue);
+        found.emplace(queue.queue, idle);
+    }
+    idle_ = std::move(found);
+}
+
+void WorkSurvey::ask(replica::ShowQueues request, Whose whose,
+                     std::function<void(replica::QueueReport&)> then)
+{
+    requests_.askLeader({std::move(request), replica::Requester::thisNode(), whose == Whose::Leaders}, {},
+                        [this, whose, then = std::move(then)](Outcome<replica::LeaderAnswer> outcome) {
                             auto* answer = std::get_if<replica::LeaderAnswer>(&outcome);
                             if (answer == nullptr)
-                                return finish({last_.leads, std::get<Failure>(outcome).text});
+                                return finish({last_.leads, std::get<Failure>(outcome).text}, whose);
                             if (auto* report = std::get_if<replica::QueueReport>(answer))
                                 return then(*report);
-                            trends_ = {};
                             const auto* error = std::get_if<Error>(answer);
-                            finish({false, error != nullptr ? error->text : std::string()});
+                            finish({false, error != nullptr ? error->text : std::string()}, whose);
                         });
 }
 
-void WorkSurvey::finish(QueueSurvey survey)
+void WorkSurvey::finish(QueueSurvey survey, Whose whose)
 {
+    const Instant now = clock_.now();
+    if (whose == Whose::Leaders) {
+        isFollowing_ = false;
+        leaderIsBusy_ = !survey.leads || !survey.queues.empty();
+        followsAt_ = survey.leads ? now + std::clamp<Duration>(regularPauseFactor * (now - followedAt_),
+                                                               followInterval, surveyPauseMax)
+                                  : now;
+        return;
+    }
     last_ = std::move(survey);
-    took_ = clock_.now() - began_.value_or(clock_.now());
+    took_ = now - began_.value_or(now);
     isLooking_ = false;
     for (const auto& then : std::exchange(waiting_, {}))
         then(last_);

@@ -2,10 +2,12 @@
 //
 // Gathers the facts by which a node judges the work (api/concerns). It looks with the node's own authority,
 // and shows only names and counts. The leader looks at its queues every few seconds, because some troubles
-// show only over time; the pause grows with the time that a look takes.
+// show only over time; the pause grows with the time that a look takes. Followers look, too, through the
+// leader and more rarely, so that the one that is elected knows those troubles from the start.
 #pragma once
 
 #include <QTimer>
+#include <map>
 #include <set>
 
 #include "core/front/InboxLags.h"
@@ -50,9 +52,25 @@ public:
 
 private:
     LogIndex applied() const;
-    void look();
-    void ask(replica::ShowQueues request, std::function<void(replica::QueueReport&)> then);
-    void finish(QueueSurvey survey);
+    /// A queue with ready jobs, at which no worker waits or works.
+    struct Idle
+    {
+        Instant since;     ///< when a worker last asked any leader
+        Instant sinceHere; ///< by the leader of `term`, which counts from its election
+        Term term;
+        messaging::JobTotals totals;
+    };
+    enum class Whose : std::uint8_t
+    {
+        Own,    ///< fails unless this node leads
+        Leaders ///< wherever the leader is
+    };
+
+    void lookIfDue();
+    void look(Whose whose);
+    void ask(replica::ShowQueues request, Whose whose, std::function<void(replica::QueueReport&)> then);
+    void followIdle(QueueSurvey& survey);
+    void finish(QueueSurvey survey, Whose whose);
 
     PendingRequests& requests_;
     messaging::MessageReader& reader_;
@@ -61,7 +79,13 @@ private:
     QueueTrends trends_;
     QueueSurvey last_;
     std::vector<std::function<void(const QueueSurvey&)>> waiting_;
+    std::map<std::string, Idle> idle_;
     bool isLooking_ = false;
+    bool isFollowing_ = false;           ///< a look through the leader is in flight
+    bool leaderIsBusy_ = true;           ///< the last such look found queues, or failed
+    Instant followsAt_ = Instant::min(); ///< the earliest time for the next one
+    Instant followedAt_;                 ///< when the last one began
+    LogIndex followed_;                  ///< the applied index then
     LogIndex applied_;             ///< when the last look began
     std::optional<Instant> began_; ///< the last look
     Duration took_{};

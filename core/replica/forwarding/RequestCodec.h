@@ -36,7 +36,7 @@ void parts(auto& io, A<JobResult> auto& v) { record(io, v.lease.seq, v.lease.num
 void parts(auto& io, A<SettleJobs> auto& v) { record(io, v.queue, v.results, v.send, v.take); }
 void parts(auto& io, A<PurgeQueue> auto& v) { record(io, v.queue, v.what, v.reason); }
 void parts(auto& io, A<ReviveJobs> auto& v) { record(io, v.queue, v.seqs, v.reason, v.which, v.since, v.until); }
-void parts(auto& io, A<ShowQueues> auto& v) { record(io, v.queue, v.after, v.limit, v.detail, v.search, v.sort, v.offset, v.idle, v.onlyEndpoints); }
+void parts(auto& io, A<ShowQueues> auto& v) { record(io, v.queue, v.after, v.limit, v.detail, v.search, v.sort, v.offset, v.idle, v.onlyEndpoints, v.onlyBusy); }
 void parts(auto& io, A<ShowJobs> auto& v) { record(io, v.queue, v.status, v.after, v.limit, v.reason, v.backwards, v.brief, v.attempts, v.retrying); }
 void parts(auto& io, A<ShowJob> auto& v) { record(io, v.queue, v.job.seq, v.job.msgId, v.job.idSpace, v.wait); }
 void parts(auto& io, A<ChangeJob> auto& v) { record(io, v.queue, v.job.seq, v.job.msgId, v.action, v.at, v.delay, v.job.idSpace); }
@@ -102,7 +102,7 @@ void parts(auto& io, A<messaging::JobTotals> auto& v) { record(io, v.done, v.ret
 void parts(auto& io, A<QueueSummary> auto& v)
 {
     record(io, v.queue, v.rule, v.counted, v.ready, v.leased, v.delayed, v.dead, v.blocked, v.oldestAge,
-           v.leases, v.keys, v.totals, v.exists, v.idle, later(v.health));
+           v.leases, v.keys, v.totals, v.exists, v.idle, later(v.health), v.failedAttempts);
 }
 
 void parts(auto& io, A<QueueReport> auto& v)

@@ -99,7 +99,7 @@ struct ShowQueues
     std::optional<Duration> idle{};
     Holder holder{};
     bool onlyEndpoints = false; ///< those that the client may change, and whose queues begin with `search`
-    /// Only queues with open or dead jobs, and disabled endpoints. It does not travel between nodes.
+    /// Only queues with open or dead jobs, and disabled endpoints. A leader before release 1.2 ignores it.
     bool onlyBusy = false;
 
     Need need() const { return onlyEndpoints ? needOfEndpoints : Need(); }
