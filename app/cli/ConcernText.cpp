@@ -27,7 +27,12 @@ void addConcern(QList<QJsonObject>& all, const QJsonObject& concern)
     all.insert(place, concern);
 }
 
-QStringList linesOfConcern(const QJsonObject& concern, bool endsItsKind)
+bool isAboutCluster(const QJsonObject& concern)
+{
+    return QStringList{u"cluster"_s, u"node"_s, u"limit"_s}.contains(textAt(concern, "subject"));
+}
+
+QStringList linesOfConcern(const QJsonObject& concern, bool withAdvice)
 {
     QString text = textAt(concern, "text");
     if (const QString name = textAt(concern, "name");
@@ -39,19 +44,18 @@ QStringList linesOfConcern(const QJsonObject& concern, bool endsItsKind)
     QStringList lines{styled("  "_L1 + printable(text), isNote ? Style::Plain : Style::Bad)};
     if (const qint64 omitted = integerAt(concern, "omitted"); omitted > 0)
         lines.append(filled("  and %1 more of this kind", grouped(quint64(omitted))));
-    if (endsItsKind)
+    if (withAdvice)
         lines.append(styled("    "_L1 + printable(textAt(concern, "advice")), Style::Faint));
     return lines;
 }
 
 } // namespace
 
-QStringList concernsInWords(const QList<NodeAnswer>& answers)
+QStringList concernsInWords(const QList<NodeAnswer>& answers, QStringList gaps)
 {
     if (answers.isEmpty())
         return {};
     QList<QJsonObject> concerns;
-    QStringList gaps;
     bool isLed = false;
     for (const NodeAnswer& answer : answers) {
         const QJsonObject said = answer.object();
@@ -66,13 +70,16 @@ QStringList concernsInWords(const QList<NodeAnswer>& answers)
         gaps.prepend(u"no leader has checked the queues, endpoints, inboxes and bridges"_s);
     const bool isTroubled =
         std::ranges::any_of(concerns, [](const auto& one) { return textAt(one, "severity") != u"note"; });
-    QStringList lines{isTroubled ? styled(u"the work needs attention:"_s, Style::Bad)
-                      : gaps.isEmpty()
-                          ? styled(u"no problems with queues, webhooks or devices"_s, Style::Good)
-                          : u"there may be problems that are not known:"_s};
+    const auto ofWork = std::ranges::stable_partition(concerns, isAboutCluster);
+    QStringList lines{
+        isTroubled ? styled(ofWork.size() == std::size_t(concerns.size()) ? u"the work needs attention:"_s
+                                                                          : u"the cluster needs attention:"_s,
+                            Style::Bad)
+        : gaps.isEmpty() ? styled(u"no problems with queues, webhooks, devices or nodes"_s, Style::Good)
+                         : u"there may be problems that are not known:"_s};
     for (qsizetype i = 0; i < concerns.size(); ++i)
         lines << linesOfConcern(concerns[i],
-                                textAt(concerns.value(i + 1), "kind") != textAt(concerns[i], "kind"));
+                                textAt(concerns.value(i + 1), "advice") != textAt(concerns[i], "advice"));
     for (const QString& gap : std::as_const(gaps))
         lines.append(styled("  "_L1 + printable(gap), Style::Faint));
     return lines;

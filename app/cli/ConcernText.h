@@ -8,7 +8,7 @@
 namespace dsmsg::cli {
 
 /// The nodes' answers to GET /concerns as one list. It calls the work well only if the leader and all other
-/// nodes that were asked have judged it.
-QStringList concernsInWords(const QList<NodeAnswer>& answers);
+/// nodes that were asked have judged it, and the caller knows of no `gaps` in that.
+QStringList concernsInWords(const QList<NodeAnswer>& answers, QStringList gaps);
 
 } // namespace dsmsg::cli

@@ -37,8 +37,8 @@ CommandLine commandLine()
         "it hears. Members that --node does not name are asked too, at the addresses that the other members have for\n"
         "them. --json, --urls and the exit code are only about the nodes of --node. The exit code is 0 when a\n"
         "majority of them names one leader, 1 when all refuse to answer, else 3.\n\n"
-        "Below the nodes it lists what is wrong with queues, webhooks, MQTT clients and bridges, and what to do.\n"
-        "That does not change the exit code.",
+        "Below the nodes it says how many of them may still fail, and lists what is wrong with members, limits,\n"
+        "queues, webhooks, MQTT clients and bridges, and what to do. That does not change the exit code.",
         "  dsmsg status\n"
         "  dsmsg status --wait 10 --quiet && echo ready\n"
         "  curl --noproxy '*' \"$(dsmsg status --role leader --urls)/metrics\""};
@@ -152,6 +152,7 @@ private:
                     row.problem = QString::fromStdString(status.error().text);
                 }
                 row.unready = !status && status.error().code == Code::CatchingUp;
+                row.damaged = !status && status.error().code == Code::Damaged;
                 const auto counted = [this, done] {
                     if (--missing_ == 0)
                         done();
@@ -205,11 +206,11 @@ private:
 
     void askAboutWork(const std::function<void()>& done)
     {
-        missing_ = settings_.urls || settings_.quiet ? 0 : std::ranges::count_if(rows_, &Row::answered);
+        missing_ = settings_.urls || settings_.quiet ? 0 : std::ranges::count_if(rows_, &Row::hasConcerns);
         if (missing_ == 0)
             return done();
         for (Row& row : rows_) {
-            if (!row.answered)
+            if (!row.hasConcerns())
                 continue;
             client_.requestFrom(row.url, client::Route("listConcerns").request(),
                                 [this, &row, done](const Result<QByteArray>& answer) {
@@ -276,7 +277,7 @@ int run(const CommandLine& line)
 
 } // namespace statusParts
 
-const Command statusCommand{"status", "show the nodes, and problems of queues, webhooks and devices",
+const Command statusCommand{"status", "show the nodes, and what is wrong with them or their work",
                             statusParts::commandLine, statusParts::run};
 
 } // namespace dsmsg::cli

@@ -25,7 +25,9 @@ bool isExposed(const Row& row)
 /// Whether the node leads other voters, and acknowledges without waiting for them.
 bool acknowledgesAlone(const Row& row)
 {
-    return row.status.role == u"Leader" && textAt(row.report, "replication_mode") == u"async" &&
+    return row.status.role == u"Leader" &&
+           row.report[u"effective_replication_mode"].toString(textAt(row.report, "replication_mode")) ==
+               u"async" &&
            row.report[u"effective_quorum"].toInt() > 1;
 }
 
@@ -35,7 +37,8 @@ QStringList warningsOf(const std::deque<Row>& rows)
     QMap<QString, QStringList> nodes;
     for (const Row& row : rows) {
         QJsonArray warners = arrayAt(row.report, "expiries");
-        warners.append(row.report[u"disk"]);
+        if (!row.report.contains(u"redundancy")) // from release 1.2 on, the disk is among the concerns
+            warners.append(row.report[u"disk"]);
         for (const auto& listed : std::as_const(warners)) {
             const QJsonValue warner = listed;
             if (const QString warning = warner["warning"_L1].toString(); !warning.isEmpty())
@@ -72,6 +75,27 @@ QString versionOf(const Row& row)
     return textAt(row.report, "version");
 }
 
+/// By the node that sees the least: a link between two followers matters as soon as the leader fails.
+QString redundancyOf(const std::deque<Row>& rows)
+{
+    std::optional<QJsonObject> least;
+    const auto spare = [](const QJsonObject& one) {
+        return integerAt(one, "working") - integerAt(one, "needed");
+    };
+    for (const Row& row : rows) {
+        if (const QJsonObject seen = objectAt(row.report, "redundancy");
+            !seen.isEmpty() && (!least || spare(seen) < spare(*least)))
+            least = seen;
+    }
+    if (!least || spare(*least) < 0)
+        return {};
+    if (integerAt(*least, "voters") == 1)
+        return u"the cluster has one voter, and stops with it"_s;
+    return filled("%1 of %2 voters work, and %3 may fail", integerAt(*least, "working"),
+                  integerAt(*least, "voters"),
+                  spare(*least) == 0 ? u"none"_s : QString::number(spare(*least)));
+}
+
 /// The bridges as reported by the node with the highest applied index.
 QJsonArray bridgesOf(const std::deque<Row>& rows)
 {
@@ -100,8 +124,11 @@ QString statusTable(const std::deque<StatusRow>& rows)
             const QString id = row.status.nodeId;
             table.addRow({{id.isEmpty() ? u"-"_s : printable(id)},
                           {address},
-                          row.unready ? Table::Cell{u"not ready"_s, Style::Bad} : silence(row.refused)});
-            remarks.append(row.problem);
+                          row.damaged   ? Table::Cell{u"damaged"_s, Style::Bad}
+                          : row.unready ? Table::Cell{u"not ready"_s, Style::Bad}
+                                        : silence(row.refused)});
+            if (!row.work.answered)
+                remarks.append(row.problem);
             continue;
         }
         const client::NodeStatus& status = row.status;
@@ -129,11 +156,14 @@ QString statusTable(const std::deque<StatusRow>& rows)
             u"the leader acknowledges a message before a majority has it, so it can be lost with that "
             "node; to end that, start each node with --replication-mode sync_quorum"_s);
     QStringList lines = table.lines();
+    const QString clusters = disagreementOf(rows, clusterOf);
+    if (const QString redundancy = redundancyOf(rows); !redundancy.isEmpty() && clusters.isEmpty())
+        lines.append(redundancy);
     for (const QString& remark : std::as_const(remarks))
         lines.append(styled(printable(remark), Style::Faint));
     for (const QString& warning : warningsOf(rows))
         lines.append(styled(printable(warning), Style::Bad));
-    if (const QString clusters = disagreementOf(rows, clusterOf); !clusters.isEmpty())
+    if (!clusters.isEmpty())
         lines.append(
             styled(filled("these nodes belong to different clusters: %1. A node that starts empty, without "
                           "peers or join, forms a new one. If so, save its messages, empty its directory, "
@@ -148,10 +178,13 @@ QString statusTable(const std::deque<StatusRow>& rows)
         lines << QString() << bridges;
     QList<NodeAnswer> work;
     for (const Row& row : rows) {
-        if (row.answered)
+        if (row.hasConcerns())
             work.append(row.work);
     }
-    if (const QStringList concerns = concernsInWords(work); !concerns.isEmpty())
+    // Those nodes may not know of each other.
+    const QStringList gaps =
+        clusters.isEmpty() ? QStringList() : QStringList{u"the nodes belong to different clusters"_s};
+    if (const QStringList concerns = concernsInWords(work, gaps); !concerns.isEmpty())
         lines << QString() << concerns;
     return lines.join(QLatin1Char('\n'));
 }

@@ -23,7 +23,10 @@ struct StatusRow
     QString problem;           ///< when it did not answer
     bool refused = false;      ///< the node answered, but with a refusal
     bool unready = false;      ///< it answered that it cannot check tokens yet
+    bool damaged = false;      ///< it waits with damaged data, and has only its concern to show
     NodeAnswer work{};         ///< to GET /concerns
+
+    bool hasConcerns() const { return answered || damaged; }
 };
 
 QString statusTable(const std::deque<StatusRow>& rows);

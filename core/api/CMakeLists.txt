@@ -13,6 +13,7 @@ dsmsg_layer(api HEADERS dsmsg_precompiled_gateway
           ws/CborFrame.cpp ws/ClientFrame.cpp ws/ClientFrame.h ws/JsonFrame.cpp ws/ServerFrames.cpp ws/ServerFrames.h ws/Subscription.cpp
           ws/Subscription.h ws/WebSocketConnection.cpp ws/WebSocketConnection.h ws/WebSocketFront.cpp ws/WebSocketFront.h
   COLD Expiries.cpp Expiries.h
+       concerns/Bounds.cpp concerns/Bounds.h concerns/ClusterJudgement.cpp concerns/ClusterJudgement.h concerns/ConcernOutput.cpp concerns/ConcernOutput.h
        concerns/Concern.cpp concerns/Concern.h concerns/Judgement.cpp concerns/Judgement.h routes/Concerns.cpp
        json/BridgeJson.cpp json/BridgeJson.h json/MemberChanges.cpp json/MemberChanges.h json/ObserveJson.cpp json/ObserveJson.h
        json/OrderingJson.cpp json/OrderingJson.h json/StatusJson.cpp json/StatusJson.h json/TimeJson.cpp json/TimeJson.h

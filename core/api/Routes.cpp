@@ -136,7 +136,7 @@ constexpr Route routes[] = {
      "body?: {since?: int}, 200: Synced"},
     {Method::Get, "/status", op::observeNode, showStatus, "The status of this node, and its view of the cluster",
      "200: Status"},
-    {Method::Get, "/concerns", op::observeCluster, listConcerns, "What is wrong with the work; ask every node",
+    {Method::Get, "/concerns", op::observeCluster, listConcerns, "What is wrong with the cluster or its work; ask every node",
      "200: Concerns", rules::concerns},
     {Method::Get, "/", op::probe, introduce, "What this is, and where to go",
      "200: {...Ok, name about: text, see: map<text>}"},

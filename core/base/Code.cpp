@@ -42,6 +42,7 @@ constexpr std::array codeRows{
     CodeRow{Code::CatchingUp,        "catching_up",        503, "GET /readyz says what it waits for"},
     CodeRow{Code::NoQuorum,          "no_quorum",          503, "replication quorum not achieved"},
     CodeRow{Code::NeedsUpgrade,      "needs_upgrade",      503, " version "},
+    CodeRow{Code::Damaged,           "damaged",            503},
     CodeRow{Code::LimitReached,      "limit_reached",      507},
     CodeRow{Code::DiskFull,          "disk_full",          507, "reserve"},
     CodeRow{Code::Untrusted,         "untrusted",          0},

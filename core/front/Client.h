@@ -222,7 +222,6 @@ public:
     {
         WorkSurvey* survey;
         const QueueSurvey* queues;
-        replica::GetBridges::Answer bridges;
     };
     void surveyWork(Then<Work> then) const;
     Outcome<std::vector<messaging::TokenPtr>> tokens() const;

@@ -65,13 +65,8 @@ void Client::surveyWork(Then<Work> then) const
     if (!hold(Resource::Queries, then))
         return;
     WorkSurvey* survey = &front_.survey_;
-    requests().ask(replica::GetBridges{}, [survey, then = std::move(then)](
-                                              Outcome<replica::GetBridges::Answer> outcome) {
-        if (auto* failure = std::get_if<Failure>(&outcome))
-            return then(std::move(*failure));
-        survey->queues([survey, then, bridges = std::get<0>(outcome)](const QueueSurvey& queues) {
-            then(Work{survey, &queues, bridges});
-        });
+    survey->queues([survey, then = std::move(then)](const QueueSurvey& queues) {
+        then(Work{survey, &queues});
     });
 }
 

@@ -50,6 +50,8 @@ public:
     /// Also a user, or one for which anyCertifiedUser stands. Null: there is none.
     TokenPtr named(std::string_view name) const;
     TokenPtr withHash(std::string_view secretHash) const; ///< also by its previous secret
+    /// Of all tokens, hooks and users, encoded.
+    std::size_t bytes() const { return bytes_; }
     bool hasIdSpaces() const { return withIdSpace_ > 0; }
     /// Ascending by name.
     const std::map<std::string, TokenPtr, std::less<>>& all() const { return byName_; }

@@ -121,8 +121,13 @@ void IncomingLink::onHello(const Hello& hello)
     const std::string* secret = hub_.secretOf(hello, nonce_);
     if (!peer_ && secret == nullptr)
         return refuse(std::string(otherSecret));
-    if (const std::string why = hub_.objection(hello, {}); !why.empty())
+    if (const std::string why = hub_.objection(hello, {}); !why.empty()) {
+        if (why.starts_with(otherCluster)) {
+            hub_.foreignCaller_ = hello.url;
+            hub_.foreignCallAt_ = hub_.clock_.now();
+        }
         return refuse(why);
+    }
     if (const std::string why = peer_ ? "" : unproved(hello); !why.empty())
         return refuse(why);
     const bool first = !peer_;

@@ -248,13 +248,22 @@ std::vector<PeerLinkStatus> PeerHub::status() const
         status.lastOk = link->lastSign;
         status.problem = link->up() ? std::string{} : link->problem();
         status.roundTrip = link->roundTrip();
+        status.isForeign = status.problem.find(otherCluster) != std::string::npos;
         if (link->peer()) {
+            status.quorum = link->peer()->quorum;
+            status.syncs = link->peer()->syncs();
             status.level = link->peer()->level();
             status.server = link->peer()->server;
         }
         all.push_back(std::move(status));
     }
     return all;
+}
+
+std::string PeerHub::foreignCaller() const
+{
+    const bool goesOn = !foreignCaller_.empty() && clock_.now() - foreignCallAt_ < 2 * timings_.backoffMax;
+    return goesOn ? foreignCaller_ : std::string();
 }
 
 std::string PeerHub::objection(const Hello& hello, const std::string& dialled) const
@@ -285,7 +294,7 @@ std::string PeerHub::objection(const Hello& hello, const std::string& dialled) c
     }
     const bool bothFormed = !own.cluster.isZero() && !hello.cluster.isZero();
     if (bothFormed && own.cluster != hello.cluster)
-        return "it belongs to another cluster (" + toHex(hello.cluster) + ", ours is " + toHex(own.cluster) +
+        return std::string(otherCluster) + " (" + toHex(hello.cluster) + ", ours is " + toHex(own.cluster) +
                "). If it should join this one, give it an empty data directory, and --join or --peers";
     const bool bothNew = own.cluster.isZero() && hello.cluster.isZero();
     if (bothNew && own.initialUrls != hello.initialUrls)

@@ -56,6 +56,9 @@ struct PeerLinkStatus
     /// The level that the peer reported last. None if it has not answered since this node started.
     std::optional<std::uint8_t> level;
     ServerId server{}; ///< 0 until the peer has answered
+    bool isForeign = false;      ///< the problem is that it belongs to another cluster
+    std::uint64_t quorum = 0;    ///< its setting, as reported last; 0: unknown
+    std::optional<bool> syncs{}; ///< the same for sync_quorum
 };
 
 /// A question for the time and its answer, with the own stamps.
@@ -124,6 +127,8 @@ public:
     void silence() { silent_.store(true, std::memory_order_release); }
 
     std::vector<PeerLinkStatus> status() const;
+    /// The URL of a node that keeps dialling this one, and belongs to another cluster; empty: there is none.
+    std::string foreignCaller() const;
 
     /// Fault injection: the faults of this node's links from now on; empty heals them, and links that they
     /// kept down are dialled at once.
@@ -183,6 +188,8 @@ private:
     ClockMark clockMark_;
     std::unique_ptr<QTimer> heldTimer_; ///< for the next of them
     std::uint8_t clusterLevel_ = 0;
+    std::string foreignCaller_;
+    Instant foreignCallAt_;
     bool closed_ = false;
     std::atomic<bool> silent_ = false;
     std::vector<std::string> peers_;     ///< who is to be dialled; outgoing_ may have more for a while

@@ -24,6 +24,9 @@ namespace dsmsg::net {
 inline constexpr std::string_view otherSecret =
     "the cluster secret differs. Give both nodes the same --cluster-secret-file";
 
+/// Both nodes of such a link say this, in every version.
+inline constexpr std::string_view otherCluster = "it belongs to another cluster";
+
 /// The link that this node dials and sends on. Goes on dialling, with back-off, until it is destroyed.
 class OutgoingLink : public QObject
 {

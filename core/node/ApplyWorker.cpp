@@ -191,20 +191,34 @@ std::uint64_t ApplyWorker::reusableBytes()
         const auto rules = store_->rules();
         const bool hasRule = rules && !rules->empty() && !rules->front().recipient;
         clusterRule_ = hasRule ? rules->front().limits : messaging::RetentionLimits();
+        rules_ = rules ? rules->size() : 0;
         lookedAtIt_ = now;
     }
     return reusableBytes_;
 }
 
-Keeping ApplyWorker::keeping() const
+StateLook ApplyWorker::look()
 {
-    Keeping keeping{clusterRule_};
+    if (const Instant began = bootTime(); began >= extrasDue_) {
+        extras_ = directory_.extras();
+        extrasDue_ =
+            began + std::max<Duration>(std::chrono::seconds(2),
+                                       200 * std::min<Duration>(bootTime() - began, Milliseconds(300)));
+    }
+    StateLook look{.reusableBytes = reusableBytes(),
+                   .keeping = {clusterRule_},
+                   .stocks = {.retentionRules = rules_},
+                   .extras = extras_};
     if (!state_)
-        return keeping;
+        return look;
     const messaging::QueueState& queues = state_->machine().queues();
-    for (const auto& [name, queue] : queues.index().all())
-        keeping.openJobs += queues.ledger().find(name) != nullptr ? queue.open() : 0;
-    return keeping;
+    for (const auto& [name, queue] : queues.index().all()) {
+        look.keeping.openJobs += queues.ledger().find(name) != nullptr ? queue.open() : 0;
+        look.stocks.leases += queue.count(messaging::JobStatus::Leased);
+    }
+    look.stocks.queues = queues.ledger().all().size();
+    look.stocks.schedules = queues.schedules().count();
+    return look;
 }
 
 void ApplyWorker::countRemoved(const std::vector<messaging::AppliedEntry>& entries)

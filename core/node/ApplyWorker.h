@@ -20,6 +20,7 @@
 #include "core/node/RemovalBrake.h"
 #include "core/node/Requests.h"
 #include "core/node/RetentionStatus.h"
+#include "core/node/StateLook.h"
 #include "core/replica/Ports.h"
 #include "core/storage/snapshots/SnapshotStaging.h"
 #include "core/storage/state/StateStore.h"
@@ -92,8 +93,7 @@ public:
     void doubt(const std::string& why) { fail({Error::Kind::Corrupt, why}); }
     /// The bytes in free pages of the state's database, as of a moment ago.
     std::uint64_t reusableBytes();
-    /// Its rule is as of the last reusableBytes().
-    Keeping keeping() const;
+    StateLook look();
     void close();
 
 private:
@@ -128,7 +128,10 @@ private:
     std::vector<raft::EntryPtr> pending_;
     std::uint64_t reusableBytes_ = 0;        ///< as last queried
     messaging::RetentionLimits clusterRule_; ///< same
-    std::optional<Instant> lookedAtIt_;      ///< when both were queried; none: they are stale
+    std::size_t rules_ = 0;                  ///< same
+    storage::DataDirectory::Extras extras_;
+    Instant extrasDue_ = Instant::min();
+    std::optional<Instant> lookedAtIt_;      ///< when those were queried; none: they are stale
     LogThrottle troubles_;                   ///< for warnings that could repeat at every retry
     bool applyPosted_ = false;
     bool maintenancePosted_ = false;

@@ -15,6 +15,7 @@
 #include "core/node/MembershipStatus.h"
 #include "core/raft/Raft.h"
 #include "core/replica/CatchUpStatus.h"
+#include "core/replica/Redundancy.h"
 #include "core/replica/Settings.h"
 #include "core/replica/Submission.h"
 #include "core/replica/TimeStatus.h"
@@ -24,7 +25,7 @@ namespace dsmsg::node {
 struct PeerHealth
 {
     std::string url;
-    std::string id; ///< empty until met
+    std::string id; ///< empty until it is known
     bool alive = false;
     std::optional<UnixTime> lastOk; ///< last sign of life
     std::string problem;            ///< why the link is down or refused, in words; empty when up
@@ -59,6 +60,8 @@ struct NodeStatus
     replica::ReplicationMode mode = replica::ReplicationMode::Async;
     std::uint32_t quorum = 2; ///< as configured
     std::uint32_t effectiveQuorum = 2;
+    replica::ReplicationMode effectiveMode = replica::ReplicationMode::Async; ///< the safest among the voters
+    std::optional<replica::Redundancy> redundancy;                            ///< see ClusterHealth
     Seq committedSeq;
     DeliverySeq deliveredSeq;     ///< given out; as many as `committedSeq` once nothing waits
     messaging::KeptMessages kept; ///< what retention and ttl have left

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "core/base/Histogram.h"
+#include "core/node/ClusterHealth.h"
 #include "core/node/EventRing.h"
 #include "core/node/NodeStatus.h"
 #include "core/replica/CatchUpStatus.h"
@@ -57,6 +58,8 @@ struct PeerSample
     std::string id; ///< the URL while the id is not known
     std::string url;
     bool alive = false;
+    std::optional<UnixTime> lastOk;           ///< the last sign of life
+    std::string problem;                      ///< why the link is down or refused; empty when up
     std::optional<raft::PeerStatus> progress; ///< on the leader
     std::optional<std::uint64_t> lag;         ///< same: entries that it lacks
     std::optional<Duration> roundTrip;
@@ -160,6 +163,15 @@ struct Limits
     std::uint64_t orderingBuffer = 0;
 };
 
+/// How many the state has of the things that are bounded, as of a second ago.
+struct Stocks
+{
+    std::uint64_t queues = 0;
+    std::uint64_t schedules = 0;
+    std::uint64_t leases = 0;
+    std::uint64_t retentionRules = 0;
+};
+
 /// Sample and status together have no room for distributions.
 struct Metrics
 {
@@ -175,6 +187,8 @@ struct Metrics
     std::uint64_t lateMessages = 0;
     std::uint64_t reorderedMessages = 0;
     Limits limits;
+    Stocks stocks;
+    ClusterHealth health;
     replica::GetBridges::Answer bridges = std::make_shared<const messaging::BridgeRegistry::Bridges>();
     messaging::SessionCounts sessions;
     Histogram send;  ///< from submission to acknowledgement

@@ -205,18 +205,19 @@ void RaftDriver::applied(const ApplyReport& report)
 void RaftDriver::diskSpace(DiskLook look)
 {
     look.reusableInState = reusableInState_;
-    reporter_.diskIs(look, keeping_);
+    look.extras = stateLook_.extras.bytes;
+    look.largestExtra = stateLook_.extras.largest;
+    reporter_.diskIs(look, stateLook_.keeping);
     replica_.spaceIs({look.free, look.reusableInLog, reusableInState_});
     // The state frees pages after a removal, and gives them back later. There may be no applied entry whose
     // report would show that.
     inApply([this](ApplyWorker& apply) {
-        const std::uint64_t bytes = apply.reusableBytes();
-        const Keeping keeping = apply.keeping();
         QMetaObject::invokeMethod(
             this,
-            [this, bytes, keeping] {
-                reusableInState_ = bytes;
-                keeping_ = keeping;
+            [this, found = apply.look()] {
+                stateLook_ = found;
+                reusableInState_ = found.reusableBytes;
+                reporter_.stocksAre(found.stocks);
             },
             Qt::QueuedConnection);
     });

@@ -16,6 +16,7 @@
 #include "core/node/MembershipStatus.h"
 #include "core/node/Reporter.h"
 #include "core/node/SharedAccess.h"
+#include "core/node/StateLook.h"
 #include "core/node/UnstoredInbox.h"
 
 namespace dsmsg::node {
@@ -160,7 +161,7 @@ private:
     SharedAccess& access_;
     const std::shared_ptr<UnstoredInbox> unstored_ = std::make_shared<UnstoredInbox>();
     std::uint64_t reusableInState_ = 0; ///< bytes
-    Keeping keeping_;                   ///< as of a moment ago
+    StateLook stateLook_;               ///< as of a moment ago
     std::atomic<bool> silent_ = false;  ///< simulates a killed process; see silence()
 };
 

@@ -5,6 +5,8 @@
 // costs this thread nothing.
 #pragma once
 
+#include <span>
+
 #include "core/base/LogThrottle.h"
 #include "core/net/PeerHub.h"
 #include "core/node/NodeOptions.h"
@@ -43,6 +45,7 @@ public:
     void applied(const ApplyReport& report);
     void delivered(std::vector<RecentDelivery> recent) { recent_ = std::move(recent); }
     void diskIs(const DiskLook& look, const Keeping& keeping);
+    void stocksAre(const Stocks& stocks) { stocks_ = stocks; }
     /// The storage failed.
     void failed(const std::string& why);
     void faultsChanged(std::vector<ActiveFault> active);
@@ -59,11 +62,19 @@ private:
     void watchLinks();
     void watchLeader();
     std::string whyNoLeader() const;
+    /// To the other members.
+    std::vector<net::PeerLinkStatus> links() const;
+    Duration silenceMax() const;
+    MemberHealth healthOf(const raft::Member& member, const raft::Status& status,
+                          std::span<const net::PeerLinkStatus> links) const;
+    ClusterHealth health(const raft::Status& status) const;
     std::string slowLinks() const; ///< advice on slow links; empty when they are fast enough
     std::string explain(const raft::Status& status) const;
     std::string explainWaiting(const raft::Status& status) const;
     DiskStatus disk() const;
-    Sample sample() const;
+    /// Status, history, metrics and observers take their common figures from this.
+    Sample sample(const raft::Status& raft) const;
+    raft::Status raftStatus() const;
     std::vector<PeerSample> samplePeers(const raft::Status& status) const;
     std::uint32_t effectiveQuorum() const;
 
@@ -77,6 +88,7 @@ private:
     LogThrottle troubles_; ///< for warnings that could repeat with every message or entry
     DiskStatus disk_;
     DiskTrend diskTrend_;
+    Stocks stocks_;
     std::vector<ActiveFault> faults_; ///< injected on purpose
     std::vector<RecentDelivery> recent_;
     std::size_t held_ = 0;       ///< messages that wait for their delivery

@@ -11,24 +11,24 @@ void Reporter::second()
 {
     watchLinks();
     watchLeader();
-    const raft::Status status = replica_.status(clock_.now());
+    const Sample now = sample(raftStatus());
     HistoryRow row;
-    row.at = replica_.time().clusterNow();
-    row.term = replica_.core().term();
-    row.role = status.role;
-    row.commit = replica_.core().commitIndex();
-    row.applied = replica_.applied().index;
-    row.seq = replica_.applied().lastSeq;
+    row.at = now.clusterTime;
+    row.term = now.term;
+    row.role = now.role;
+    row.commit = now.commit;
+    row.applied = now.applied;
+    row.seq = now.committedSeq;
     constexpr float perMillisecond = 1000;
-    if (const auto bound = replica_.time().bound())
-        row.bound = static_cast<float>(bound->count()) / perMillisecond;
+    if (now.bound)
+        row.bound = static_cast<float>(now.bound->count()) / perMillisecond;
     row.clockOffset = static_cast<float>(replica_.time().offset().count()) / perMillisecond;
-    row.pending = static_cast<float>(replica_.proposals().size());
-    row.held = static_cast<float>(held_);
-    if (status.role == raft::Role::Leader) {
+    row.pending = static_cast<float>(now.queues.submissions);
+    row.held = static_cast<float>(now.queues.held);
+    if (now.role == raft::Role::Leader) {
         std::uint64_t most = 0;
-        for (const raft::PeerStatus& peer : status.peers)
-            most = std::max(most, peer.lag(status.commit).value_or(0));
+        for (const PeerSample& peer : now.peers)
+            most = std::max(most, peer.lag.value_or(0));
         row.lag = static_cast<float>(most);
     }
     observer_.second(row, replica_.proposals().latencies(), replica_.proposals().counts(), clock_.now());
@@ -37,7 +37,7 @@ void Reporter::second()
 std::vector<PeerSample> Reporter::samplePeers(const raft::Status& status) const
 {
     std::vector<PeerSample> peers;
-    for (net::PeerLinkStatus& link : hub_.status()) {
+    for (net::PeerLinkStatus& link : links()) {
         const raft::Member* member = status.configuration.findUrl(link.url);
         const ServerId server = member != nullptr ? member->server : ServerId{};
         PeerSample peer;
@@ -46,6 +46,8 @@ std::vector<PeerSample> Reporter::samplePeers(const raft::Status& status) const
                                                              : link.url;
         peer.url = std::move(link.url);
         peer.alive = link.alive;
+        peer.lastOk = link.lastOk;
+        peer.problem = std::move(link.problem);
         if (link.roundTrip > Duration::zero())
             peer.roundTrip = link.roundTrip;
         if (const auto estimate = replica_.time().estimateOf(server)) {
@@ -63,9 +65,15 @@ std::vector<PeerSample> Reporter::samplePeers(const raft::Status& status) const
     return peers;
 }
 
-Sample Reporter::sample() const
+raft::Status Reporter::raftStatus() const
 {
-    const raft::Status raft = replica_.status(clock_.now());
+    raft::Status status = replica_.status(clock_.now());
+    status.serving = status.serving && replica_.time().mayStamp();
+    return status;
+}
+
+Sample Reporter::sample(const raft::Status& raft) const
+{
     Sample sample;
     sample.nodeId = options_.id;
     sample.incarnation = self_;
@@ -74,7 +82,7 @@ Sample Reporter::sample() const
     sample.clusterTime = replica_.time().clusterNow();
     sample.bound = replica_.time().bound();
     sample.role = raft.role;
-    sample.serving = raft.serving && replica_.time().mayStamp();
+    sample.serving = raft.serving;
     sample.term = raft.term;
     if (const raft::Member* leader = raft.configuration.find(raft.leader)) {
         sample.leaderId = leader->id;
@@ -103,14 +111,13 @@ Sample Reporter::sample() const
     sample.counters = observer_.counters();
     sample.counters.submissions = replica_.proposals().counts();
     sample.faults = faults_.size();
-    sample.explain =
-        replica_.divergence().unsettled().empty() ? explain(raft) : replica_.divergence().unsettled();
+    sample.explain = explain(raft);
     return sample;
 }
 
 void Reporter::handle(const ObserveWish& wish, const replica::AnswerTo<ObserveWish>& answer) const
 {
-    answer({sample(), observer_.events().after(wish.eventsAfter, wish.eventsMax)});
+    answer({sample(raftStatus()), observer_.events().after(wish.eventsAfter, wish.eventsMax)});
 }
 
 void Reporter::handle(const HistoryQuery& query, const replica::AnswerTo<HistoryQuery>& answer) const
@@ -150,7 +157,10 @@ void Reporter::handle(const GetMetrics&, const replica::AnswerTo<GetMetrics>& an
 {
     const replica::TimeStatus time = replica_.time().status();
     Metrics metrics;
-    metrics.sample = sample();
+    const raft::Status raft = raftStatus();
+    metrics.sample = sample(raft);
+    metrics.health = health(raft);
+    metrics.stocks = stocks_;
     metrics.bridges = replica_.bridges().all();
     metrics.sessions = replica_.sessions().counts();
     metrics.version = DSMSG_VERSION;

@@ -58,42 +58,10 @@ void Reporter::watchLinks()
     qCWarning(lcRaft, "%s", advice.c_str());
 }
 
-/// A missing leader is logged only after longer than an election takes.
-void Reporter::watchLeader()
-{
-    constexpr const char* noLeader = "no leader";
-    constexpr Duration worthSaying = std::chrono::seconds(3);
-    const Instant now = clock_.now();
-    if (replica_.core().leader()) {
-        leaderSeen_ = now;
-        if (troubles_.over(noLeader, now))
-            qCInfo(lcRaft, "There is a leader again.");
-    } else if (now - leaderSeen_ >= worthSaying && troubles_.met(noLeader, now)) {
-        qCWarning(lcRaft, "No messages are taken. %s", whyNoLeader().c_str());
-    }
-}
-
-std::string Reporter::whyNoLeader() const
-{
-    const raft::Configuration& members = replica_.core().configuration();
-    const std::size_t majority = raft::majorityOf(members.voterSlots());
-    std::size_t reached = 1;
-    std::string missing;
-    for (const net::PeerLinkStatus& peer : hub_.status()) {
-        if (peer.problem.empty())
-            ++reached;
-        else
-            missing += (missing.empty() ? "" : ", ") + peer.url;
-    }
-    if (!members.formed() || reached >= majority)
-        return replica_.status(clock_.now()).explain;
-    return "A majority is missing: " + std::to_string(majority) + " of " +
-           std::to_string(members.voterSlots()) +
-           " voters have to reach each other, and this one does not reach " + missing + ".";
-}
-
 std::string Reporter::explain(const raft::Status& status) const
 {
+    if (!replica_.divergence().unsettled().empty())
+        return replica_.divergence().unsettled();
     const std::string waiting = explainWaiting(status);
     const std::string advice = slowLinks();
     return waiting.empty() || advice.empty() ? waiting + advice : waiting + " " + advice;
@@ -116,8 +84,8 @@ std::string Reporter::explainWaiting(const raft::Status& status) const
         own.snapshot || (own.behind && !replica_.space().sufficient))
         return own.text;
     if (!replica_.space().sufficient)
-        return "The disk is below its reserve: this node takes no messages until there is space. Free some, or keep "
-               "fewer messages (dsmsg retention).";
+        return "The disk is below its reserve: this node takes no messages until there is space. dsmsg status says "
+               "what takes it.";
     if (const auto ahead = status.serving ? replica_.time().stampsAhead() : std::nullopt)
         return "The clocks are " + seconds(*ahead) +
                " behind the time that the cluster has known. It goes on from that time, so "
@@ -139,7 +107,7 @@ std::string Reporter::explainWaiting(const raft::Status& status) const
             (holders.empty() ? "no node" : holders) + " and needs " +
             std::to_string(raft::effectiveQuorum(voters, options_.quorum)) + " of " + std::to_string(voters) +
             " nodes.";
-    for (const net::PeerLinkStatus& peer : hub_.status()) {
+    for (const net::PeerLinkStatus& peer : links()) {
         if (!peer.problem.empty())
             text += " No link to " + peer.url + ": " + peer.problem + ".";
     }
@@ -173,40 +141,40 @@ std::uint32_t Reporter::effectiveQuorum() const
 void Reporter::handle(const GetStatus&, const replica::AnswerTo<GetStatus>& answer) const
 {
     NodeStatus status;
-    status.nodeId = options_.id;
-    status.incarnation = self_;
+    status.raft = raftStatus();
+    Sample now = sample(status.raft);
+    ClusterHealth health = this->health(status.raft);
+    status.nodeId = now.nodeId;
+    status.incarnation = now.incarnation;
     status.host = options_.host;
     status.port = options_.port;
     status.version = DSMSG_VERSION;
-    for (net::PeerLinkStatus& peer : hub_.status())
-        status.peers.push_back({peer.url, peer.id, peer.alive, peer.lastOk, peer.problem});
+    for (const PeerSample& peer : now.peers)
+        status.peers.push_back(
+            {peer.url, peer.id == peer.url ? "" : peer.id, peer.alive, peer.lastOk, peer.problem});
     status.bridges = replica_.bridges().all();
     status.mode = options_.mode;
+    status.effectiveMode = replica::modeOf(health.syncs);
     status.quorum = options_.quorum;
-    status.raft = replica_.status(clock_.now());
     status.membership = membershipOf(replica_, self_, clock_.now()).kind;
-    status.raft.serving = status.raft.serving && replica_.time().mayStamp();
     status.effectiveQuorum = effectiveQuorum();
+    status.redundancy = std::move(health.redundancy);
     status.catchUp = replica_.catchUp().status();
-    status.committedSeq = replica_.applied().lastSeq;
-    status.deliveredSeq = replica_.applied().delivery.last;
+    status.committedSeq = now.committedSeq;
+    status.deliveredSeq = now.deliveredSeq;
     status.kept = replica_.applied().kept;
     status.stateHash = replica_.applied().hash;
-    if (const raft::Member* leader = status.raft.configuration.find(status.raft.leader)) {
-        status.leaderId = leader->id;
-        status.leaderUrl = leader->url;
-    }
+    status.leaderId = now.leaderId;
+    status.leaderUrl = now.leaderUrl;
     status.averageStoreLatency = replica_.proposals().averageLatency();
     status.lastRecoveryTime = replica_.members().lastRecovery();
     status.recentDeliveries = recent_;
-    status.disk = disk();
+    status.disk = std::move(now.disk);
     status.faults = faults_;
     status.time = replica_.time().status();
-    status.pendingSubmissions = replica_.proposals().size();
-    if (const auto since = replica_.proposals().oldestSince())
-        status.oldestPending = clock_.now() - *since;
-    status.explain =
-        replica_.divergence().unsettled().empty() ? explain(status.raft) : replica_.divergence().unsettled();
+    status.pendingSubmissions = now.queues.submissions;
+    status.oldestPending = now.queues.oldest;
+    status.explain = std::move(now.explain);
     answer(std::move(status));
 }
 

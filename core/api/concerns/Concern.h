@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// One thing that is wrong with the work. GET /concerns and the metric dsmsg_concern list them; the monitor,
-// dsmsg status and the alerts only show that list.
+// One thing that is wrong with the cluster or its work. GET /concerns and the metric dsmsg_concern list them;
+// the monitor, dsmsg status and the alerts only show that list.
 #pragma once
 
 #include <functional>
@@ -18,6 +18,20 @@ struct Concern
     /// In the order of the list. Concern.cpp has a row for each.
     enum class Kind : std::uint8_t
     {
+        NoQuorum,
+        NoLeader,
+        DamagedNode,
+        FailedStorage,
+        OtherCluster,
+        NoRedundancy,
+        LowRedundancy,
+        SilentMember,
+        RemovedNode,
+        DifferingMode,
+        DifferingQuorum,
+        FillingDisk,
+        NearLimit,
+        LostMessages,
         StuckBridge,
         RefusingHook,
         NoDeliverer,
@@ -50,6 +64,7 @@ struct Concern
     std::uint64_t count = 0;
     std::optional<Duration> time{};
     std::string reason{}; ///< in the words of the bridge, the hook or the broker
+    std::string advice{}; ///< empty: that of its kind
 
     const Words& words() const;
     /// A sentence without its full stop.

@@ -84,6 +84,8 @@ void judgeQueues(const front::QueueSurvey& survey, std::vector<Concern>& all)
 void judgeBridges(const messaging::BridgeRegistry::Bridges& bridges, UnixTime now, std::vector<Concern>& all)
 {
     for (const auto& [name, bridge] : bridges) {
+        if (bridge.lost > 0)
+            all.push_back({Trouble::LostMessages, name, bridge.lost, {}, bridge.loss});
         if (!bridge.works(now))
             all.push_back({Trouble::StuckBridge,
                            name,
@@ -170,13 +172,15 @@ void judgeDevices(const Caller& caller, std::vector<Concern>& all)
 
 } // namespace
 
-void judgeWork(const Caller& caller, front::Then<Concerns> then)
+void judge(const Caller& caller, const node::Metrics& node, std::span<const Bound> bounds,
+           front::Then<Concerns> then)
 {
-    caller.client.surveyWork([caller, then = std::move(then)](front::Outcome<front::Client::Work> outcome) {
+    caller.client.surveyWork([caller, ofCluster = judgeCluster(node, bounds), bridges = node.bridges,
+                              then = std::move(then)](front::Outcome<front::Client::Work> outcome) {
         if (auto* failure = std::get_if<front::Failure>(&outcome))
             return then(std::move(*failure));
-        const auto& [survey, queues, bridges] = std::get<front::Client::Work>(outcome);
-        Concerns concerns{queues->leads, queues->problem};
+        const auto& [survey, queues] = std::get<front::Client::Work>(outcome);
+        Concerns concerns{queues->leads, queues->problem, ofCluster};
         if (concerns.leads) {
             judgeQueues(*queues, concerns.all);
             judgeBridges(*bridges, caller.services.clock.wall(), concerns.all);

@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The one place that decides what is wrong with the work. The leader judges queues, endpoints, inboxes and
-// bridges. Each node judges the hooks and MQTT clients that it has refused itself.
+// The one place that decides what is wrong. The leader judges queues, endpoints, inboxes and bridges. Each
+// node judges the hooks and MQTT clients that it has refused itself, and the cluster (ClusterJudgement.h).
 #pragma once
 
 #include "core/api/Caller.h"
-#include "core/api/concerns/Concern.h"
+#include "core/api/concerns/ClusterJudgement.h"
 
 namespace dsmsg::api {
 
 /// Needs the right to observe.
-void judgeWork(const Caller& caller, front::Then<Concerns> then);
+void judge(const Caller& caller, const node::Metrics& node, std::span<const Bound> bounds,
+           front::Then<Concerns> then);
 
 } // namespace dsmsg::api

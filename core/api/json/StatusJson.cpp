@@ -130,6 +130,21 @@ void writeProgress(JsonWriter& json, const raft::Status& raft)
     json.endObject();
 }
 
+void writeRedundancy(JsonWriter& json, const std::optional<replica::Redundancy>& redundancy)
+{
+    json.key("redundancy");
+    if (!redundancy) {
+        json.null();
+        return;
+    }
+    json.beginObject()
+        .field("voters", redundancy->voters)
+        .field("working", redundancy->working())
+        .field("needed", redundancy->needed)
+        .field("failures_tolerated", redundancy->tolerated())
+        .endObject();
+}
+
 void writeCatchUp(JsonWriter& json, const replica::CatchUpStatus& status)
 {
     json.field("behind", status.behind).key("snapshot");
@@ -257,6 +272,7 @@ void writeStatus(std::string& out, const node::NodeStatus& status,
         .field("incarnation", toHex(status.incarnation))
         .field("membership", node::toString(status.membership))
         .field("effective_quorum", status.effectiveQuorum)
+        .field("effective_replication_mode", replica::toString(status.effectiveMode))
         .field("delivered_seq", status.deliveredSeq)
         .field("state_hash", toHex(status.stateHash))
         .field("first_seq", status.kept.first)
@@ -269,6 +285,7 @@ void writeStatus(std::string& out, const node::NodeStatus& status,
     writeBridges(json.key("bridges"), *status.bridges, status.committedSeq, status.time.clusterTime);
     writeLog(json, status.raft);
     writeProgress(json, status.raft);
+    writeRedundancy(json, status.redundancy);
     writeCatchUp(json, status.catchUp);
     writeDisk(json, status.disk);
     writeProcess(json, readProcessFigures());

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/api/concerns/ConcernOutput.h"
 #include "core/api/json/RaftNames.h"
 #include "core/api/metrics/PrometheusText.h"
 
@@ -29,6 +30,13 @@ void writeIdentity(PrometheusText& text, const node::Metrics& node)
         .sample(std::uint64_t{1}, {{"node_id", sample.nodeId},
                                    {"incarnation", toHex(sample.incarnation)},
                                    {"replication_mode", replica::toString(node.mode)}});
+    text.family(Type::Gauge, "dsmsg_cluster_info", "The cluster that this node belongs to; always 1.");
+    if (!node.health.cluster.isZero())
+        text.sample(std::uint64_t{1}, {{"cluster_id", toHex(node.health.cluster)}});
+    text.family(Type::Gauge, "dsmsg_failures_tolerated",
+                "Voters that may still fail, as this node sees it; absent while it hears too few.");
+    if (node.health.redundancy)
+        text.sample(std::uint64_t{node.health.redundancy->tolerated()});
 }
 
 void writeRaft(PrometheusText& text, const node::Metrics& node)
@@ -264,41 +272,9 @@ void writeMqtt(PrometheusText& text, const StateFigures& state)
                  "Lasting sessions whose clients did not come back in time.", state.sessions.expired);
 }
 
-void writeConcerns(PrometheusText& text, const Concerns& concerns)
-{
-    text.family(Type::Gauge, "dsmsg_concern",
-                "What is wrong with the work, as GET /concerns lists it. The value is its count.");
-    concerns.forEachNamed([&](const Concern& one, std::size_t) {
-        const Concern::Words& words = one.words();
-        // A client id would start a new alert whenever another device is the worst.
-        const std::string_view name = words.subject == "device" ? std::string_view() : one.name;
-        text.sample(one.count, {{"kind", words.name}, {"severity", words.severity}, {"name", name}});
-    });
-}
-
 /// The limits that answer somebody with a refusal, or hold something up.
-void writeBounds(PrometheusText& text, const node::Metrics& node, const FrontFigures& front)
+void writeBounds(PrometheusText& text, const node::Queues& queues, const std::vector<Bound>& bounds)
 {
-    const node::Queues& queues = node.sample.queues;
-    struct Bound
-    {
-        const char* name;
-        std::uint64_t used;
-        std::uint64_t limit;
-        std::optional<std::uint64_t> refused;
-    };
-    const auto of = [](const char* name, const Usage& usage) {
-        return Bound{name, usage.used, usage.limit, usage.refused};
-    };
-    const Bound bounds[] = {of("connections", front.connections),
-                            of("submissions", front.submissions),
-                            {"submission_bytes", front.submissionBytes.used, front.submissionBytes.limit, {}},
-                            of("queries", front.queries),
-                            of("subscribers", front.subscribers),
-                            of("long_polls", front.longPolls),
-                            of("observers", front.observers),
-                            {"reads", queues.reads, node.limits.readsWaiting, node.limits.readsRefused},
-                            {"ordering_buffer", queues.held, node.limits.orderingBuffer, {}}};
     text.family(Type::Gauge, "dsmsg_usage", "How much of a limit is in use.");
     for (const Bound& bound : bounds)
         text.sample(bound.used, {{"limit", bound.name}});
@@ -347,7 +323,9 @@ void writeDisk(PrometheusText& text, const node::Sample& sample)
         .sample(outlook.messages, {{"by", "messages"}})
         .sample(outlook.removedIds, {{"by", "removed_ids"}})
         .sample(outlook.log, {{"by", "log"}})
-        .sample(outlook.reusable, {{"by", "reusable"}});
+        .sample(outlook.reusable, {{"by", "reusable"}})
+        .sample(outlook.extras, {{"by", "extras"}});
+    text.gauge("dsmsg_disk_other_bytes", "Other files on the file system of the data.", outlook.others);
     text.family(
         Type::Gauge, "dsmsg_disk_full_in_seconds",
         "Time until the reserve is reached at the present rate; absent while the disk does not fill.");
@@ -422,7 +400,7 @@ void writeMetrics(std::string& out, const node::Metrics& node, const FrontFigure
     writeHooks(text, state);
     writeMqtt(text, state);
     writeConcerns(text, state.concerns);
-    writeBounds(text, node, front);
+    writeBounds(text, node.sample.queues, state.bounds);
     writeTime(text, node);
     writeDisk(text, node.sample);
     writeHttp(text, front.http);

@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 
+#include "core/api/concerns/Bounds.h"
 #include "core/api/concerns/Concern.h"
 #include "core/api/hooks/HookCounts.h"
 #include "core/api/metrics/FrontFigures.h"
@@ -26,6 +27,7 @@ struct StateFigures
     std::vector<std::pair<std::string, HookCount>> hooks{}; ///< by name
     mqtt::BrokerCounts broker{};
     messaging::SessionCounts sessions{};
+    std::vector<Bound> bounds{};
     Concerns concerns{};
 };
 

@@ -54,7 +54,7 @@ void introduce(const Request&, const Caller& caller)
   "see": {
     "GET /openapi.json": "all routes",
     "GET /status": "this node and its cluster",
-    "GET /concerns": "what is wrong with the work",
+    "GET /concerns": "what is wrong with the cluster or its work",
     "POST /send": "send a message",
     "GET /messages": "read messages",
     "dsmsg --help": "the command line",
@@ -103,15 +103,17 @@ void showMetrics(const Request&, const Caller& caller)
                 figures->sessions = metrics.sessions;
                 if (auto* report = std::get_if<replica::QueueReport>(&queues))
                     figures->queues = std::move(*report);
-                judgeWork(caller, [caller, metrics, figures](front::Outcome<Concerns> concerns) {
-                    if (auto* judged = std::get_if<Concerns>(&concerns))
-                        figures->concerns = std::move(*judged);
-                    Response response;
-                    response.contentType = PrometheusText::contentType;
-                    writeMetrics(response.body, metrics, caller.services.figures(), readProcessFigures(),
-                                 *figures);
-                    caller.answer(std::move(response));
-                });
+                figures->bounds = boundsOf(metrics, caller);
+                judge(caller, metrics, figures->bounds,
+                      [caller, metrics, figures](front::Outcome<Concerns> concerns) {
+                          if (auto* judged = std::get_if<Concerns>(&concerns))
+                              figures->concerns = std::move(*judged);
+                          Response response;
+                          response.contentType = PrometheusText::contentType;
+                          writeMetrics(response.body, metrics, caller.services.figures(),
+                                       readProcessFigures(), *figures);
+                          caller.answer(std::move(response));
+                      });
             });
     }));
 }

@@ -42,6 +42,19 @@ Each kind lists its worst 20. The leader judges these:
 - `failing_endpoint`: its last 2 attempts have failed. `disabled_endpoint`: the cluster has paused it.
 - `inbox_behind`: 1000 messages are unread, the first for 60 s.
 - `stuck_bridge`: it reports a trouble, or nothing for 90 s. `set_aside`: it has set messages aside.
+- `lost_messages`: a bridge has reported a loss, and nobody has accepted it yet.
+
+Each node judges the cluster by what it sees itself:
+
+- `no_redundancy`: the next failure of a voter stops a cluster of several. `low_redundancy`: a voter is out, and more
+  may fail. `no_quorum`: too few work. A voter works if it is heard, has room on its disk, and needs no snapshot.
+- `silent_member`: its link is down, or it has not answered the leader for 3 s. `no_leader`: for 3 s.
+- `other_cluster`: a member's address answers for another cluster, or a node of another one keeps dialling.
+- `damaged_node`, `failed_storage`, `removed_node`: the node waits for its operator. A damaged one knows no tokens, so
+  it tells this to every client.
+- `differing_mode`, `differing_quorum`: a voter's setting is not the most common one.
+- `filling_disk`: less than four times the reserve is free, or it will be full within a day.
+- `near_limit`: 80 % of a limit are in use; the count is that percentage.
 
 Each node judges these of its own clients. Only administrators get the id of a device, and the reason.
 

@@ -12,6 +12,8 @@ Replication = 'probe'|'replicate'|'snapshot'
 Disk = {free_bytes reserve_bytes: int, sufficient: bool, failure: text|null}
 Status = {node_id host version incarnation state_hash: text, port: int, state: Role,
     membership: 'member'|'joining'|'removed'|'outside', replication_mode: 'async'|'sync_quorum',
+    effective_replication_mode: 'async'|'sync_quorum' "the safest among the voters",
+    redundancy: {voters working needed failures_tolerated: int}|null "as this node sees it; null: it hears too few",
     quorum effective_quorum committed_seq delivered_seq first_seq: int,
     commit_index applied_index first_log_index last_log_index durable_index: int,
     peers: text[], peer_status: map<{alive: bool, last_ok: num|null, id: text|null, problem: text}>,
@@ -37,7 +39,7 @@ Status = {node_id host version incarnation state_hash: text, port: int, state: R
     access: {open exposed: bool, tokens: int}}
 
 Concern = {kind: text "such as dead_jobs; later versions may add kinds", severity: 'critical'|'warning'|'note',
-    subject: 'queue'|'inbox'|'hook'|'endpoint'|'bridge'|'device', name reason: text|null, count: int, seconds: num|null,
+    subject: 'queue'|'inbox'|'hook'|'endpoint'|'bridge'|'device'|'cluster'|'node'|'limit', name reason: text|null, count: int, seconds: num|null,
     text advice: text, omitted: int "further ones of this kind that are not listed"}
 Concerns = {...Ok, node_id: text, leads: bool "only the leader judges queues, endpoints, inboxes and bridges",
     problem: text|null "why a part could not be judged", concerns: Concern[]}

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/api/concerns/Bounds.h"
+
+#include "core/api/Caller.h"
+#include "core/messaging/queues/QueueLimits.h"
+
+namespace dsmsg::api {
+
+std::vector<Bound> boundsOf(const node::Metrics& node, const Caller& caller)
+{
+    using namespace messaging;
+    const FrontFigures front = caller.services.figures();
+    const Access& access = caller.services.front.authenticator().access();
+    const auto ofNode = [](std::string_view name, const Usage& usage, std::string_view remedy) {
+        return Bound{name, usage.used, usage.limit, remedy, true, usage.refused};
+    };
+    constexpr std::string_view overloaded =
+        "the cluster is overloaded or stalled; let senders slow down, or use batches";
+    constexpr std::string_view spread = "spread the clients over the nodes";
+    const node::Queues& waiting = node.sample.queues;
+    // clang-format off
+    std::vector<Bound> bounds{
+        ofNode("connections", front.connections, "let clients reuse connections, or raise --max-connections and LimitNOFILE"),
+        ofNode("submissions", front.submissions, overloaded),
+        {"submission_bytes", front.submissionBytes.used, front.submissionBytes.limit, overloaded, true},
+        ofNode("queries", front.queries, spread),
+        ofNode("subscribers", front.subscribers, "raise --max-subscribers, or spread the clients over the nodes"),
+        ofNode("long_polls", front.longPolls, "raise --max-long-polls, or spread the clients over the nodes"),
+        ofNode("observers", front.observers, "close monitors that nobody watches"),
+        ofNode("reads", {waiting.reads, node.limits.readsWaiting, node.limits.readsRefused}, spread),
+        {"ordering_buffer", waiting.held, node.limits.orderingBuffer, "lower --ordering-window, or messages are delivered before it ends"},
+        {"queues", node.stocks.queues, queuesMax, "forget those that nobody uses: dsmsg queue NAME --forget"},
+        {"leases", node.stocks.leases, QueueLimits().leases, "let workers settle their jobs before they take further ones"},
+        {"schedules", node.stocks.schedules, schedulesMax, "remove some: dsmsg schedule --help"},
+        {"retention_rules", node.stocks.retentionRules, retentionRulesMax, "remove some: dsmsg retention remove RECIPIENT"},
+        {"tokens", access.size(), tokensMax, "revoke unused and expired ones: dsmsg token revoke NAME"},
+        {"hooks", access.hooks().size(), hooksMax, "remove unused ones: dsmsg hook remove NAME"},
+        {"mqtt_users", access.users().size(), usersMax, "remove unused ones: dsmsg mqtt user remove NAME"},
+        {"access_bytes", access.bytes(), accessBytesMax, "remove MQTT users, or give them fewer rights"},
+        {"bridges", node.bridges->size(), bridgesMax, "forget those that are gone: dsmsg bridges remove NAME"},
+        {"mqtt_sessions", node.sessions.sessions, sessionsMax, "end those of devices that are gone: dsmsg mqtt session remove ID"},
+        {"mqtt_filters", node.sessions.filters, storedFiltersMax, "end the sessions of devices that are gone: dsmsg mqtt session remove ID"},
+        {"mqtt_retained", node.sessions.retained, retainedMax, "clear topics that are no longer used: dsmsg mqtt retained remove TOPIC"},
+    };
+    // clang-format on
+    if (const auto inboxes = caller.reader().inboxes(1))
+        bounds.push_back({"inboxes", inboxes->count, cursorsMax,
+                          "delete those that nobody reads: dsmsg inbox NAME --delete"});
+    return bounds;
+}
+
+} // namespace dsmsg::api

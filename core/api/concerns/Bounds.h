@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The limits of a node and of its cluster, with what is in use of each. Metrics and concerns show this list.
+#pragma once
+
+#include <optional>
+#include <string_view>
+#include <vector>
+
+namespace dsmsg::node {
+struct Metrics;
+} // namespace dsmsg::node
+
+namespace dsmsg::api {
+
+struct Caller;
+
+struct Bound
+{
+    std::string_view name;
+    std::uint64_t used = 0;
+    std::uint64_t limit = 0;
+    std::string_view remedy{};
+    bool isOfNode = false;                  ///< each node has this limit for itself
+    std::optional<std::uint64_t> refused{}; ///< since the start; none: it is not counted
+};
+
+std::vector<Bound> boundsOf(const node::Metrics& node, const Caller& caller);
+
+} // namespace dsmsg::api

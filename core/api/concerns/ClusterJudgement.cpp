@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/api/concerns/ClusterJudgement.h"
+
+#include <algorithm>
+#include <map>
+
+#include "core/node/Observation.h"
+
+namespace dsmsg::api {
+
+namespace {
+
+using Kind = Concern::Kind;
+
+constexpr std::uint64_t nearLimitPercent = 80;
+constexpr std::uint64_t reservesOfLowDisk = 4;
+
+void judgeOwnState(const node::Metrics& node, std::vector<Concern>& all)
+{
+    const std::string& self = node.sample.nodeId;
+    const node::ClusterHealth& health = node.health;
+    const node::DiskStatus& disk = node.sample.disk;
+    const auto note = [&](Kind kind, const std::string& reason) {
+        if (!reason.empty())
+            all.push_back({kind, self, 1, {}, reason});
+    };
+    note(Kind::FailedStorage, disk.failure);
+    note(Kind::DamagedNode, health.disagreement);
+    note(Kind::NoLeader, health.whyNoLeader);
+    if (!health.foreignCaller.empty())
+        note(Kind::OtherCluster, health.foreignCaller + " takes it for a member of its own cluster");
+    if (health.isRemoved)
+        all.push_back({Kind::RemovedNode, self, 1});
+    const bool isLow = disk.freeBytes > 0 &&
+                       (disk.freeBytes + disk.outlook.reusable) / reservesOfLowDisk < disk.reserveBytes;
+    if (!disk.outlook.warning.empty() || !disk.sufficient || isLow)
+        all.push_back({Kind::FillingDisk, self, 1, disk.outlook.fullIn,
+                       disk.outlook.warning.empty()
+                           ? std::to_string(disk.freeBytes >> 20) + " MiB are free, and below " +
+                                 std::to_string(disk.reserveBytes >> 20) + " MiB it takes no messages"
+                           : disk.outlook.warning});
+}
+
+void judgeRedundancy(const replica::Redundancy& redundancy, std::vector<Concern>& all)
+{
+    if (!redundancy.suffices())
+        all.push_back({Kind::NoQuorum, {}, redundancy.needed - redundancy.working(), {}, redundancy.text()});
+    else if (redundancy.tolerated() == 0 && redundancy.voters > 1)
+        all.push_back({Kind::NoRedundancy, {}, 1, {}, redundancy.text()});
+    else if (!redundancy.obstacles.empty())
+        all.push_back({Kind::LowRedundancy, {}, redundancy.tolerated(), {}, redundancy.text()});
+}
+
+/// Names the voters whose setting differs from the most common one; of two as common, the greater counts.
+/// `settingOf` gives 0 if it is unknown.
+void judgeSetting(const node::ClusterHealth& health, Kind kind, const auto& settingOf, const auto& explain,
+                  std::vector<Concern>& all)
+{
+    std::map<std::uint64_t, std::size_t, std::greater<>> voters;
+    for (const node::MemberHealth& member : health.members) {
+        if (member.isVoter && settingOf(member) != 0)
+            ++voters[settingOf(member)];
+    }
+    if (voters.size() < 2)
+        return;
+    const std::uint64_t usual =
+        std::ranges::max_element(voters, {}, [](const auto& one) { return one.second; })->first;
+    for (const node::MemberHealth& member : health.members) {
+        if (member.isVoter && settingOf(member) != 0 && settingOf(member) != usual)
+            all.push_back({kind, member.name, 1, {}, explain(member)});
+    }
+}
+
+void judgeMembers(const node::ClusterHealth& health, std::vector<Concern>& all)
+{
+    using node::MemberHealth;
+    for (const MemberHealth& member : health.members) {
+        if (!member.silence.empty())
+            all.push_back({member.isForeign ? Kind::OtherCluster : Kind::SilentMember,
+                           member.name,
+                           1,
+                           {},
+                           member.silence});
+    }
+    judgeSetting(
+        health, Kind::DifferingMode,
+        [](const MemberHealth& member) { return member.syncs ? 1 + std::uint64_t{*member.syncs} : 0; },
+        [](const MemberHealth& member) {
+            return std::string("it is set to ") + toString(replica::modeOf(member.syncs.value_or(false))) +
+                   ". The cluster acknowledges by sync_quorum as long as any voter is set so";
+        },
+        all);
+    const auto voters =
+        static_cast<std::size_t>(std::ranges::count_if(health.members, &MemberHealth::isVoter));
+    judgeSetting(
+        health, Kind::DifferingQuorum,
+        [&](const MemberHealth& member) {
+            return member.quorum == 0 ? 0 : raft::effectiveQuorum(voters, member.quorum);
+        },
+        [](const MemberHealth& member) {
+            return "it is set to " + std::to_string(member.quorum) + ", which counts whenever it leads";
+        },
+        all);
+}
+
+} // namespace
+
+std::vector<Concern> judgeCluster(const node::Metrics& node, std::span<const Bound> bounds)
+{
+    std::vector<Concern> all;
+    judgeOwnState(node, all);
+    if (node.health.redundancy)
+        judgeRedundancy(*node.health.redundancy, all);
+    judgeMembers(node.health, all);
+    for (const Bound& bound : bounds) {
+        const std::uint64_t percent = bound.limit > 0 ? 100 * bound.used / bound.limit : 0;
+        if (percent >= nearLimitPercent)
+            all.push_back({Kind::NearLimit,
+                           std::string(bound.name),
+                           percent,
+                           {},
+                           std::to_string(bound.used) + " of " + std::to_string(bound.limit) +
+                               (bound.isOfNode ? " on " + node.sample.nodeId : ""),
+                           std::string(bound.remedy)});
+    }
+    return all;
+}
+
+} // namespace dsmsg::api

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What one node knows of the safety of its cluster. Every node has such a view, so what is wrong with the
+// members stays known through a change of leader. api/concerns judges it.
+#pragma once
+
+#include "core/replica/Redundancy.h"
+
+namespace dsmsg::node {
+
+struct MemberHealth
+{
+    std::string name;
+    bool isVoter = false;
+    std::string silence{};       ///< why this node does not hear it; empty: it does
+    bool isForeign = false;      ///< a node of another cluster answers at its address
+    std::optional<bool> syncs{}; ///< it is set to sync_quorum; none: unknown
+    std::uint64_t quorum = 0;    ///< its setting; 0: unknown
+};
+
+struct ClusterHealth
+{
+    ClusterId cluster{};
+    std::vector<MemberHealth> members{}; ///< with this node; none while it is no member
+    /// None: this node does not lead, and hears too few to speak for the cluster.
+    std::optional<replica::Redundancy> redundancy{};
+    bool syncs = false; ///< any voter is set to sync_quorum
+    bool isRemoved = false;
+    std::string whyNoLeader{};   ///< empty: there is one, or an election may still bring one
+    std::string foreignCaller{}; ///< see net::PeerHub
+    std::string disagreement{};  ///< between the states of the nodes; empty: there is none
+};
+
+} // namespace dsmsg::node

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Which members a node hears, and how many more of them may fail.
+#include "core/node/Reporter.h"
+
+#include <algorithm>
+
+Q_DECLARE_LOGGING_CATEGORY(lcRaft)
+
+namespace dsmsg::node {
+
+/// The hub goes on dialling a member that has left, so that it learns of its removal.
+std::vector<net::PeerLinkStatus> Reporter::links() const
+{
+    std::vector<net::PeerLinkStatus> links = hub_.status();
+    if (replica_.core().configuration().find(self_) != nullptr && replica_.core().configuration().formed())
+        std::erase_if(links, [urls = replica_.core().memberUrls()](const net::PeerLinkStatus& link) {
+            return std::ranges::count(urls, link.url) == 0;
+        });
+    return links;
+}
+
+/// A busy machine or a single election must not look like a failure.
+Duration Reporter::silenceMax() const
+{
+    return std::max<Duration>(std::chrono::seconds(3), 2 * options_.raft.electionTimeoutMax);
+}
+
+void Reporter::watchLeader()
+{
+    constexpr const char* noLeader = "no leader";
+    const Instant now = clock_.now();
+    if (replica_.core().leader()) {
+        leaderSeen_ = now;
+        if (troubles_.over(noLeader, now))
+            qCInfo(lcRaft, "There is a leader again.");
+    } else if (now - leaderSeen_ >= silenceMax() && troubles_.met(noLeader, now)) {
+        qCWarning(lcRaft, "No messages are taken. %s", whyNoLeader().c_str());
+    }
+}
+
+std::string Reporter::whyNoLeader() const
+{
+    const raft::Configuration& members = replica_.core().configuration();
+    const std::size_t majority = raft::majorityOf(members.voterSlots());
+    std::size_t unreached = 0;
+    std::string missing;
+    for (const net::PeerLinkStatus& peer : links()) {
+        const raft::Member* member = members.findUrl(peer.url);
+        if (peer.problem.empty() || member == nullptr || member->role != raft::MemberRole::Voter)
+            continue;
+        ++unreached;
+        missing += (missing.empty() ? "" : ", ") + peer.url;
+    }
+    if (!members.formed() || members.voterSlots() - unreached >= majority)
+        return replica_.status(clock_.now()).explain;
+    return "A majority is missing: " + std::to_string(majority) + " of " +
+           std::to_string(members.voterSlots()) +
+           " voters have to reach each other, and this one does not reach " + missing + ".";
+}
+
+MemberHealth Reporter::healthOf(const raft::Member& member, const raft::Status& status,
+                                std::span<const net::PeerLinkStatus> links) const
+{
+    MemberHealth health{.name = replica::nameOf(member),
+                        .isVoter = member.role == raft::MemberRole::Voter,
+                        .syncs = member.syncs};
+    if (member.server == self_) {
+        health.syncs = options_.mode == replica::ReplicationMode::SyncQuorum;
+        health.quorum = options_.quorum;
+        return health;
+    }
+    const auto link = std::ranges::find(links, member.url, &net::PeerLinkStatus::url);
+    const auto peer = std::ranges::find(status.peers, member.server, &raft::PeerStatus::server);
+    if (link == links.end())
+        return health;
+    health.isForeign = link->isForeign;
+    health.quorum = link->quorum;
+    if (link->problem.empty() || !health.syncs)
+        health.syncs = link->syncs;
+    if (!link->problem.empty())
+        health.silence = options_.id + " has no link to " + member.url + ": " + link->problem;
+    else if (!link->alive)
+        health.silence = options_.id + " gets no sign of life from " + member.url;
+    else if (peer != status.peers.end() && peer->sinceContact >= silenceMax())
+        health.silence = "it has a link to the leader " + options_.id + ", but does not answer it";
+    return health;
+}
+
+ClusterHealth Reporter::health(const raft::Status& status) const
+{
+    const raft::Configuration& members = status.configuration;
+    ClusterHealth health{.cluster = members.cluster,
+                         .syncs = replica_.core().anySyncs(),
+                         .isRemoved = status.removed || replica_.leadership().removed(),
+                         .foreignCaller = hub_.foreignCaller(),
+                         .disagreement = replica_.divergence().unsettled()};
+    if (health.isRemoved || replica_.stopped())
+        return health;
+    if (!status.leader && clock_.now() - leaderSeen_ >= silenceMax())
+        health.whyNoLeader = whyNoLeader();
+    if (!members.formed() || !health.whyNoLeader.empty())
+        return health;
+
+    const std::vector<net::PeerLinkStatus> all = links();
+    std::size_t quorum = options_.quorum;
+    for (const raft::Member& member : members.members) {
+        health.members.push_back(healthOf(member, status, all));
+        if (status.leader && member.server == status.leader)
+            quorum = health.members.back().quorum;
+    }
+    const auto obstacle = [&](const raft::Member& member) -> std::string_view {
+        if (member.server == self_)
+            return replica_.space().sufficient ? "" : replica::hasFullDisk;
+        if (!healthOf(member, status, all).silence.empty())
+            return replica::isNotHeard;
+        const auto peer = std::ranges::find(status.peers, member.server, &raft::PeerStatus::server);
+        return peer != status.peers.end() ? replica::obstacleOf(*peer, silenceMax()) : "";
+    };
+    replica::Redundancy redundancy = replica::redundancyOf(members, health.syncs ? quorum : 0, obstacle);
+    // A follower knows neither the others' disks nor their links to the leader, so it must not contradict it.
+    if (status.role == raft::Role::Leader || (redundancy.suffices() && replica_.space().sufficient))
+        health.redundancy = std::move(redundancy);
+    return health;
+}
+
+} // namespace dsmsg::node
