@@ -79,7 +79,7 @@ std::string remedyWithoutOthers(const node::NodeOptions& options)
 }
 
 /// Null if there is no TLS identity, or it cannot be used: the next start will say why.
-std::shared_ptr<const net::TlsIdentity> identityOf(const net::TlsFiles& files)
+std::shared_ptr<net::TlsIdentity> identityOf(const net::TlsFiles& files)
 {
     if (!files.used())
         return nullptr;
@@ -94,9 +94,13 @@ CorruptionRecovery::CorruptionRecovery(const ServerOptions& options, std::string
     , clock_(clock)
     , damage_(std::move(found))
     , calls_(identityOf(options.tls), options_)
+    , port_(WaitingPort::open(options, identityOf(options.tls)))
     , network_(this)
     , next_(this)
 {
+    if (port_)
+        port_->say("it reads its files once more, and then asks the other nodes",
+                   "Keep the other nodes running");
     NodeCalls::prepare(network_);
     next_.setSingleShot(true);
     connect(&next_, &QTimer::timeout, this, &CorruptionRecovery::ask);
@@ -141,7 +145,7 @@ void CorruptionRecovery::examined(const Result<std::optional<std::string>>& dama
                   "Nothing is damaged in %s: what was read wrongly before is right now. The node starts "
                   "with its data; see to the disk and the memory of this machine.",
                   qPrintable(options_.dataDirectory));
-        return Q_EMIT over(false);
+        return finish(false);
     }
     if (!options_.hasOthers())
         return Q_EMIT hopeless(QString::fromStdString(damage_ + ". " + remedyWithoutOthers(options_)), true);
@@ -218,18 +222,27 @@ void CorruptionRecovery::decide()
 
 void CorruptionRecovery::say(const std::string& waitsFor)
 {
+    const std::string waiting =
+        "is kept, and this node waits until the others are known to hold all of it: " + waitsFor;
+    const std::string advice =
+        "Start the other nodes, or see why they follow no leader. To give up what only this node may have, move the directory away and start it again";
+    if (port_)
+        port_->say("its data " + waiting, advice);
     const auto pause = waitsFor == said_ ? repeatInterval : sayInterval;
     if (saidAt_.isValid() && !saidAt_.hasExpired(pause.count()))
         return;
     said_ = waitsFor;
     saidAt_.start();
-    const std::string why =
-        "The data in " + options_.dataDirectory.toStdString() + " is damaged: " + damage_ +
-        ". It is kept, and this node waits until the others are known to hold all of it: " + waitsFor +
-        ". Start the other nodes, or see why they follow no leader. To give up what only this node may have, "
-        "move the directory away and start it again.";
+    const std::string why = "The data in " + options_.dataDirectory.toStdString() +
+                            " is damaged: " + damage_ + ". It " + waiting + ". " + advice + ".";
     qCCritical(lcStart, "%s", why.c_str());
     Q_EMIT waits(QString::fromStdString(why));
+}
+
+void CorruptionRecovery::finish(bool anew)
+{
+    port_.reset(); // the start needs it
+    Q_EMIT over(anew);
 }
 
 void CorruptionRecovery::setAside()
@@ -241,7 +254,7 @@ void CorruptionRecovery::setAside()
         qPrintable(options_.dataDirectory), damage_.c_str());
     const auto aside = storage::setAside(options_.dataDirectory, options_.id, damage_, clock_.wall());
     if (aside)
-        return Q_EMIT over(true);
+        return finish(true);
     Q_EMIT hopeless(QString::fromStdString(damage_ + ". Setting it aside failed: " + aside.error().text),
                     false);
 }

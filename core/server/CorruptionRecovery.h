@@ -3,6 +3,7 @@
 // Recovers a node that cannot start because its data is damaged. Its files are read once more, then the
 // others are asked, by the HTTP interface that every version has, until they hold all that it had
 // (replica/ReseedPolicy.h), and only then its data is set aside. In case of doubt the data stays where it is.
+// Meanwhile the node keeps its port (WaitingPort.h).
 #pragma once
 
 #include <map>
@@ -20,6 +21,7 @@
 #include "core/replica/ReseedPolicy.h"
 #include "core/server/NodeCalls.h"
 #include "core/server/NodeServer.h"
+#include "core/server/WaitingPort.h"
 
 namespace dsmsg::server {
 
@@ -55,6 +57,7 @@ private:
     void decide();
     void say(const std::string& waitsFor);
     void setAside();
+    void finish(bool anew);
 
     const node::NodeOptions options_;
     const Clock& clock_;
@@ -63,6 +66,7 @@ private:
     std::atomic<bool> stopped_ = false;
     std::unique_ptr<QThread> examiner_;
     NodeCalls calls_;
+    std::unique_ptr<WaitingPort> port_; ///< null: it could not be had, or is given back
     QNetworkAccessManager network_;
     std::map<std::string, replica::PeerReport> reports_; ///< of every node to be asked, by URL
     int unanswered_ = 0;

@@ -9682,6 +9682,10 @@
         <translation>Er kann jetzt nicht antworten (HTTP %1).</translation>
     </message>
     <message>
+        <source>It waits for you: %1.</source>
+        <translation>Er wartet auf einen Eingriff: %1.</translation>
+    </message>
+    <message>
         <source>What answers there is no dsmsg node. Check the address and the port.</source>
         <translation>Was dort antwortet, ist kein dsmsg-Knoten. Adresse und Port prüfen.</translation>
     </message>

@@ -72,6 +72,8 @@ StatusAnswer unreadable(const client::HttpReply& reply, const client::Access& ac
                 "It refuses this monitor (HTTP %1). A proxy in front of it may ask for a password: use "
                 "the node's own address.")
                 .arg(reply.status));
+    if (client::codeOf(reply) == Code::Damaged)
+        return without(Link::Silent, StatusAnswerText::tr("It waits for you: %1.").arg(reason));
     if (reply.status == 502 || reply.status == 503 || reply.status == 504)
         return without(Link::Silent,
                        StatusAnswerText::tr("It cannot answer now (HTTP %1).").arg(reply.status));
