@@ -4,6 +4,10 @@
 groups:
   - name: dsmsg
     rules:
+      # The nodes judge the cluster and its work. The alerts on this only show their list, which is that of dsmsg status and the monitor.
+      # A scrape during an election misses the leader's concerns, and must not end their alerts.
+      - record: dsmsg:concern
+        expr: max by (job, kind, name, severity) (dsmsg_concern or max_over_time(dsmsg_concern[30s]))
       - alert: DsmsgNoLeader
         expr: sum by (job) (dsmsg_raft_serving) == 0 or max by (job) (up{job=~"dsmsg.*"}) == 0
         for: 10s
@@ -18,6 +22,55 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} does not answer"
           description: "The cluster goes on as long as a majority does. One more failure may stop it."
+      - alert: DsmsgNoQuorum
+        expr: max by (job) (dsmsg:concern{kind="no_quorum"})
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.job }} has too few voters that can store messages"
+          description: "Nothing is acknowledged. dsmsg status names them."
+      - alert: DsmsgRedundancyLost
+        expr: max by (job, kind) (dsmsg:concern{kind=~"no_redundancy|low_redundancy"})
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }} survives fewer failures than it should: {{ $labels.kind }}"
+          description: "Restart no node now. dsmsg status names the voters that do not work."
+      - alert: DsmsgMemberCutOff
+        expr: max by (job, kind, name) (dsmsg:concern{kind=~"silent_member|no_leader|removed_node"})
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.name }} takes no part in {{ $labels.job }}: {{ $labels.kind }}"
+          description: "It is down, lacks a link or was removed, although it may answer clients. dsmsg status says why."
+      - alert: DsmsgNodeDamaged
+        expr: max by (job, name) (dsmsg:concern{kind="damaged_node"})
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.name }} of {{ $labels.job }} is damaged"
+          description: "It keeps its data, and waits. dsmsg status says for what."
+      - alert: DsmsgClustersDiffer
+        expr: max by (job) (dsmsg:concern{kind="other_cluster"}) or count by (job) (count by (job, cluster_id) (dsmsg_cluster_info)) > 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "the nodes of {{ $labels.job }} belong to different clusters"
+          description: "Each cluster has only a part of the messages. A node that starts empty, without peers or join, forms a new one."
+      - alert: DsmsgSettingsDiffer
+        expr: max by (job, kind, name) (dsmsg:concern{kind=~"differing_mode|differing_quorum"})
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.name }} is set up unlike its peers: {{ $labels.kind }}"
+          description: "Give all nodes the same replication-mode and quorum."
+      - alert: DsmsgNearLimit
+        expr: max by (job, limit) (label_replace(dsmsg:concern{kind="near_limit"}, "limit", "$1", "name", "(.*)"))
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "the limit {{ $labels.limit }} of {{ $labels.job }} is {{ $value }} % full"
+          description: "At the limit, clients are refused. dsmsg status names the remedy."
       - alert: DsmsgFollowerBehind
         expr: max by (job, peer) (dsmsg_peer_lag_entries) > 10000
         for: 2m
@@ -37,7 +90,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} is short of disk space"
-          description: "Below its reserve a node takes no messages. Free some space, or keep less: dsmsg retention."
+          description: "Below its reserve a node takes no messages. dsmsg status says what takes the room."
       - alert: DsmsgDiskFillsUp
         expr: dsmsg_disk_full_in_seconds < 86400
         for: 15m
@@ -71,16 +124,15 @@ groups:
         annotations:
           summary: "cluster time of {{ $labels.job }} is only certain to {{ $value | humanizeDuration }}"
           description: "Messages are ordered by a time that may be that wrong. Look at the links and clocks: dsmsg time."
-      # The nodes judge the work. These rules only show their list, which is that of dsmsg status and the monitor.
       - alert: DsmsgConsumerBehind
-        expr: max by (job, recipient) (label_replace(dsmsg_concern{kind="inbox_behind"}, "recipient", "$1", "name", "(?s)(.*)"))
+        expr: max by (job, recipient) (label_replace(dsmsg:concern{kind="inbox_behind"}, "recipient", "$1", "name", "(?s)(.*)"))
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "the inbox of {{ $labels.recipient }} is {{ $value }} messages behind"
           description: "Its consumer is slow or gone."
       - alert: DsmsgDeadMessages
-        expr: max by (job, queue) (label_replace(dsmsg_concern{kind="dead_jobs"}, "queue", "$1", "name", "(?s)(.*)"))
+        expr: max by (job, queue) (label_replace(dsmsg:concern{kind="dead_jobs"}, "queue", "$1", "name", "(?s)(.*)"))
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -89,7 +141,7 @@ groups:
       - alert: DsmsgJobsWaitLong
         expr: >-
           max by (job, queue) (dsmsg_queue_oldest_age_seconds)
-            and on (job, queue) label_replace(dsmsg_concern{kind="old_jobs"}, "queue", "$1", "name", "(?s)(.*)")
+            and on (job, queue) label_replace(dsmsg:concern{kind="old_jobs"}, "queue", "$1", "name", "(?s)(.*)")
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -98,23 +150,31 @@ groups:
       - alert: DsmsgHookRefuses
         expr: >-
           sum by (job, hook) (dsmsg_hook_requests_total{outcome="refused"})
-            and on (job, hook) label_replace(dsmsg_concern{kind="refusing_hook"}, "hook", "$1", "name", "(.*)")
+            and on (job, hook) label_replace(dsmsg:concern{kind="refusing_hook"}, "hook", "$1", "name", "(.*)")
         for: 2m
         labels: {severity: warning}
         annotations:
           summary: "the hook {{ $labels.hook }} takes no events; refused in all: {{ $value }}"
           description: "Its source may have another secret. dsmsg hook list shows the last refusal."
       - alert: DsmsgBridgeFails
-        expr: max by (job, bridge) (label_replace(dsmsg_concern{kind="stuck_bridge"}, "bridge", "$1", "name", "(?s)(.*)"))
+        expr: max by (job, bridge) (label_replace(dsmsg:concern{kind="stuck_bridge"}, "bridge", "$1", "name", "(?s)(.*)"))
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "the bridge {{ $labels.bridge }} of {{ $labels.job }} does not work"
           description: "It is silent, or cannot reach the other side. dsmsg bridges says why."
+      - alert: DsmsgBridgeLoses
+        expr: max by (job, bridge) (label_replace(dsmsg:concern{kind="lost_messages"}, "bridge", "$1", "name", "(?s)(.*)"))
+        labels: {severity: critical}
+        annotations:
+          summary: "the bridge {{ $labels.bridge }} of {{ $labels.job }} has missed {{ $value }} messages"
+          description: "dsmsg status says which. The alert ends with dsmsg bridges --accept-loss NAME."
       - alert: DsmsgWorkNeedsAttention
         expr: >-
-          max by (job, kind, name) (dsmsg_concern{severity!="note",
-            kind!~"inbox_behind|dead_jobs|old_jobs|refusing_hook|stuck_bridge|set_aside"})
+          max by (job, kind, name) (dsmsg:concern{severity!="note",
+            kind!~"inbox_behind|dead_jobs|old_jobs|refusing_hook|stuck_bridge|set_aside|lost_messages",
+            kind!~"no_quorum|no_leader|damaged_node|failed_storage|other_cluster|no_redundancy|low_redundancy|silent_member",
+            kind!~"removed_node|differing_mode|differing_quorum|filling_disk|near_limit"})
         for: 5m
         labels: {severity: warning}
         annotations:
