@@ -11537,6 +11537,122 @@
         <source>At least %1 attempts have failed.</source>
         <translation>Mindestens %1 Versuche sind fehlgeschlagen.</translation>
     </message>
+    <message>
+        <source>Too few nodes can store messages</source>
+        <translation>Zu wenige Knoten können Nachrichten speichern</translation>
+    </message>
+    <message>
+        <source>%1 has no leader</source>
+        <translation>%1 hat keinen Leader</translation>
+    </message>
+    <message>
+        <source>%1 is damaged</source>
+        <translation>%1 ist beschädigt</translation>
+    </message>
+    <message>
+        <source>1 damaged node</source>
+        <translation>1 beschädigter Knoten</translation>
+    </message>
+    <message>
+        <source>%1 damaged nodes</source>
+        <translation>%1 beschädigte Knoten</translation>
+    </message>
+    <message>
+        <source>%1 has stopped writing</source>
+        <translation>%1 schreibt nicht mehr</translation>
+    </message>
+    <message>
+        <source>%1 and its peers belong to different clusters</source>
+        <translation>%1 und seine Nachbarn gehören zu verschiedenen Clustern</translation>
+    </message>
+    <message>
+        <source>1 node of another cluster</source>
+        <translation>1 Knoten eines anderen Clusters</translation>
+    </message>
+    <message>
+        <source>%1 nodes of other clusters</source>
+        <translation>%1 Knoten anderer Cluster</translation>
+    </message>
+    <message>
+        <source>The next failure stops the cluster</source>
+        <translation>Der nächste Ausfall hält den Cluster an</translation>
+    </message>
+    <message>
+        <source>The cluster survives fewer failures</source>
+        <translation>Der Cluster übersteht weniger Ausfälle</translation>
+    </message>
+    <message>
+        <source>%1 is not heard</source>
+        <translation>%1 wird nicht gehört</translation>
+    </message>
+    <message>
+        <source>%1 was removed, and still runs</source>
+        <translation>%1 wurde entfernt und läuft noch</translation>
+    </message>
+    <message>
+        <source>%1 has another replication mode</source>
+        <translation>%1 hat einen anderen Replikationsmodus</translation>
+    </message>
+    <message>
+        <source>1 node with another mode</source>
+        <translation>1 Knoten mit anderem Modus</translation>
+    </message>
+    <message>
+        <source>%1 nodes with another mode</source>
+        <translation>%1 Knoten mit anderem Modus</translation>
+    </message>
+    <message>
+        <source>%1 has another quorum</source>
+        <translation>%1 hat ein anderes Quorum</translation>
+    </message>
+    <message>
+        <source>1 node with another quorum</source>
+        <translation>1 Knoten mit anderem Quorum</translation>
+    </message>
+    <message>
+        <source>%1 nodes with another quorum</source>
+        <translation>%1 Knoten mit anderem Quorum</translation>
+    </message>
+    <message>
+        <source>%1 runs out of disk space</source>
+        <translation>Auf %1 wird der Platz knapp</translation>
+    </message>
+    <message>
+        <source>1 disk that fills</source>
+        <translation>1 Platte, die voll läuft</translation>
+    </message>
+    <message>
+        <source>%1 disks that fill</source>
+        <translation>%1 Platten, die voll laufen</translation>
+    </message>
+    <message>
+        <source>The limit %1 is nearly reached</source>
+        <translation>Die Grenze %1 ist fast erreicht</translation>
+    </message>
+    <message>
+        <source>1 limit that is nearly reached</source>
+        <translation>1 fast erreichte Grenze</translation>
+    </message>
+    <message>
+        <source>%1 limits that are nearly reached</source>
+        <translation>%1 fast erreichte Grenzen</translation>
+    </message>
+    <message>
+        <source>The bridge %1 has missed messages</source>
+        <translation>Die Brücke %1 hat Nachrichten verpasst</translation>
+    </message>
+    <message>
+        <source>Missed: %1.</source>
+        <translation>Verpasst: %1.</translation>
+    </message>
+    <message>
+        <source>1 missed message</source>
+        <translation>1 verpasste Nachricht</translation>
+    </message>
+    <message>
+        <source>%1 missed messages</source>
+        <translation>%1 verpasste Nachrichten</translation>
+    </message>
 </context>
 <context>
     <name>WorkVerdict</name>
@@ -11595,6 +11711,10 @@
     <message>
         <source>The work is being done. %1 in the queues with a worker or settings, and none is dead.</source>
         <translation>Die Arbeit wird erledigt. %1 in den Warteschlangen mit Worker oder Einstellungen, und keiner ist tot.</translation>
+    </message>
+    <message>
+        <source>The cluster needs attention: %1.</source>
+        <translation>Der Cluster braucht Aufmerksamkeit: %1.</translation>
     </message>
 </context>
 <context>

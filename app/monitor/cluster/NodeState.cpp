@@ -245,7 +245,8 @@ QString NodeState::mode() const
 
 bool NodeState::acknowledgesBeforeMajority() const
 {
-    return mode() == QLatin1String("async");
+    return status_.value(QStringLiteral("effective_replication_mode"), mode()).toString() ==
+           QLatin1String("async");
 }
 
 int NodeState::quorum() const

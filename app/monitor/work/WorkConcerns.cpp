@@ -31,7 +31,10 @@ public:
     QList<Concern> run()
     {
         disks();
-        all_ += wordsOf(view_.judgement.findings);
+        QList<Finding> findings = view_.judgement.findings;
+        if (!view_.disks.isEmpty()) // the status has told of them, with the time that is left
+            findings.removeIf([](const Finding& one) { return one.kind == u"filling_disk"; });
+        all_ += wordsOf(findings);
         expiries();
         unseen();
         std::ranges::stable_sort(all_, std::greater(), &Concern::severity);

@@ -19,6 +19,7 @@ struct Concern
     QString place{};         ///< a page, or one of the drawers "node" and "bridge"; empty: none
     QVariantMap arguments{}; ///< of the page; for a drawer {name}
     QString summary{};       ///< of its whole kind: "3 queues without workers". Only the first one has it
+    bool isAboutCluster = false; ///< see Finding
     bool operator==(const Concern&) const = default;
 };
 

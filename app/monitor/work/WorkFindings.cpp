@@ -21,13 +21,41 @@ struct FindingWords
     const char* icon;
     const char* text;   ///< %1 is the name
     const char* detail; ///< %1 is the count, and %2 the time
-    const char* one;    ///< in the summary
+    const char* one;    ///< in the summary; empty: the sentence about the nodes says it already
     const char* many;   ///< same; %1 is their number
     bool sums = false;  ///< the summary adds their counts up
 };
 
 // clang-format off
 constexpr auto findingWords = std::to_array<FindingWords>({
+    {"no_quorum", "triangle-alert", QT_TRANSLATE_NOOP("WorkFindings", "Too few nodes can store messages"), "",
+     "", ""},
+    {"no_leader", "triangle-alert", QT_TRANSLATE_NOOP("WorkFindings", "%1 has no leader"), "",
+     "", ""},
+    {"damaged_node", "hard-drive", QT_TRANSLATE_NOOP("WorkFindings", "%1 is damaged"), "",
+     QT_TRANSLATE_NOOP("WorkFindings", "1 damaged node"), QT_TRANSLATE_NOOP("WorkFindings", "%1 damaged nodes")},
+    {"failed_storage", "hard-drive", QT_TRANSLATE_NOOP("WorkFindings", "%1 has stopped writing"), "",
+     "", ""},
+    {"other_cluster", "unplug", QT_TRANSLATE_NOOP("WorkFindings", "%1 and its peers belong to different clusters"), "",
+     QT_TRANSLATE_NOOP("WorkFindings", "1 node of another cluster"), QT_TRANSLATE_NOOP("WorkFindings", "%1 nodes of other clusters")},
+    {"no_redundancy", "shield-alert", QT_TRANSLATE_NOOP("WorkFindings", "The next failure stops the cluster"), "",
+     "", ""},
+    {"low_redundancy", "shield-alert", QT_TRANSLATE_NOOP("WorkFindings", "The cluster survives fewer failures"), "",
+     "", ""},
+    {"silent_member", "unplug", QT_TRANSLATE_NOOP("WorkFindings", "%1 is not heard"), "",
+     "", ""},
+    {"removed_node", "circle-slash", QT_TRANSLATE_NOOP("WorkFindings", "%1 was removed, and still runs"), "",
+     "", ""},
+    {"differing_mode", "shield-alert", QT_TRANSLATE_NOOP("WorkFindings", "%1 has another replication mode"), "",
+     QT_TRANSLATE_NOOP("WorkFindings", "1 node with another mode"), QT_TRANSLATE_NOOP("WorkFindings", "%1 nodes with another mode")},
+    {"differing_quorum", "shield-alert", QT_TRANSLATE_NOOP("WorkFindings", "%1 has another quorum"), "",
+     QT_TRANSLATE_NOOP("WorkFindings", "1 node with another quorum"), QT_TRANSLATE_NOOP("WorkFindings", "%1 nodes with another quorum")},
+    {"filling_disk", "hard-drive", QT_TRANSLATE_NOOP("WorkFindings", "%1 runs out of disk space"), "",
+     QT_TRANSLATE_NOOP("WorkFindings", "1 disk that fills"), QT_TRANSLATE_NOOP("WorkFindings", "%1 disks that fill")},
+    {"near_limit", "chart-line", QT_TRANSLATE_NOOP("WorkFindings", "The limit %1 is nearly reached"), "",
+     QT_TRANSLATE_NOOP("WorkFindings", "1 limit that is nearly reached"), QT_TRANSLATE_NOOP("WorkFindings", "%1 limits that are nearly reached")},
+    {"lost_messages", "unplug", QT_TRANSLATE_NOOP("WorkFindings", "The bridge %1 has missed messages"), QT_TRANSLATE_NOOP("WorkFindings", "Missed: %1."),
+     QT_TRANSLATE_NOOP("WorkFindings", "1 missed message"), QT_TRANSLATE_NOOP("WorkFindings", "%1 missed messages"), true},
     {"stuck_bridge", "unplug", QT_TRANSLATE_NOOP("WorkFindings", "The bridge %1 is stuck"), "",
      QT_TRANSLATE_NOOP("WorkFindings", "1 stuck bridge"), QT_TRANSLATE_NOOP("WorkFindings", "%1 stuck bridges")},
     {"refusing_hook", "circle-x", QT_TRANSLATE_NOOP("WorkFindings", "The hook %1 refuses its events"),
@@ -91,7 +119,11 @@ void leadToCause(Concern& concern, const Finding& finding)
             concern.arguments.insert(QLatin1String(argument), value);
     };
     const QLatin1String endpointPrefix("$endpoint/");
-    if (finding.subject == u"bridge") {
+    if (finding.subject == u"node" || finding.subject == u"cluster") {
+        lead("nodes", "", {});
+    } else if (finding.subject == u"limit") {
+        return;
+    } else if (finding.subject == u"bridge") {
         lead(finding.name.isEmpty() ? "" : "bridge", "name", finding.name);
     } else if (finding.subject == u"hook") {
         lead("webhooks", "hook", finding.name);
@@ -140,6 +172,7 @@ Concern concernOf(const Finding& finding, const FindingWords* words)
     if (!finding.reason.isEmpty())
         details.append(
             quoted(finding.reason.first(1).toUpper() + finding.reason.sliced(1), reasonLettersMax));
+    concern.isAboutCluster = finding.isAboutCluster();
     concern.detail = details.join(u' ').trimmed();
     leadToCause(concern, finding);
     return concern;

@@ -70,9 +70,11 @@ void Poll::ask(const QUrl& leader, const QList<QUrl>& nodes)
         queuePace_ = {};
         for (auto& [url, node] : nodes_)
             node.pace = {};
+        // What it knew of the work may still hold. Of the nodes, the others know better.
+        ofLeader_.findings.removeIf([](const Finding& one) { return one.isAboutCluster(); });
     }
     std::erase_if(nodes_, [&](const auto& node) { return !nodes.contains(node.first); });
-    if (queuePace_.begin()) {
+    if (!leader.isEmpty() && queuePace_.begin()) {
         const QString query =
             QStringLiteral("sort=ready&limit=%1").arg(queues_.older ? listedOfOlder : listedMax);
         requests_.start<QueuePage>(requestTo(leader, "listQueues", query), owner_.get(), readQueuePage,

@@ -25,7 +25,7 @@ public:
     /// `requests` outlives it. `counted` is called when queues() has changed, and `judged` for judgement().
     Poll(Requests& requests, std::function<void()> counted, std::function<void()> judged);
 
-    /// Sends the requests whose pause is over. With another leader they begin anew.
+    /// Sends the requests whose pause is over. With another leader they begin anew. `leader` may be empty.
     void ask(const QUrl& leader, const QList<QUrl>& nodes);
     /// Ends the pauses.
     void hurry();

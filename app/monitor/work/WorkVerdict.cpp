@@ -61,19 +61,24 @@ Verdict judge(const View& view)
     for (const Concern& concern : concerns) {
         if (!concern.summary.isEmpty())
             troubles.append(concern.summary);
+        verdict.isAboutCluster =
+            verdict.isAboutCluster || (concern.isAboutCluster && !concern.summary.isEmpty());
     }
     if (!troubles.isEmpty()) {
         const bool current = view.led && view.judgement.sight != Sight::Failed;
-        verdict.text = (current ? Wording::tr("The work needs attention: %1.")
-                                : Wording::tr("When last seen, the work needed attention: %1."))
+        verdict.text = (verdict.isAboutCluster ? Wording::tr("The cluster needs attention: %1.")
+                        : current              ? Wording::tr("The work needs attention: %1.")
+                                  : Wording::tr("When last seen, the work needed attention: %1."))
                            .arg(words::listed(troubles));
     }
     if (const auto expiry = firstOfKind(concerns, "expiry"); expiry != concerns.end()) {
         const QString ends = expiry->text + u'.';
         verdict.text = troubles.isEmpty() ? ends + u' ' + verdict.text : verdict.text + u' ' + ends;
     }
-    if (!concerns.isEmpty())
-        verdict.severity = concerns.first().severity;
+    const auto worst = std::ranges::find_if(
+        concerns, [](const Concern& one) { return !one.isAboutCluster || !one.summary.isEmpty(); });
+    if (worst != concerns.end())
+        verdict.severity = worst->severity;
     return verdict;
 }
 
@@ -82,7 +87,9 @@ Sentence headline(const Sentence& cluster, const Sentence& work)
     if (work.severity == VerdictSeverity::Good || cluster.severity == VerdictSeverity::Neutral)
         return cluster;
     if (cluster.severity == VerdictSeverity::Good)
-        return {work.text + u' ' + Wording::tr("The nodes are healthy."), work.severity};
+        return work.isAboutCluster
+                   ? work
+                   : Sentence{work.text + u' ' + Wording::tr("The nodes are healthy."), work.severity};
     if (work.severity == VerdictSeverity::Neutral)
         return cluster;
     if (work.severity > cluster.severity)

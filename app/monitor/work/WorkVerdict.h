@@ -12,6 +12,7 @@ struct Sentence
 {
     QString text;
     VerdictSeverity severity = VerdictSeverity::Neutral;
+    bool isAboutCluster = false; ///< it names a trouble of the nodes or limits
     bool operator==(const Sentence&) const = default;
 };
 

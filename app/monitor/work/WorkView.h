@@ -65,6 +65,9 @@ struct Finding
     QString text{};
     QString reason{};
     double omitted = 0;
+
+    /// Its nodes or limits, and not its work.
+    bool isAboutCluster() const { return subject == u"node" || subject == u"cluster" || subject == u"limit"; }
 };
 
 struct Judgement : Listing

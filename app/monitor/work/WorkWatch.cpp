@@ -24,7 +24,7 @@ QString toneOfVerdict(VerdictSeverity severity)
 /// Stays the same while the numbers of a concern change.
 QString keyOfConcern(const work::Concern& concern)
 {
-    const bool isUnique = concern.kind != u"unseen" && concern.kind != u"expiry";
+    const bool isUnique = concern.kind != u"unseen" && concern.kind != u"expiry" && !concern.isAboutCluster;
     return concern.kind + (isUnique
                                ? QString::fromUtf8(QJsonDocument::fromVariant(concern.arguments).toJson())
                                : concern.text);
@@ -48,6 +48,8 @@ WorkWatch::WorkWatch(ClusterMonitor& cluster, QObject* parent)
                            {"running", &work::QueueLoad::running},
                            {"dead", &work::QueueLoad::dead}})
 {
+    withoutLeader_.callOnTimeout(this, &WorkWatch::ask);
+    withoutLeader_.start(std::chrono::seconds(2));
     connect(&cluster_, &ClusterMonitor::connectedAnew, this, &WorkWatch::forget);
     connect(&cluster_, &ClusterMonitor::restored, this, &WorkWatch::forget);
     connect(&cluster_, &ClusterMonitor::changed, this, &WorkWatch::followLeader);
@@ -94,6 +96,8 @@ void WorkWatch::followLeader()
         leader_ = cluster_.leader();
         if (leader_)
             connect(leader_, &NodeState::statusChanged, this, &WorkWatch::ask);
+        // The nodes still know what is wrong with them, and a damaged one has no status that could change.
+        leader_ ? withoutLeader_.stop() : withoutLeader_.start();
         poll_->hurry();
         ask();
         Q_EMIT counted();
@@ -103,7 +107,7 @@ void WorkWatch::followLeader()
 
 void WorkWatch::ask()
 {
-    if (!leader_)
+    if (!leader_ && !cluster_.autoRefresh())
         return;
     // Without auto-refresh, a status comes only when the person has asked for it.
     if (!cluster_.autoRefresh())
@@ -111,7 +115,7 @@ void WorkWatch::ask()
     QList<QUrl> nodes;
     for (const NodeState* node : cluster_.nodes()->nodes())
         nodes.append(node->url());
-    poll_->ask(leader_->url(), nodes);
+    poll_->ask(leader_ ? leader_->url() : QUrl(), nodes);
     judge();
 }
 

@@ -7,6 +7,7 @@
 #include <memory>
 
 #include <QPointer>
+#include <QTimer>
 #include <QtQml/qqmlregistration.h>
 
 #include "app/monitor/cluster/ClusterMonitor.h"
@@ -61,6 +62,7 @@ private:
 
     ClusterMonitor& cluster_;
     QPointer<NodeState> leader_;
+    QTimer withoutLeader_;
     std::unique_ptr<work::Poll> poll_;
     work::Verdict verdict_;
     work::Sentence headline_;
