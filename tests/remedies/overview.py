@@ -38,7 +38,7 @@ class Overview(contextlib.ExitStack):
         bus = self._start("dbus-daemon", "--session", "--nofork", "--print-address")
         self._environment["DBUS_SESSION_BUS_ADDRESS"] = bus.stdout.readline().strip()
         self.text()  # starts the bus of accessibility
-        self._start(PROGRAMS / "dsmsg-monitor", "--connect", cluster.urls[0], "--language", "en",
+        self._start(PROGRAMS / "dsmsg-monitor", "--connect", cluster.addresses, "--language", "en",
                     "--size", "1400x1600")
 
     def _start(self, *command):

@@ -2,35 +2,15 @@
 """Each trouble of the work, on a cluster with tokens: the overview, dsmsg status and an alert name
 it, and are calm again after its remedy. All troubles run at once, because some take a minute."""
 
-import json
-import shutil
-import subprocess
 import time
-import unittest
-from pathlib import Path
-from typing import NamedTuple
 
 import overview
 from cluster import await_that
 from mqtt.wire import Device
 from receiver import Bridge, Receiver
 from sources import OTHER_SECRET, create_hook, deliver, run_dsmsg
-from teams import Holder, TeamsTest
-
-RULES = Path(__file__).resolve().parents[2] / "packaging/prometheus/dsmsg.rules.yml"
-OTHER = "DsmsgWorkNeedsAttention"
-
-
-class Trouble(NamedTuple):
-    kind: str
-    alert: str
-    status: str
-    overview: str
-
-    @property
-    def labels(self):
-        kind = f',kind="{self.kind}"' if self.alert == OTHER else ""
-        return f'{{alertname="{self.alert}"{kind}}}'
+from teams import Holder
+from troubles import OTHER, Trouble, TroubleChecks, needs_overview_and_promtool
 
 
 # The first three arise while the deliverer works, the others after it has died.
@@ -48,6 +28,7 @@ TROUBLES = [
             '"picky" has set 2 messages',
             "picky has set messages",
         ),
+        ("lost_messages", "DsmsgBridgeLoses", '"late" has missed 7', "late has missed messages"),
         ("refusing_hook", "DsmsgHookRefuses", '"builds" has refused 3', "The hook builds refuses"),
         ("dead_jobs", "DsmsgDeadMessages", '"mail" has 1 dead job', "Dead jobs in mail"),
         ("failing_jobs", OTHER, '"thumbs" fail', "The jobs of thumbs fail"),
@@ -62,12 +43,7 @@ TROUBLES = [
 ]
 
 
-class ConcernsTest(TeamsTest):
-    def concerns(self, holder=None):
-        """Of all nodes, by kind."""
-        answers = ((holder or self.root).at(node).ok("GET", "/concerns") for node in range(3))
-        return {one["kind"]: one for answer in answers for one in answer["concerns"]}
-
+class ConcernsTest(TroubleChecks):
     def fail_jobs(self, queue, count, do):
         self.root.send_many(queue, count)
         results = [
@@ -87,10 +63,7 @@ class ConcernsTest(TeamsTest):
         return device
 
 
-@unittest.skipUnless(
-    overview.INSTALLED and shutil.which("promtool"),
-    "python3-pyatspi, Xvfb or promtool is not installed",
-)
+@needs_overview_and_promtool
 class TroublesTest(ConcernsTest):
     options = ("--fault-injection",)
 
@@ -139,6 +112,7 @@ class TroublesTest(ConcernsTest):
             self.assert_status(
                 deliver(self.root.at_follower, "builds", "github", event, secret=OTHER_SECRET), 403
             )
+        self.bridge_reports("late", lost=7, loss="retention was quicker")
         self.fail_jobs("mail", 1, "dead")
         self.root.ok("PUT", "/queue/thumbs", {"backoff": [3600]})
         self.fail_jobs("thumbs", 5, "retry")
@@ -156,6 +130,7 @@ class TroublesTest(ConcernsTest):
         self.root.send_many("rising", 20)
         self.bridge_reports("archive", trouble="no database")
         self.bridge_reports("picky", set_aside=2)
+        self.bridge_reports("late")
         self.assertNotEqual(self.device("stranger", "wrong").code, 0)
         self.assertNotEqual(self.careless.publish("office/door", "open"), 0)
         self.device("twin", self.sensor)
@@ -172,6 +147,7 @@ class TroublesTest(ConcernsTest):
             )
         self.bridge_reports("archive")
         self.bridge_reports("picky", set_aside=0)
+        self.dsmsg("bridges", "--accept-loss", "late")
         # At another node than the one that has refused.
         self.assert_status(deliver(self.root, "builds", "github", "d"), 200)
         self.root.ok("POST", "/queue/mail/revive", {})
@@ -188,50 +164,10 @@ class TroublesTest(ConcernsTest):
         self.root.ok("POST", "/inbox/eve/cursor", {"seq": "last"})
         self.assertEqual(self.device("stranger", self.sensor).code, 0)
 
-    def check_alerts(self, troubles):
-        """The nodes' present metrics, kept up for half an hour, fire the alerts of just these."""
-        series = []
-        for node in range(3):
-            for line in self.watcher.at(node).ask("GET", "/metrics").text.splitlines():
-                if line.startswith(
-                    ("dsmsg_concern", "dsmsg_queue", "dsmsg_hook", "dsmsg_bridge", "dsmsg_inbox")
-                ):
-                    name, value = line.rsplit(" ", 1)
-                    name, _, labels = name.rstrip("}").partition("{")
-                    series.append(
-                        {
-                            "series": f'{name}{{job="dsmsg",instance="n{node}",{labels}}}',
-                            "values": f"{value}x30",
-                        }
-                    )
-        expected = [{"value": 1, "labels": one.labels} for one in troubles]
-        asked = {
-            "eval_time": "30m",
-            "exp_samples": expected,
-            "expr": 'group by (alertname, kind) (ALERTS{alertstate="firing"})',
-        }
-        file = self.cluster.folder / "alerts.json"
-        file.write_text(
-            json.dumps(
-                {
-                    "rule_files": [str(RULES)],
-                    "tests": [
-                        {"interval": "1m", "input_series": series, "promql_expr_test": [asked]}
-                    ],
-                }
-            )
-        )
-        checked = subprocess.run(
-            ["promtool", "test", "rules", file], capture_output=True, text=True, check=False
-        )
-        self.assertEqual(checked.returncode, 0, checked.stdout + checked.stderr)
-
-    def check_calm(self, window):
-        await_that(lambda: not self.concerns(), lambda: str(list(self.concerns())))
-        self.assertIn("no problems with queues", run_dsmsg(self.watcher, "status").stdout)
-        self.check_alerts([])
-        calm = "The work is being done", "Nothing is wrong with"
-        await_that(lambda: any(one in window.text() for one in calm), window.text)
+    def check_new_leader(self, missing):
+        """It knows at once what only time shows."""
+        self.cluster.hand_over(self.cluster.followers[0])
+        self.assertEqual(missing(self.concerns(), "kind"), [])
 
     def test_each_is_named_everywhere_until_its_remedy(self):
         self.watcher = self.cluster.token("watcher", "observe")
@@ -255,6 +191,7 @@ class TroublesTest(ConcernsTest):
             lambda: not missing(window.text(), "overview"),
             lambda: str(missing(window.text(), "overview")),
         )
+        self.check_new_leader(missing)
         self.remedy()
         self.check_calm(window)
 

@@ -1,0 +1,131 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A slip of the operator, a stop or a user's text costs no message, no answer and no trust."""
+
+import json
+import socket
+import threading
+import unittest
+from concurrent.futures import ThreadPoolExecutor
+from urllib.parse import quote
+
+from cluster import Cluster, await_that
+from dsmsg import Client
+from links import Link
+from operating import dsmsg, status
+
+PATIENT = "--election-timeout-min", "1000", "--election-timeout-max", "1500"
+
+
+class Safety(unittest.TestCase):
+    def link(self, node):
+        link = Link(node.port, {})
+        self.addCleanup(link.close)
+        return link
+
+    def test_the_mode_of_a_dead_voter_counts_until_it_is_removed(self):
+        cluster = self.enterContext(Cluster("--replication-mode", "async", *PATIENT))
+        careful, *others = cluster.nodes
+
+        def modes():
+            members = Client(cluster.addresses).request("GET", "/cluster/members")["members"]
+            return {one["id"]: one["replication_mode"] for one in members}
+
+        cluster.leader()
+        self.assertEqual(status(others[0])["effective_replication_mode"], "async")
+        careful.terminate()
+        careful.options = "--replication-mode", "sync_quorum", *PATIENT
+        careful.start()
+        await_that(lambda: modes() == {"n0": "sync_quorum", "n1": "async", "n2": "async"})
+        careful.kill()
+        cluster.restart(1, 2)  # now only the log knows of it
+        leader = cluster.nodes[cluster.leader()]
+        follower = next(node for node in others if node is not leader)
+        follower.pause()
+        for path in "/send", "/send?ack=leader":
+            self.assertEqual(self.link(leader).ask("POST", path, {}).status, 503)
+        follower.resume()
+        self.assertIn('"n0" has another replication mode',
+                      dsmsg(cluster.folder, "status", "--node", cluster.addresses).stdout)
+        cluster.leader()
+        removed = dsmsg(cluster.folder, "cluster", "remove", "n0", "--node", cluster.addresses)
+        self.assertEqual(removed.returncode, 0, removed.stderr)
+        await_that(lambda: status(leader)["effective_replication_mode"] == "async")
+
+    def test_force_removes_a_voter_that_is_needed(self):
+        cluster = self.enterContext(Cluster("--on-follower", "forward", *PATIENT))
+        leader = cluster.leader()
+        dead, healthy = (node for node in cluster.nodes if node is not cluster.nodes[leader])
+        dead.await_ready()
+        dead.kill()
+        words = "cluster", "remove", healthy.name, "--node", healthy.url, "--timeout", "3"
+        await_that(lambda: "--force" in dsmsg(cluster.folder, *words).stderr)
+        self.assertNotIn("--force", dsmsg(cluster.folder, *words, "--force").stderr)
+        dead.start()
+        await_that(lambda: len(Client(dead.url).request("GET", "/cluster/members")["members"]) == 2)
+
+    def test_a_stopping_node_answers_until_it_says_that_it_closes(self):
+        cluster = self.enterContext(Cluster("--on-follower", "forward", *PATIENT))
+        for leads in True, False:
+            number = (cluster.leader() + (not leads)) % 3
+            node, sending = cluster.nodes[number], threading.Semaphore(0)
+            node.await_ready()
+
+            def send(_, node=node, sending=sending):
+                link, statuses = self.link(node), set()
+                while True:
+                    answer = link.ask("POST", "/send", {"recipient": "orders"})
+                    if not statuses:
+                        sending.release()
+                    statuses.add(answer.status)
+                    if answer.headers["Connection"] == "close":
+                        return statuses
+
+            waits = [self.link(node).begin("GET", "/messages?recipient=nobody&wait=60"),
+                     self.link(node).begin("POST", "/queue/empty/take", {"wait": 60})]
+            with ThreadPoolExecutor(8) as pool:
+                statuses = pool.map(send, range(8))
+                for _ in range(8):
+                    self.assertTrue(sending.acquire(timeout=60))
+                node.terminate()
+                self.assertEqual(set().union(*statuses), {200})
+            self.assertEqual([link.answer().status for link in waits], [503, 503])
+            node.start()
+            node.await_ready()
+
+    def test_a_stop_awaits_the_rest_of_a_request(self):
+        node = self.enterContext(Cluster(size=1)).nodes[0]
+        node.await_ready()
+        link = self.enterContext(socket.create_connection(("127.0.0.1", node.port), 60))
+        link.sendall(b"POST /send HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 2\r\n\r\n{")
+        idle = self.link(node)
+        self.assertEqual(idle.ask("GET", "/livez").status, 200)
+        with ThreadPoolExecutor(1) as pool:
+            stopped = pool.submit(node.terminate)
+            self.assertEqual(idle.socket.recv(1), b"")
+            link.sendall(b"}")
+            self.assertTrue(link.recv(100).startswith(b"HTTP/1.1 200"))
+            stopped.result()
+
+    def test_a_name_forges_no_line_of_the_log(self):
+        name = "a\x1b[2J\r\nforged\x85forged\u2028forged"
+        for form in "text", "json":
+            node = self.enterContext(Cluster("--log-format", form, size=1)).nodes[0]
+            node.await_ready()
+            root = {"name": "root", "allow": ["administer"]}
+            token = Client(node.url).request("POST", "/tokens", root)["token"]
+            Client(node.url, token=token).request("PUT", f"/queue/{quote(name)}", {"attempts": 3})
+            await_that(lambda node=node: "forged" in node.logged())
+            [line] = [line for line in node.logged().splitlines() if "forged" in line]
+            self.assertTrue(line.isprintable())
+            if form == "json":
+                self.assertIn(name, json.loads(line)["message"])
+
+    def test_an_id_forges_no_line_of_a_workers_log(self):
+        node = self.enterContext(Cluster(size=1)).nodes[0]
+        node.await_ready()
+        client = Client(node.url)
+        client.request("PUT", "/queue/mail", {"attempts": 1})
+        client.send(1, "mail", msg_id="a\nforged")
+        with self.assertLogs("dsmsg") as log:
+            client.work("mail", lambda job: 1 / 0, drain=True)
+        self.assertIn("message a\\nforged failed", log.records[0].getMessage())
