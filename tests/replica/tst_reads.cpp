@@ -27,7 +27,7 @@ public:
         heartbeat.term = Term(term);
         hear(leader, heartbeat);
     }
-    void read()
+    void readFresh()
     {
         replica_.handle(ReadBarrier{raft::ReadLevel::Linearizable, {}, 5s},
                         [this](const Result<void>& fresh) { served.push_back(fresh.ok()); });
@@ -78,7 +78,7 @@ private Q_SLOTS:
             Follower node;
             node.follow(2, 1);
             node.wait(silence);
-            node.read();
+            node.readFresh();
             node.follow(3, 2);
             node.answer(3, 1);
             QCOMPARE(node.served, std::vector{true});
@@ -90,7 +90,7 @@ private Q_SLOTS:
         for (const std::uint64_t index : {0U, 9U}) {
             Follower node;
             node.follow(2, 1);
-            node.read();
+            node.readFresh();
             node.answer(2, index);
             node.follow(3, 2);
             node.answer(3, 1);
@@ -102,10 +102,10 @@ private Q_SLOTS:
     {
         Follower node;
         node.follow(2, 1);
-        node.read();
+        node.readFresh();
         node.wait(2500ms);
         QCOMPARE(node.served, std::vector{false});
-        node.read();
+        node.readFresh();
         QCOMPARE(node.served, (std::vector{false, false}));
     }
 };
