@@ -56,7 +56,9 @@ std::optional<Error> MemberGuard::objectionTo(const raft::Configuration& target)
         return wouldStop("afterwards " + shortage->text() + ". Bring back or remove those first");
     const auto unproven = shortageOf(*this, target, [&](const raft::Member& member) {
         const raft::PeerStatus* peer = progressOf(*this, member);
-        return peer != nullptr && !peer->hasAnswered ? isNotHeard : known(member);
+        const bool isUnproven =
+            peer != nullptr && (!peer->hasAnswered || (waited && peer->sinceContact >= *waited));
+        return isUnproven ? isNotHeard : known(member);
     });
     if (!unproven)
         return std::nullopt;

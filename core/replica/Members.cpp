@@ -5,6 +5,12 @@
 
 namespace dsmsg::replica {
 
+namespace {
+
+constexpr const char* anotherChange = "Another change of members has come first. Try again in a moment.";
+
+} // namespace
+
 Result<std::vector<raft::MemberChange>> ChangeMembers::resolved(const raft::Configuration& members) const
 {
     std::vector<raft::MemberChange> found = changes;
@@ -50,14 +56,46 @@ void Members::handle(const ChangeMembers& order, AnswerTo<ChangeMembers> answer)
     auto changes = order.resolved(engine_.core().configuration());
     if (!changes)
         return answer(changes.error());
-    const auto target = raft::withChanges(engine_.core().configuration(), *changes);
-    if (const auto why = target && !order.isForced ? guard().objectionTo(*target) : std::nullopt)
-        return answer(*why);
-    if (const auto why = begin(raft::ChangeMembers{std::move(*changes)}))
+    const raft::Configuration& members = engine_.core().configuration();
+    if (const auto target = raft::withChanges(members, *changes); target && !order.isForced) {
+        if (const auto why = guard().objectionTo(*target))
+            return answer(*why);
+        if (held_)
+            return answer(Error{Error::Kind::Busy, anotherChange});
+        held_ = Held{std::move(answer), std::move(*changes), members, *target, engine_.now()};
+    } else {
+        change(std::move(*changes), std::move(answer));
+    }
+    settle();
+}
+
+void Members::change(std::vector<raft::MemberChange> changes, AnswerTo<ChangeMembers> answer)
+{
+    if (const auto why = begin(raft::ChangeMembers{std::move(changes)}))
         return answer(*why);
     const Instant now = engine_.now();
     pending_.push_back({std::move(answer), now + settings_.writeTimeout, engine_.core().status(now).last});
-    settle();
+}
+
+/// The wait ends by itself: a voter that stays silent soon counts as not heard.
+void Members::reviewHeld()
+{
+    if (!held_)
+        return;
+    std::optional<Answer> refusal;
+    MemberGuard fresh = guard();
+    fresh.waited = engine_.now() - held_->since;
+    if (const auto elsewhere = leadership_.cannotServe(raft::Cost::Nothing))
+        refusal = refused(*elsewhere);
+    else if (engine_.core().configuration() != held_->before)
+        refusal = Error{Error::Kind::Busy, anotherChange};
+    else if (const auto why = fresh.objectionTo(held_->target); why && why->kind == Error::Kind::Busy)
+        return;
+    else if (why)
+        refusal = *why;
+    Held held = std::move(*held_);
+    held_.reset();
+    refusal ? held.answer(*refusal) : change(std::move(held.changes), std::move(held.answer));
 }
 
 void Members::handle(const TransferLeadership& order, AnswerTo<TransferLeadership> answer)
@@ -97,6 +135,7 @@ void Members::heard(const raft::Message& message)
 /// Answers the orders that are carried out, and those that take too long.
 void Members::settle()
 {
+    reviewHeld();
     // Checked here and not on a report from the state: a node that missed no entry has nothing to apply.
     if (!engine_.stopped())
         recovery_.applied(engine_.applied().index, clock_.wall());

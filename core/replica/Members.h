@@ -31,7 +31,7 @@ public:
 
     void stepped(const raft::Ready&) override;
     void settle() override;
-    bool waits() const override { return !pending_.empty(); }
+    bool waits() const override { return !pending_.empty() || held_; }
     void expire(Instant) override { settle(); }
     void stop(const std::string&) override { settle(); }
 
@@ -43,10 +43,21 @@ private:
         Instant deadline;
         LogIndex entry; ///< 0: a transfer, done when another leads
     };
+    /// A change that begins when the voters that it relies on have been heard again.
+    struct Held
+    {
+        AnswerTo<ChangeMembers> answer;
+        std::vector<raft::MemberChange> changes;
+        raft::Configuration before;
+        raft::Configuration target;
+        Instant since;
+    };
     static Answer refused(const Leadership::Elsewhere& elsewhere);
     MemberGuard guard() const;
     /// Why the change cannot begin; none: it has begun.
     std::optional<Error> begin(raft::Input order);
+    void change(std::vector<raft::MemberChange> changes, AnswerTo<ChangeMembers> answer);
+    void reviewHeld();
     std::optional<Answer> outcome(const Pending& order) const;
 
     Engine& engine_;
@@ -54,6 +65,7 @@ private:
     const Clock& clock_;
     const Settings& settings_;
     RecoveryWatch recovery_;
+    std::optional<Held> held_;
     std::vector<Pending> pending_;
 };
 

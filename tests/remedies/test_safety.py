@@ -6,6 +6,7 @@ import socket
 import threading
 import unittest
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 from urllib.parse import quote
 
 from cluster import Cluster, await_that
@@ -62,6 +63,19 @@ class Safety(unittest.TestCase):
         self.assertNotIn("--force", dsmsg(cluster.folder, *words, "--force").stderr)
         dead.start()
         await_that(lambda: len(Client(dead.url).request("GET", "/cluster/members")["members"]) == 2)
+
+    def test_a_voter_that_has_just_frozen_does_not_count(self):
+        cluster = self.enterContext(Cluster(*PATIENT))
+        leader = cluster.nodes[cluster.leader()]
+        frozen, healthy = (node for node in cluster.nodes if node is not leader)
+        frozen.await_ready()
+        await_that(lambda: (status(leader)["redundancy"] or {}).get("working") == 3)
+        frozen.pause()
+        await_that(lambda: "T (stopped)" in Path(f"/proc/{frozen.process.pid}/status").read_text())
+        self.assertEqual(self.link(leader).ask("POST", "/send", {}).status, 200)
+        refusal = self.link(leader).ask("DELETE", f"/cluster/members?id={healthy.name}")
+        self.assertEqual(refusal.status, 409)
+        frozen.resume()
 
     def test_a_stopping_node_answers_until_it_says_that_it_closes(self):
         cluster = self.enterContext(Cluster("--on-follower", "forward", *PATIENT))

@@ -64,6 +64,15 @@ private Q_SLOTS:
         QVERIFY(!leader.removing("n3"));
     }
 
+    void aVoterCountsOnceItHasAnsweredAfterTheCommand()
+    {
+        Leader leader(3);
+        leader.peer(3).sinceContact = 150ms;
+        leader.waited = 100ms;
+        QVERIFY(says(leader.removing("n2"), "n3 is not heard", Error::Kind::Busy));
+        QVERIFY(!leader.removing("n3"));
+    }
+
     void aVoterThatCannotStoreIsAsGoodAsDead()
     {
         Leader full(3);

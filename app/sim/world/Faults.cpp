@@ -69,6 +69,8 @@ bool FaultPlan::wipeIsSurvivable(const SimNode& wiped) const
     return std::ranges::all_of(victims_.nodes,
                                [&](const auto& each) {
                                    const raft::Configuration& seen = each->view().configuration;
+                                   if (each->up() && each->process()->hasOpenOrder())
+                                       return false;
                                    if (members.find(each->server()) != nullptr)
                                        return seen == members && each->view().commit;
                                    return belongs || seen.find(wiped.server()) == nullptr;

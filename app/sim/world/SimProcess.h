@@ -195,6 +195,7 @@ public:
 
     ClusterId announcedCluster() const { return replica_->core().announcedCluster(); }
     bool knowsTokens() const { return replica_->tokenKnowledge() == replica::TokenKnowledge::Current; }
+    bool hasOpenOrder() const { return replica_->members().waits(); }
     raft::Status status() const { return replica_->core().status(now()); }
 
 private:
