@@ -24,7 +24,6 @@ SimNode::SimNode(Lab& lab, NodeHost& host, const Options& options)
     machine_.clock->setRate(lab.events.now(), options.clockRate);
     machine_.clock->setWall(lab.events.now(), trueTime(lab.events.now()) + options.wallError);
     machine_.view.slot = options.slot;
-    machine_.view.syncs = options.settings.mode == replica::ReplicationMode::SyncQuorum;
     machine_.identity.id = nameOfSlot(options.slot);
     machine_.identity.url = options.url;
     machine_.identity.joinsOnly = options.initialUrls.empty();
@@ -64,6 +63,7 @@ void SimNode::newIncarnation()
     view = NodeView{};
     view.slot = static_cast<int>(&view - lab_.cluster.nodes.data());
     view.server = machine_.identity.server;
+    view.syncs = machine_.settings.mode == replica::ReplicationMode::SyncQuorum;
     view.disk = &machine_.disk->view();
     machine_.state = std::make_unique<SimState>(view.state, storage_.get(), complain);
     machine_.timeNote.reset();
