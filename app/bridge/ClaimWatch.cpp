@@ -36,7 +36,7 @@ Result<void> ClaimWatch::check(const BridgeSettings& bridge, const Claim& claim,
     if (isForeign && !lastSharedSeq(claim.clusterId, clusterId))
         return waits(bridge,
                      "its position belongs to another cluster (" + claim.clusterId.toStdString() +
-                         "); check nodes, or rename the bridge",
+                         (bridge.outgoing ? "); check nodes, or rename the bridge" : "); check nodes"),
                      " --from first|next|SEQ");
     if (isForeign && claim.clusterId != served_) {
         if (claim.clusterId != watched_.clusterId) {
@@ -48,7 +48,7 @@ Result<void> ClaimWatch::check(const BridgeSettings& bridge, const Claim& claim,
         if (isAlive_)
             return waits(
                 bridge,
-                "its position belongs to the cluster that this one was restored from, whose bridge still works",
+                "its position belongs to the cluster that this one was restored from, whose bridge has worked since",
                 "");
         if (now - since_ < silenceOfDeadBridge)
             return waits(

@@ -18,7 +18,7 @@ constexpr auto positionsTable = R"(CREATE TABLE IF NOT EXISTS %1 (
 
 QByteArray keyOfPosition(const BridgeSettings& settings)
 {
-    return (settings.outgoing ? "" : "from ") + settings.name.toUtf8();
+    return settings.outgoing ? settings.name.toUtf8() : "from " + settings.option("table").toUtf8();
 }
 
 QString positionsIn(const QString& schema)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The table dsmsg_positions, which bridges share. An outgoing bridge has its position there. An incoming one
-// has only its claim, under the key "from NAME".
+// has only its claim, under the key "from TABLE": a bridge of any name would take the rows.
 #pragma once
 
 #include "app/bridge/Settings.h"

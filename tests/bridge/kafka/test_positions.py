@@ -92,7 +92,7 @@ class TestPositions(KafkaTest):
         copy = Copy(self, restored=True)
         copy.client.send("restored", "anna")
         copy.start()
-        copy.await_trouble("whose bridge still works")
+        copy.await_trouble("whose bridge has worked since")
         self.cross(2)
         self.assertEqual(self.payloads(), [1, 2])
         self.assertNotIn("does not work", self.log.read_text())
