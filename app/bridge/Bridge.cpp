@@ -89,6 +89,12 @@ void Bridge::askCluster()
 void Bridge::beginAnew(const Error& why)
 {
     const bool fenced = isFenced(why);
+    // A process of another cluster reports elsewhere, so this one must not fall silent.
+    if (fenced && claimed_ != nullptr) {
+        leave();
+        if (const auto own = checkClaim(*claimed_); !own && own.error().kind == Error::Kind::Invalid)
+            return beginAnew(own.error());
+    }
     const bool isLateWrite = fenced && mayMeetLateWrite_;
     mayMeetLateWrite_ = !fenced;
     if (!isLateWrite)
@@ -134,6 +140,7 @@ void Bridge::hasOmittedHeaders(const QString& msgId, const QString& reason)
 
 Result<void> Bridge::checkClaim(Side& side)
 {
+    claimed_ = &side;
     const auto claim = side.claim();
     return claim ? claims_.check(settings_, *claim, clusterId_, SystemClock().now()) : claim.error();
 }

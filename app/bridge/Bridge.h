@@ -68,6 +68,7 @@ private:
     QTimer next_;
     QDeadlineTimer nextLook_;
     ClaimWatch claims_;
+    Side* claimed_ = nullptr; ///< the side whose claim was checked
     QDeadlineTimer nextRenewal_{claimRenewalInterval};
     QDeadlineTimer nextQuestion_;
     bool isStopping_ = false;

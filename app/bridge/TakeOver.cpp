@@ -14,6 +14,8 @@ namespace dsmsg::bridge {
 
 namespace {
 
+constexpr const char* formerWaits = "If the bridge of the former cluster runs, it waits from now on";
+
 Error senseless(std::string why)
 {
     return {Error::Kind::Invalid, std::move(why)};
@@ -78,12 +80,16 @@ Result<std::string> takeOverTarget(const ClusterSettings& cluster, Target& targe
     if (const auto foreign = newest ? checkForeign(target, *newest) : newest.error(); !foreign)
         return foreign.error();
     const auto stored = target.open();
-    const auto seq = stored ? seqBefore(from, *newest, stored->value_or(Position())) : stored.error();
+    if (!stored)
+        return stored.error();
+    const Position former = stored->value_or(Position());
+    const auto seq = seqBefore(from, *newest, former);
     if (const auto moved =
             seq ? target.store({}, {newest->value(u"cluster_id").toString(), *seq}) : seq.error();
         !moved)
         return moved.error();
-    return "it now serves this cluster, from message " + std::to_string(*seq + 1) + " on";
+    return "it now serves this cluster, from message " + std::to_string(*seq + 1) + " on. " + formerWaits +
+           "; to give the position back, run this with its file and --from " + std::to_string(former.seq + 1);
 }
 
 Result<std::string> takeOverSource(const ClusterSettings& cluster, Source& source)
@@ -92,7 +98,8 @@ Result<std::string> takeOverSource(const ClusterSettings& cluster, Source& sourc
     const auto foreign = own ? checkForeign(source, *own) : own.error();
     if (const auto opened = foreign ? source.open(own->value(u"cluster_id").toString()) : foreign; !opened)
         return opened.error();
-    return std::string("it now serves this cluster, which gets all messages that the other side has");
+    return "it now serves this cluster, which gets all messages that the other side has. " +
+           std::string(formerWaits);
 }
 
 } // namespace
