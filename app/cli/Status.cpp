@@ -183,11 +183,21 @@ private:
         return settings_.all ? agreed == std::ssize(rows_) : agreed * 2 > std::ssize(rows_);
     }
 
+    /// A node that has just started follows its leader before the others count on it again.
+    bool isSettling() const
+    {
+        return settings_.all && std::ranges::any_of(rows_, [this](const Row& row) {
+                   const QJsonObject seen = objectAt(row.report, "redundancy");
+                   return integerAt(seen, "working") <
+                          std::min(integerAt(seen, "voters"), qint64(rows_.size()));
+               });
+    }
+
     void answered()
     {
         const bool ready = healthy();
         const bool refused = std::ranges::all_of(rows_, &Row::refused);
-        if (!ready && !refused && Milliseconds(waiting_.elapsed()) < settings_.wait) {
+        if ((!ready || isSettling()) && !refused && Milliseconds(waiting_.elapsed()) < settings_.wait) {
             QTimer::singleShot(pollEvery, this, &StatusRun::ask);
             return;
         }
