@@ -31,14 +31,17 @@ void judgeOwnState(const node::Metrics& node, std::vector<Concern>& all)
         note(Kind::OtherCluster, health.foreignCaller + " takes it for a member of its own cluster");
     if (health.isRemoved)
         all.push_back({Kind::RemovedNode, self, 1});
-    const bool isLow = disk.freeBytes > 0 &&
-                       (disk.freeBytes + disk.outlook.reusable) / reservesOfLowDisk < disk.reserveBytes;
-    if (!disk.outlook.warning.empty() || !disk.sufficient || isLow)
-        all.push_back({Kind::FillingDisk, self, 1, disk.outlook.fullIn,
-                       disk.outlook.warning.empty()
+    // A small disk that is mostly empty is not running out.
+    const node::DiskOutlook& outlook = disk.outlook;
+    const std::uint64_t room = disk.freeBytes + outlook.reusable;
+    const bool isLow = disk.freeBytes > 0 && room / reservesOfLowDisk < disk.reserveBytes &&
+                       room < outlook.messages + outlook.log + outlook.extras + outlook.others;
+    if (!outlook.warning.empty() || !disk.sufficient || isLow)
+        all.push_back({Kind::FillingDisk, self, 1, outlook.fullIn,
+                       outlook.warning.empty()
                            ? std::to_string(disk.freeBytes >> 20) + " MiB are free, and below " +
                                  std::to_string(disk.reserveBytes >> 20) + " MiB it takes no messages"
-                           : disk.outlook.warning});
+                           : outlook.warning});
 }
 
 void judgeRedundancy(const replica::Redundancy& redundancy, std::vector<Concern>& all)
