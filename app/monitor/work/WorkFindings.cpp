@@ -204,7 +204,7 @@ QList<Concern> wordsOfKind(QList<Finding> findings)
         more.detail.clear();
     }
     Concern& first = concerns.first();
-    if (first.severity == VerdictSeverity::Neutral)
+    if (first.severity == VerdictSeverity::Neutral || (words != nullptr && *words->one == '\0'))
         return concerns;
     first.summary = words != nullptr
                         ? counted(words->sums ? sum : all, inLanguage(words->one), inLanguage(words->many))
