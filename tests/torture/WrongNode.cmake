@@ -6,7 +6,8 @@
 #
 # cmake -DFROM=core/replica/Writes.cpp -DTO=copy.cpp -P WrongNode.cmake
 file(READ "${FROM}" text)
-foreach(change "settings_.mode == ReplicationMode::Async|true" "settings_.mode != ReplicationMode::Async|false")
+foreach(change "settings_.mode == ReplicationMode::Async|true" "settings_.mode != ReplicationMode::Async|false"
+               "engine_.core().anySyncs()|false" "core.anySyncs()|false")
   string(REPLACE "|" ";" change "${change}")
   list(GET change 0 old)
   list(GET change 1 new)
