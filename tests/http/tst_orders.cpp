@@ -50,7 +50,7 @@ private Q_SLOTS:
             "unknown member \"node\"");
         row("POST", "/cluster/members", R"({"changes":[{"action":"remove","id":"n1"}],"action":"add"})",
             "unknown member \"action\"");
-        row("DELETE", "/cluster/members?id=n2&hard=1", "", "Known here: id, force.");
+        row("DELETE", "/cluster/members?id=n2&hard=1", "", "Known here: id and force.");
         row("POST", "/cluster/transfer", R"({"too":"n2"})", "did you mean to?");
         row("POST", "/cluster/transfer?to=n2", "", "parameter \"to\"");
         row("POST", "/cluster/snapshot", R"({"node":"n2"})", "Known here: none.");

@@ -149,6 +149,7 @@ class ClusterTroublesTest(TroubleChecks):
         refusal = self.root.at(self.number).once("POST", "/send", {"payload": "x" * 500_000})
         self.assertEqual((refusal.status, refusal.body["code"]), (503, "damaged"))
         dead.start()
+        self.node.await_ready()
 
     def test_a_removed_member_leaves_every_figure(self):
         self.dsmsg("cluster", "remove", self.node.name)

@@ -36,8 +36,9 @@ class Call(NamedTuple):
 def routes(holder: Holder) -> list[str]:
     """As "GET /queue/{name}". Within a path, what removes comes last. tests/mqtt has /mqtt."""
     paths = holder.ok("GET", "/openapi.json")["paths"]
-    return [f"{method.upper()} {path}" for path, methods in paths.items() if path != "/mqtt"
-            for method in sorted(methods, key=lambda method: method == "delete")]
+    found = [f"{method.upper()} {path}" for path, methods in paths.items() if path != "/mqtt"
+             for method in sorted(methods, key=lambda method: method == "delete")]
+    return sorted(found, key=lambda route: route == "DELETE /bridges/{name}")  # after its loss
 
 
 def _samples(to: Target) -> dict[str, list[Any]]:

@@ -110,12 +110,11 @@ class TestTwoClusters(BrokersTest):
         self.do(self.step(1)[0])
         for command in self.step(2):
             self.start(command)
-        quoted = re.findall("“(.*?)”", (self.folder / "README.md").read_text())
-        self.assertEqual(len(quoted), 2)
+        [quoted] = re.findall("“(.*?)”", (self.folder / "README.md").read_text())
 
         def is_reported():
             for client in self.clients:
                 client.send(1, "orders")
-            return any(words in self.said() for words in quoted)
+            return quoted in self.said()
 
         await_that(is_reported, self.said)

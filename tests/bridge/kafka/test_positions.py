@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The bridge's position survives what Kafka does to topics and to producers."""
 
+import signal
 import threading
 
 from claims import Copy
@@ -114,7 +115,10 @@ class TestPositions(KafkaTest):
         with self.relayed(lambda data: answers.wait() and None):
             self.await_log("See whether the brokers run")
         answers.set()
+        self.bridge.send_signal(signal.SIGSTOP)  # or it renews its claim, which keeps the id
+        self.addCleanup(self.bridge.send_signal, signal.SIGCONT)
         await_that(lambda: expiring not in self.kafka.ask("transactional ids"))
+        self.bridge.send_signal(signal.SIGCONT)
         self.cross(2)
         for self.topic in self.topic, topic:
             self.await_records(2)
