@@ -79,9 +79,9 @@ MemberHealth Reporter::healthOf(const raft::Member& member, const raft::Status& 
     if (link->problem.empty() || !health.syncs)
         health.syncs = link->syncs;
     if (!link->problem.empty())
-        health.silence = options_.id + " has no link to " + member.url + ": " + link->problem;
+        health.silence = "the node " + options_.id + " has no link to " + member.url + ": " + link->problem;
     else if (!link->alive)
-        health.silence = options_.id + " gets no sign of life from " + member.url;
+        health.silence = "the node " + options_.id + " gets no sign of life from " + member.url;
     else if (peer != status.peers.end() && peer->sinceContact >= silenceMax())
         health.silence = "it has a link to the leader " + options_.id + ", but does not answer it";
     return health;
