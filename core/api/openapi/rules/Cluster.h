@@ -53,7 +53,7 @@ Each node judges the cluster by what it sees itself:
 - `damaged_node`, `failed_storage`, `removed_node`: the node waits for its operator. A damaged one knows no tokens, so
   it tells this to every client.
 - `differing_mode`, `differing_quorum`: a voter's setting is not the most common one.
-- `filling_disk`: less than four times the reserve is free, or it will be full within a day.
+- `filling_disk`: it is full, will be within a day, or is over half full with less than four times the reserve free.
 - `near_limit`: 80 % of a limit are in use; the count is that percentage.
 
 Each node judges these of its own clients. Only administrators get the id of a device, and the reason.
