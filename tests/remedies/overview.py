@@ -8,6 +8,8 @@ import shutil
 import signal
 import subprocess
 import sys
+import tempfile
+from pathlib import Path
 
 from cluster import PROGRAMS, environment_in
 
@@ -26,8 +28,7 @@ while unread:
 class Overview(contextlib.ExitStack):
     def __init__(self, cluster, token):
         super().__init__()
-        home = cluster.folder / "desktop"
-        home.mkdir(mode=0o700)
+        home = Path(tempfile.mkdtemp(dir=cluster.folder))
         places = "HOME", "XDG_RUNTIME_DIR", "XDG_STATE_HOME", "XDG_CACHE_HOME", "XDG_DATA_HOME"
         self._environment = environment_in(home) | dict.fromkeys(places, str(home)) | {
             "QT_QPA_PLATFORM": "xcb", "QT_QUICK_BACKEND": "software", "GSETTINGS_BACKEND": "memory",

@@ -145,6 +145,8 @@ class ClusterTroublesTest(TroubleChecks):
         state.write_bytes(re.sub(b"(precious){4}", b"P" * 32, state.read_bytes()))
         self.node.start()
         self.check("damaged_node", "no_leader")
+        with overview.Overview(self.cluster, self.watcher.secret) as opened_late:
+            await_that(lambda: " has no leader" in opened_late.text(), opened_late.text)
         self.assertFalse(self.node.affirms("/readyz"))
         refusal = self.root.at(self.number).once("POST", "/send", {"payload": "x" * 500_000})
         self.assertEqual((refusal.status, refusal.body["code"]), (503, "damaged"))

@@ -56,7 +56,7 @@ private:
     Requests& requests_;
     std::function<void()> counted_;
     std::function<void()> judged_;
-    std::unique_ptr<QObject> owner_; ///< of the requests in flight
+    std::unique_ptr<QObject> owner_ = std::make_unique<QObject>(); ///< of the requests in flight
     QUrl leader_;
     Pace queuePace_;
     QueuePage queues_;
