@@ -250,6 +250,36 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(watch.concerns()->count() > 0, test::patienceMs);
         QCOMPARE(watch.concerns()->get(0)[QStringLiteral("iconName")].toString(), QStringLiteral("eye-off"));
     }
+
+    void nodesAreAskedThoughNoLeaderWasEverSeen_data()
+    {
+        QTest::addColumn<bool>("autoRefresh");
+        QTest::newRow("auto-refresh") << true;
+        QTest::newRow("on request") << false;
+    }
+
+    void nodesAreAskedThoughNoLeaderWasEverSeen()
+    {
+        QFETCH(const bool, autoRefresh);
+        QByteArray concerns = "{'concerns':[{'kind':'damaged_node','subject':'node','name':'n1'}]}";
+        test::FakeNode node([&](const test::FakeRequest& request) {
+            return request.target.startsWith("/concerns")
+                       ? test::answer(200, test::json(concerns.constData()))
+                       : test::answer(503, test::json("{'code':'damaged'}"));
+        });
+        Requests requests;
+        ClusterMonitor cluster(requests);
+        WorkWatch watch(cluster);
+        cluster.setAutoRefresh(autoRefresh);
+        cluster.connectTo({node.url()});
+        QTRY_COMPARE_WITH_TIMEOUT(plain(watch.text()), "The cluster needs attention: 1 damaged node.",
+                                  test::patienceMs);
+
+        concerns = "{'concerns':[]}";
+        if (!autoRefresh)
+            cluster.refresh();
+        QTRY_COMPARE_WITH_TIMEOUT(watch.concerns()->count(), 0, test::patienceMs);
+    }
 };
 
 } // namespace dsmsg::monitor::work

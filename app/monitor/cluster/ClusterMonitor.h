@@ -190,6 +190,7 @@ Q_SIGNALS:
     /// For scope, timeline and tests: everything that comes, as it comes.
     void sampled(dsmsg::monitor::NodeState* node, const dsmsg::monitor::SamplePtr& sample);
     void happened(dsmsg::monitor::NodeState* node, const dsmsg::monitor::RaftEvent& event);
+    void polled(); ///< a request for a node's status has ended, with any result
     void leaderLost();
     void leaderFound(dsmsg::monitor::NodeState* node);
     void quorumLost();

@@ -38,6 +38,7 @@ void ClusterMonitor::add(const QUrl& url)
         look();
     });
     connect(raw, &NodeClient::wantsTls, this, [this, node] { changeToTls(node); });
+    connect(raw, &NodeClient::polled, this, &ClusterMonitor::polled);
     connect(raw, &NodeClient::waiting, this, &ClusterMonitor::takeSoon);
     connect(raw, &NodeClient::sampled, this, [this, node](const SamplePtr& sample) {
         Q_EMIT sampled(node, sample);

@@ -98,6 +98,7 @@ void NodeClient::refresh()
     requests_.start<StatusAnswer>(request, this, read, [this](const StatusAnswer& answer) {
         asking_ = false;
         take(answer);
+        Q_EMIT polled();
         if (std::exchange(askAgain_, false))
             refresh();
     });

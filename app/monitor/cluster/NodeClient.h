@@ -48,6 +48,8 @@ public:
 Q_SIGNALS:
     /// It is a node of ours and this is what it says; not yet in state(): the receiver decides.
     void answered(const QJsonObject& status);
+    /// A request for /status has ended, with any result.
+    void polled();
     void linkChanged();
     /// The node takes TLS only, and its address is http.
     void wantsTls();

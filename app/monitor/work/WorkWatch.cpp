@@ -48,8 +48,11 @@ WorkWatch::WorkWatch(ClusterMonitor& cluster, QObject* parent)
                            {"running", &work::QueueLoad::running},
                            {"dead", &work::QueueLoad::dead}})
 {
-    withoutLeader_.callOnTimeout(this, &WorkWatch::ask);
-    withoutLeader_.start(std::chrono::seconds(2));
+    // Without a leader the nodes still know what is wrong with them.
+    connect(&cluster_, &ClusterMonitor::polled, this, [this] {
+        if (!leader_)
+            ask();
+    });
     connect(&cluster_, &ClusterMonitor::connectedAnew, this, &WorkWatch::forget);
     connect(&cluster_, &ClusterMonitor::restored, this, &WorkWatch::forget);
     connect(&cluster_, &ClusterMonitor::changed, this, &WorkWatch::followLeader);
@@ -96,8 +99,6 @@ void WorkWatch::followLeader()
         leader_ = cluster_.leader();
         if (leader_)
             connect(leader_, &NodeState::statusChanged, this, &WorkWatch::ask);
-        // The nodes still know what is wrong with them, and a damaged one has no status that could change.
-        leader_ ? withoutLeader_.stop() : withoutLeader_.start();
         poll_->hurry();
         ask();
         Q_EMIT counted();
@@ -107,8 +108,6 @@ void WorkWatch::followLeader()
 
 void WorkWatch::ask()
 {
-    if (!leader_ && !cluster_.autoRefresh())
-        return;
     // Without auto-refresh, a status comes only when the person has asked for it.
     if (!cluster_.autoRefresh())
         poll_->hurry();

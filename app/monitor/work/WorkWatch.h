@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The health of the work, kept current for the overview, the top bar and the notifications. It polls whenever
-// the leader's status comes, so it follows F5, auto-refresh and the slower pace of a hidden window.
+// the leader's status comes, or without a leader any node's, so it follows F5, auto-refresh and the slower
+// pace of a hidden window.
 #pragma once
 
 #include <memory>
 
 #include <QPointer>
-#include <QTimer>
 #include <QtQml/qqmlregistration.h>
 
 #include "app/monitor/cluster/ClusterMonitor.h"
@@ -62,7 +62,6 @@ private:
 
     ClusterMonitor& cluster_;
     QPointer<NodeState> leader_;
-    QTimer withoutLeader_;
     std::unique_ptr<work::Poll> poll_;
     work::Verdict verdict_;
     work::Sentence headline_;
