@@ -280,6 +280,27 @@ private Q_SLOTS:
             cluster.refresh();
         QTRY_COMPARE_WITH_TIMEOUT(watch.concerns()->count(), 0, test::patienceMs);
     }
+
+    void aNodeThatMayTakeTlsOnlyGetsNoToken()
+    {
+        int rounds = 0;
+        test::FakeNode plainNode([&](const test::FakeRequest& request) {
+            rounds += request.target.startsWith("/concerns") ? 1 : 0;
+            return test::answer(503, "{}");
+        });
+        test::FakeNode mute([](const test::FakeRequest&) {
+            return test::FakeReply{{}, test::FakeReply::Then::Close};
+        });
+        Requests requests;
+        ClusterMonitor cluster(requests);
+        const WorkWatch watch(cluster);
+        cluster.connectWith({.token = "secret"}, {mute.url(), plainNode.url()});
+        QTRY_VERIFY_WITH_TIMEOUT(rounds >= 2, test::patienceMs);
+        QVERIFY(plainNode.requests.last().authorization.endsWith("secret"));
+        QVERIFY(!mute.requests.isEmpty());
+        for (const test::FakeRequest& request : std::as_const(mute.requests))
+            QVERIFY2(request.authorization.isEmpty(), request.target.constData());
+    }
 };
 
 } // namespace dsmsg::monitor::work

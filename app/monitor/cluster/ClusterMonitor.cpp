@@ -105,6 +105,16 @@ void ClusterMonitor::refresh()
         client->refresh();
 }
 
+QList<QUrl> ClusterMonitor::askableNodes() const
+{
+    QList<QUrl> urls;
+    for (const auto& client : clients_) {
+        if (!client->needsProbe())
+            urls.append(client->state().url());
+    }
+    return urls;
+}
+
 void ClusterMonitor::select(NodeState* node)
 {
     if (node == selected_)

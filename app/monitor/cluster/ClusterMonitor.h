@@ -131,6 +131,8 @@ public:
     Q_INVOKABLE QString connectToText(const QString& nodes);
     Q_INVOKABLE void disconnectFromCluster();
     Q_INVOKABLE void refresh(); ///< asks every node for its status now
+    /// The nodes that may get the token: it is not sent in the clear to one that may take TLS only.
+    QList<QUrl> askableNodes() const;
     /// The language is another one: whatever has words says them anew.
     void retranslate();
 

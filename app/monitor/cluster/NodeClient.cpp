@@ -88,9 +88,9 @@ void NodeClient::refresh()
         return;
     }
     asking_ = true;
-    const client::Access& access = requests_.access();
-    if (!takesHttp_ && !access.token.isEmpty() && !isSecure(access.secured(state_.url())))
+    if (needsProbe())
         return probe();
+    const client::Access& access = requests_.access();
     client::HttpRequest request;
     request.url = client::Route("showStatus").at(state_.url());
     request.timeout = statusTimeout;
@@ -102,6 +102,12 @@ void NodeClient::refresh()
         if (std::exchange(askAgain_, false))
             refresh();
     });
+}
+
+bool NodeClient::needsProbe() const
+{
+    const client::Access& access = requests_.access();
+    return !takesHttp_ && !access.token.isEmpty() && !isSecure(access.secured(state_.url()));
 }
 
 /// The token is not sent in the clear to a node that takes TLS only, so the first request goes without it.

@@ -111,10 +111,7 @@ void WorkWatch::ask()
     // Without auto-refresh, a status comes only when the person has asked for it.
     if (!cluster_.autoRefresh())
         poll_->hurry();
-    QList<QUrl> nodes;
-    for (const NodeState* node : cluster_.nodes()->nodes())
-        nodes.append(node->url());
-    poll_->ask(leader_ ? leader_->url() : QUrl(), nodes);
+    poll_->ask(leader_ ? leader_->url() : QUrl(), cluster_.askableNodes());
     judge();
 }
 
