@@ -5,6 +5,8 @@
 
 #include <algorithm>
 
+#include <QLoggingCategory>
+
 Q_DECLARE_LOGGING_CATEGORY(lcRaft)
 
 namespace dsmsg::node {
