@@ -1,12 +1,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The guards of tests/budget fail when they should, in a small project."""
 
+import contextlib
+import importlib.util
+import io
 import re
 import subprocess
 import sys
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 CHECK = Path(__file__).resolve().parents[1] / "budget/check.py"
 PROJECT = """cmake_minimum_required(VERSION 3.25)
@@ -51,3 +55,20 @@ class TestBudget(unittest.TestCase):
         self.assertIn("is not built", self.check(1))
         self.budget.write_text("[first_message]\nmisspelt = 1\n")
         self.assertIn("nothing was counted", self.check_with(1, SOURCE))
+
+
+class TestSlowRuns(unittest.TestCase):
+    def verdict(self, guard, *runs):
+        """Whether a budget of 10 holds, and how many of the runs were needed."""
+        spec = importlib.util.spec_from_file_location("check", CHECK)
+        check = importlib.util.module_from_spec(spec)
+        spec.loader.exec_module(check)
+        check.counts_of = mock.Mock(side_effect=[{"job": job, "lone": lone} for job, lone in runs])
+        with contextlib.redirect_stdout(io.StringIO()):
+            return check.holds(guard, {"job": 10, "lone": 10}, Path()), check.counts_of.call_count
+
+    def test_only_what_is_over_in_every_run_fails(self):
+        self.assertEqual(self.verdict("instructions", (10, 9)), (True, 1))
+        self.assertEqual(self.verdict("instructions", (11, 9), (9, 11)), (True, 2))
+        self.assertEqual(self.verdict("instructions", *[(11, 9)] * 9), (False, 4))
+        self.assertEqual(self.verdict("bytes_written", (11, 9), (9, 9)), (False, 1))
