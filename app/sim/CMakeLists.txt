@@ -23,6 +23,7 @@ dsmsg_sim_part(dsmsg_sim
   SOURCES world/Administrator.cpp world/Administrator.h world/Client.cpp world/Client.h world/Consumer.cpp world/Consumer.h
           world/Coverage.cpp world/Coverage.h world/Describe.cpp world/Describe.h world/Devices.cpp world/Devices.h world/EdgeTimes.cpp
           world/EdgeTimes.h world/EventQueue.cpp world/EventQueue.h world/FaultPlan.cpp world/FaultPlan.h world/Faults.cpp
+          world/FaultsOfClocks.cpp world/FaultsOfLinks.cpp
           world/FaultsOfData.cpp world/Judge.cpp world/Judge.h world/Lab.h world/PeerLinks.cpp world/PeerLinks.h world/QueueCaller.cpp
           world/QueueCaller.h world/QueueManager.cpp world/QueueManager.h world/QueueSights.cpp world/QueueSights.h
           world/ReadingClient.cpp world/ReadingClient.h world/RetentionClient.cpp world/RetentionClient.h world/SetBack.cpp
