@@ -5,6 +5,9 @@
 #include <array>
 #include <charconv>
 
+#include <QDateTime>
+#include <QLocale>
+
 #include "core/base/JsonWriter.h"
 
 namespace dsmsg::http {
@@ -100,6 +103,13 @@ Response eventSourceWaits(const Response& refusal)
         response.body += "id: " + refusal.resumeFrom + "\n";
     response.body += "\n";
     return response;
+}
+
+std::string httpDate(UnixTime time)
+{
+    const auto seconds = std::chrono::floor<std::chrono::seconds>(time).time_since_epoch().count();
+    const QDateTime utc = QDateTime::fromSecsSinceEpoch(seconds).toUTC();
+    return QLocale::c().toString(utc, QStringLiteral("ddd, dd MMM yyyy HH:mm:ss 'GMT'")).toStdString();
 }
 
 void appendResponse(std::string& out, const Response& response, const Framing& framing,

@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/Clock.h"
 #include "core/http/OriginPolicy.h"
 #include "core/http/Refusal.h"
 #include "core/http/ResponseStream.h"
@@ -66,6 +67,9 @@ struct Framing
     bool secure = false;    ///< by TLS
     bool bodyApart = false; ///< the caller writes the body after the head
 };
+
+/// RFC 9110 section 5.6.7.
+std::string httpDate(UnixTime time);
 
 /// Appends the whole answer. `date` is the value of the Date header.
 void appendResponse(std::string& out, const Response& response, const Framing& framing,

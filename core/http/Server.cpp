@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/http/Server.h"
 
-#include <QDateTime>
-#include <QLocale>
 #include <QTcpSocket>
 #include <algorithm>
 
@@ -22,14 +20,6 @@ std::chrono::milliseconds sweepInterval(const HttpLimits& limits)
         std::min({limits.headerTimeMax, limits.bodyTimeMax, limits.idleTimeMax, limits.lingerTimeMax});
     return std::clamp<std::chrono::milliseconds>(shortest / 4, std::chrono::milliseconds(10),
                                                  std::chrono::seconds(1));
-}
-
-/// RFC 9110 section 5.6.7.
-std::string httpDate(UnixTime time)
-{
-    const auto seconds = std::chrono::floor<std::chrono::seconds>(time).time_since_epoch().count();
-    const QDateTime utc = QDateTime::fromSecsSinceEpoch(seconds).toUTC();
-    return QLocale::c().toString(utc, QStringLiteral("ddd, dd MMM yyyy HH:mm:ss 'GMT'")).toStdString();
 }
 
 constexpr std::string_view mqttPath = "/mqtt";

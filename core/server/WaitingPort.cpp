@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/server/WaitingPort.h"
 
-#include <QDateTime>
 #include <QTcpSocket>
 #include <QTimer>
 #include <QWebSocket>
@@ -85,12 +84,10 @@ void WaitingPort::takeClient(QTcpSocket* socket)
         if (std::exchange(isAnswered, true))
             return;
         const bool reads = words.first() == "GET" || words.first() == "HEAD";
-        const QString date =
-            QLocale::c().toString(QDateTime::currentDateTimeUtc(), u"ddd, dd MMM yyyy HH:mm:ss 'GMT'");
         std::string bytes;
         http::appendResponse(bytes, answerTo(reads ? words.value(1).split('?').first() : QByteArray()),
                              {.head = words.first() == "HEAD", .keepAlive = false, .origin = {}},
-                             http::OriginPolicy({}, {}), date.toStdString());
+                             http::OriginPolicy({}, {}), http::httpDate(SystemClock().wall()));
         socket->write(bytes.data(), static_cast<qint64>(bytes.size()));
     };
     connect(socket, &QTcpSocket::readyRead, this, std::move(read));
