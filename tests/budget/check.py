@@ -12,7 +12,7 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 TARGETS = {"first_message": ["dsmsg-node", "dsmsg"], "everything": ["all"]}
-# A node also works by the clock, so a slow minute of the machine adds instructions. None takes any.
+# Timers add instructions to a slow run, and nothing lowers a count, so the least one is the truest.
 RUNS_MAX = {"instructions": 4}
 sys.path += [str(HERE.parent / folder) for folder in ("support/python", "teams")]
 
