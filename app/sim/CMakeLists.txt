@@ -10,7 +10,7 @@ endfunction()
 
 # The state of a node in memory, without SQLite.
 dsmsg_sim_part(dsmsg_memory_store
-  SOURCES memory/MemoryReader.cpp memory/MemoryRemnants.cpp memory/MemoryStore.cpp memory/MemoryStore.h
+  SOURCES memory/MemoryReader.cpp memory/MemoryTombstones.cpp memory/MemoryStore.cpp memory/MemoryStore.h
   DEPENDS dsmsg_base dsmsg_messaging)
 
 # A machine's disk in memory, below core/storage.

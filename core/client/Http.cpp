@@ -250,16 +250,16 @@ void Http::watch(QNetworkReply* reply, const std::shared_ptr<Progress>& progress
     QTimer::singleShot(after, reply, [this, reply, progress, request, after] {
         if (!reply->isRunning())
             return;
-        auto* const patience = new QTimer(reply);
-        patience->setSingleShot(true);
-        connect(patience, &QTimer::timeout, reply, [reply, progress] { progress->giveUpAsSilent(*reply); });
-        patience->start(request.aliveWithin);
-        awaitLife(reply, progress, request, after, patience);
+        auto* const deadline = new QTimer(reply);
+        deadline->setSingleShot(true);
+        connect(deadline, &QTimer::timeout, reply, [reply, progress] { progress->giveUpAsSilent(*reply); });
+        deadline->start(request.aliveWithin);
+        awaitLife(reply, progress, request, after, deadline);
     });
 }
 
 void Http::awaitLife(QNetworkReply* reply, const std::shared_ptr<Progress>& progress,
-                     const HttpRequest& request, Milliseconds after, QTimer* patience)
+                     const HttpRequest& request, Milliseconds after, QTimer* deadline)
 {
     if (!looks_) {
         looks_ = std::make_unique<QNetworkAccessManager>();
@@ -271,16 +271,16 @@ void Http::awaitLife(QNetworkReply* reply, const std::shared_ptr<Progress>& prog
     url.setPath(QStringLiteral("/livez"));
     url.setQuery(QString());
     QNetworkReply* const look = sharedLook(*looks_, requestTo(url, hosts_, access_), request.aliveWithin);
-    connect(look, &QNetworkReply::finished, patience, [=, this] {
+    connect(look, &QNetworkReply::finished, deadline, [=, this] {
         if (!reply->isRunning())
             return;
         if (look->attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt() > 0) {
-            patience->stop();
-            patience->deleteLater();
+            deadline->stop();
+            deadline->deleteLater();
             watch(reply, progress, request, 2 * after);
         } else if (look->error() == QNetworkReply::OperationCanceledError) { // only the probe timed out
-            QTimer::singleShot(0, patience,
-                               [=, this] { awaitLife(reply, progress, request, after, patience); });
+            QTimer::singleShot(0, deadline,
+                               [=, this] { awaitLife(reply, progress, request, after, deadline); });
         } else {
             progress->giveUpAsSilent(*reply);
         }

@@ -95,7 +95,7 @@ private:
     void watch(QNetworkReply* reply, const std::shared_ptr<Progress>& progress, const HttpRequest& request,
                Milliseconds after);
     void awaitLife(QNetworkReply* reply, const std::shared_ptr<Progress>& progress,
-                   const HttpRequest& request, Milliseconds after, QTimer* patience);
+                   const HttpRequest& request, Milliseconds after, QTimer* deadline);
     bool hasNewerToken(const QNetworkReply& refused);
 
     Access access_;

@@ -208,18 +208,18 @@ Result<InboxLagSummary> Client::ownLags(std::size_t limit) const
     return summary;
 }
 
-void Client::awaitMessage(std::vector<FeedWish> wishes, Milliseconds patience,
+void Client::awaitMessage(std::vector<FeedWish> feeds, Milliseconds timeout,
                           Then<LongPolls::Wakeup> then) const
 {
     if (auto failure = check(operations::read, {}))
         return then(std::move(*failure));
-    for (FeedWish& wish : wishes) {
+    for (FeedWish& wish : feeds) {
         if (auto failure = limit(wish))
             return then(std::move(*failure));
     }
     if (!hold(Resource::Subscriptions, then) || !hold(Resource::LongPolls, then))
         return;
-    for (std::size_t wish = 1; wish < wishes.size(); ++wish) {
+    for (std::size_t feed = 1; feed < feeds.size(); ++feed) {
         if (!hold(Resource::FurtherFeeds, then))
             return;
     }
@@ -230,7 +230,7 @@ void Client::awaitMessage(std::vector<FeedWish> wishes, Milliseconds patience,
             return (*waiting)(std::move(*failure));
         (*waiting)(wakeup);
     };
-    if (!front_.polls_.wait(connection_.id, std::move(wishes), patience, wake))
+    if (!front_.polls_.wait(connection_.id, std::move(feeds), timeout, wake))
         (*waiting)(
             Failure{Code::Unavailable, "too many requests wait on this node; retry later, or elsewhere"});
 }

@@ -166,9 +166,8 @@ public:
     InboxLags& lags() const;
     /// As InboxLags::summary(), with only the inboxes that the client may consume.
     Result<InboxLagSummary> ownLags(std::size_t limit) const;
-    /// Calls `then` when a message matches one of the subscriptions in `wishes`, or at the timeout.
-    void awaitMessage(std::vector<FeedWish> wishes, Milliseconds patience,
-                      Then<LongPolls::Wakeup> then) const;
+    /// Calls `then` when a message matches one of the subscriptions in `feeds`, or at the timeout.
+    void awaitMessage(std::vector<FeedWish> feeds, Milliseconds timeout, Then<LongPolls::Wakeup> then) const;
     /// `sink` must live as long as the subscription, and is not called within this call.
     Outcome<std::shared_ptr<Subscription>> subscribe(FeedWish wish, FeedSink& sink) const;
     /// False once its token has changed or ended.

@@ -29,7 +29,7 @@ std::string joinBatch(std::span<const std::string_view> messages, UnixTime water
 struct CommandRules
 {
     bool isSummed = true;
-    bool marksRemnants = true;
+    bool marksTombstones = true;
     bool pagesJobs = true;
     bool indexesTopics = true;
     /// A token needs the right and the allowance for the queue of a shared subscription.

@@ -7,7 +7,7 @@ namespace dsmsg::messaging {
 
 namespace {
 
-constexpr std::size_t remnantBytesPerCall = 4U << 20;
+constexpr std::size_t tombstoneBytesPerCall = 4U << 20;
 constexpr std::uint64_t agendaStretch = 4096;
 /// An id is forgotten late by up to its delay divided by this, so that the agenda stays short.
 constexpr int agendaTimesPerDelay = 64;
@@ -25,7 +25,7 @@ std::optional<Duration> ForgettingScan::Delays::of(std::optional<std::uint32_t> 
     return own != recipients.end() ? own->second : cluster;
 }
 
-/// Where several rules could apply to a remnant, the longest delay counts.
+/// Where several rules could apply to a tombstone, the longest delay counts.
 ForgettingScan::Delays ForgettingScan::delaysOf(std::span<const RetentionRule> rules)
 {
     Delays delays;
@@ -52,30 +52,31 @@ void ForgettingScan::restart(Delays delays)
     const AppliedState state = store_.applied();
     delays_ = std::move(delays);
     agenda_.clear();
-    unread_ = {Seq(1), state.remnants() == 0 ? 0 : state.lastSeq.value};
+    unread_ = {Seq(1), state.tombstones() == 0 ? 0 : state.lastSeq.value};
 }
 
-std::optional<UnixTime> ForgettingScan::dueOf(const Remnant& remnant, UnixTime since) const
+std::optional<UnixTime> ForgettingScan::dueOf(const Tombstone& tombstone, UnixTime since) const
 {
-    const auto after = delays_ ? delays_->of(remnant.recipient) : std::nullopt;
+    const auto after = delays_ ? delays_->of(tombstone.recipient) : std::nullopt;
     if (!after)
-        return remnant.idNeededUntil;
-    return std::min(remnant.removedAt.value_or(since) + *after,
-                    remnant.idNeededUntil.value_or(UnixTime::max()));
+        return tombstone.idNeededUntil;
+    return std::min(tombstone.removedAt.value_or(since) + *after,
+                    tombstone.idNeededUntil.value_or(UnixTime::max()));
 }
 
-void ForgettingScan::note(const Remnant& remnant, UnixTime since)
+void ForgettingScan::note(const Tombstone& tombstone, UnixTime since)
 {
-    const auto due = dueOf(remnant, since);
+    const auto due = dueOf(tombstone, since);
     if (!due)
         return;
     const Duration grain =
-        std::max((*due - remnant.removedAt.value_or(since)) / agendaTimesPerDelay, agendaGrainLeast);
+        std::max((*due - tombstone.removedAt.value_or(since)) / agendaTimesPerDelay, agendaGrainLeast);
     const UnixTime time = *due <= now_ ? now_ : UnixTime((due->time_since_epoch() / grain + 1) * grain);
-    SeqRange& range = agenda_.try_emplace({time, remnant.seq.value / agendaStretch}, SeqRange{remnant.seq, 1})
-                          .first->second;
-    const Seq first = std::min(range.first, remnant.seq);
-    range = {first, std::max(range.end(), remnant.seq.next()) - first};
+    SeqRange& range =
+        agenda_.try_emplace({time, tombstone.seq.value / agendaStretch}, SeqRange{tombstone.seq, 1})
+            .first->second;
+    const Seq first = std::min(range.first, tombstone.seq);
+    range = {first, std::max(range.end(), tombstone.seq.next()) - first};
 }
 
 void ForgettingScan::removed(std::span<const RemovedMessage> messages, UnixTime at)
@@ -97,15 +98,15 @@ Result<void> ForgettingScan::visitDue(std::vector<Seq>& seqs, std::size_t& bytes
     for (auto place = agenda_.begin();
          place != agenda_.end() && place->first.first <= now_ && bytesLeft > 0;) {
         SeqRange& range = place->second;
-        const auto page = store_.remnants(range, bytesLeft);
+        const auto page = store_.tombstones(range, bytesLeft);
         if (!page)
             return page.error();
         bytesLeft -= std::min(bytesLeft, page->bytes + agendaStretch);
         Seq first = page->end;
-        for (const Remnant& remnant : page->remnants) {
-            if (dueOf(remnant, since).value_or(UnixTime::max()) <= now_) {
-                first = std::min(first, remnant.seq);
-                seqs.push_back(remnant.seq);
+        for (const Tombstone& tombstone : page->tombstones) {
+            if (dueOf(tombstone, since).value_or(UnixTime::max()) <= now_) {
+                first = std::min(first, tombstone.seq);
+                seqs.push_back(tombstone.seq);
             }
         }
         range = {first, range.end() - first};
@@ -129,16 +130,16 @@ Result<ForgettingScan::Found> ForgettingScan::find(UnixTime now)
     now_ = now;
 
     std::vector<Seq> seqs;
-    std::size_t bytesLeft = remnantBytesPerCall;
+    std::size_t bytesLeft = tombstoneBytesPerCall;
     if (auto visited = visitDue(seqs, bytesLeft); !visited)
         return visited.error();
     const bool more = bytesLeft == 0 || unread_.count > 0;
     if (bytesLeft > 0 && unread_.count > 0) {
-        const auto page = store_.remnants(unread_, bytesLeft);
+        const auto page = store_.tombstones(unread_, bytesLeft);
         if (!page)
             return page.error();
-        for (const Remnant& remnant : page->remnants)
-            note(remnant, state.since);
+        for (const Tombstone& tombstone : page->tombstones)
+            note(tombstone, state.since);
         unread_ = {page->end, unread_.end() - page->end};
     }
     return Found{rangesOf(std::move(seqs)), more};

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Runs on the leader, and finds the remnants whose ids are due to be forgotten. The leader then puts a
+// Runs on the leader, and finds the tombstones whose ids are due to be forgotten. The leader then puts a
 // Forgetting into the log.
 //
-// Remnants do not come due in seq order, and most may never. So the scan keeps an agenda: which seqs to read
-// at what time. One pass over the state fills it whenever the rules change, and each removal adds to it. The
-// agenda is only a hint: the remnant and the rules decide. Every call does a bounded amount of reading.
+// Tombstones do not come due in seq order, and most may never. So the scan keeps an agenda: which seqs to
+// read at what time. One pass over the state fills it whenever the rules change, and each removal adds to it.
+// The agenda is only a hint: the tombstone and the rules decide. Every call does a bounded amount of reading.
 #pragma once
 
 #include <map>
@@ -40,7 +40,7 @@ private:
     {
         std::optional<Duration> cluster;
         std::map<std::uint32_t, Duration> recipients; ///< by recipientMark()
-        std::optional<Duration> unmarked;             ///< for a remnant that may be any recipient's
+        std::optional<Duration> unmarked;             ///< for a tombstone that may be any recipient's
 
         std::optional<Duration> of(std::optional<std::uint32_t> recipient) const;
 
@@ -50,13 +50,13 @@ private:
     static Delays delaysOf(std::span<const RetentionRule> rules);
     void restart(Delays delays);
     /// None: never.
-    std::optional<UnixTime> dueOf(const Remnant& remnant, UnixTime since) const;
-    void note(const Remnant& remnant, UnixTime since);
+    std::optional<UnixTime> dueOf(const Tombstone& tombstone, UnixTime since) const;
+    void note(const Tombstone& tombstone, UnixTime since);
     Result<void> visitDue(std::vector<Seq>& seqs, std::size_t& bytesLeft);
 
     Store& store_;
     std::optional<Delays> delays_; ///< none: there is no agenda
-    /// From a time and a block of seqs to the range in which remnants are due by that time.
+    /// From a time and a block of seqs to the range in which tombstones are due by that time.
     std::map<std::pair<UnixTime, std::uint64_t>, SeqRange> agenda_;
     SeqRange unread_; ///< the seqs that the pass has not read yet
     UnixTime now_{};  ///< of the last find()

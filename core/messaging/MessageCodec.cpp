@@ -21,9 +21,9 @@ constexpr std::size_t commonFields = 10; ///< after the map of properties
 constexpr std::size_t messageFields = 11;
 constexpr std::size_t keyedFields = 13; ///< of a message with a key or a time
 constexpr std::size_t remnantFields = 7;
-constexpr std::size_t markedFields = 8; ///< of a remnant with Marks, which share one number
+constexpr std::size_t markedFields = 8; ///< of a tombstone with Marks, which share one number
 constexpr std::size_t stampedFields = 9;
-constexpr std::size_t briefFields = 10; ///< of a stamped remnant with a brief id
+constexpr std::size_t briefFields = 10; ///< of a stamped tombstone with a brief id
 constexpr int markBits = 32;
 constexpr std::int64_t unknownWidth = -1;
 constexpr std::int64_t noTtl = 0;
@@ -73,7 +73,8 @@ void readRemnant(CborReader& reader, MessageView& message, std::uint64_t fields)
     if (fields < markedFields)
         return;
     const std::uint64_t marks = reader.unsignedInteger();
-    message.remnantMarks = {static_cast<std::uint32_t>(marks >> markBits), static_cast<std::uint32_t>(marks)};
+    message.tombstoneMarks = {static_cast<std::uint32_t>(marks >> markBits),
+                              static_cast<std::uint32_t>(marks)};
     if (fields >= stampedFields)
         message.removedAt = UnixTime(readDuration(reader, timeMax));
     message.briefId = fields == briefFields && reader.boolean();
@@ -180,24 +181,24 @@ Result<MessageView> decodeMessage(std::string_view encoded)
     return message;
 }
 
-bool isRemnant(std::string_view encoded)
+bool isTombstone(std::string_view encoded)
 {
     CborReader reader(encoded);
     const std::uint64_t fields = beginsWithMap(encoded) ? 0 : reader.array();
     return fields >= remnantFields && fields <= briefFields;
 }
 
-std::string encodeRemnant(const MessageView& message, RemnantForm form, std::optional<UnixTime> removedAt)
+std::string encodeRemnant(const MessageView& message, TombstoneForm form, std::optional<UnixTime> removedAt)
 {
     const IdHash id = message.id();
     CborWriter writer(64);
-    const std::size_t unstamped = form == RemnantForm::Marked ? markedFields : remnantFields;
+    const std::size_t unstamped = form == TombstoneForm::Marked ? markedFields : remnantFields;
     const std::size_t stamped = message.briefId ? briefFields : stampedFields;
     writer.array(removedAt ? stamped : unstamped);
     writer.bytes(id.view());
     writeTimes(writer, message);
     writer.boolean(message.correction.verified);
-    if (form == RemnantForm::Marked || removedAt) {
+    if (form == TombstoneForm::Marked || removedAt) {
         const Marks marks = marksOf(message);
         writer.unsignedInteger(std::uint64_t{marks.recipient} << markBits | marks.content);
     }

@@ -4,10 +4,11 @@
 // then an array of the fields that every message has. A message without a tagged property is written as
 // earlier versions wrote it, as one array with fixed places.
 //
-// A removed message leaves a remnant in its place: the hash of its id, by which a repeat is known,
+// A removed message leaves a tombstone in its place: the hash of its id, by which a repeat is known,
 // and its times, from which the receiver of a snapshot works out the order of delivery as if it were there.
-// A marked remnant also has two checksums, by which another message under the same id is recognised.
-// A stamped one has the time of the removal besides, from which its id is forgotten.
+// A marked tombstone also has two checksums, by which another message under the same id is recognised.
+// A stamped one also has the time of the removal, which starts the delay until its id is forgotten.
+// "Remnant", as in `remnantOf` and the table `marked_remnants`, means a tombstone.
 #pragma once
 
 #include <string>
@@ -32,8 +33,8 @@ struct MessageView : PropertiesView
     UnixTime receiveTs{};
     Correction correction;
     std::optional<IdHash> remnantOf; ///< set: the message was removed; its strings are empty
-    std::optional<Marks> remnantMarks;
-    std::optional<UnixTime> removedAt; ///< of a stamped remnant
+    std::optional<Marks> tombstoneMarks;
+    std::optional<UnixTime> removedAt; ///< of a stamped tombstone
 
     IdHash id() const { return remnantOf ? *remnantOf : hashMessageId(msgId, idSpace); }
     /// When its ttl ends.
@@ -51,15 +52,15 @@ void encodeMessage(CborWriter& writer, const Message& message);
 
 Result<MessageView> decodeMessage(std::string_view encoded);
 /// Without decoding it.
-bool isRemnant(std::string_view encoded);
+bool isTombstone(std::string_view encoded);
 
-enum class RemnantForm : std::uint8_t
+enum class TombstoneForm : std::uint8_t
 {
     Plain, ///< which every version reads
     Marked
 };
 /// What is left of a message when it is removed, encoded like one. With `removedAt` it is marked, too.
-std::string encodeRemnant(const MessageView& message, RemnantForm form,
+std::string encodeRemnant(const MessageView& message, TombstoneForm form,
                           std::optional<UnixTime> removedAt = {});
 
 } // namespace dsmsg::messaging

@@ -94,7 +94,7 @@ struct RetentionRule
     static const Table table;
 };
 
-/// Removes the content of messages. Their seqs, ids and times stay known (the remnants of MessageCodec.h).
+/// Removes the content of messages. Their seqs, ids and times stay known (the tombstones of MessageCodec.h).
 /// Only of delivered messages; at most removalsMax of them.
 struct Removal
 {
@@ -102,7 +102,7 @@ struct Removal
     bool operator==(const Removal&) const = default;
 };
 
-/// Deletes the remnants among these messages, at most forgettingsMax. Their ids count as new from then on.
+/// Deletes the tombstones among these messages, at most forgettingsMax. Their ids count as new from then on.
 struct Forgetting
 {
     std::vector<SeqRange> ranges; ///< ascending, not overlapping

@@ -2,12 +2,12 @@
 //
 // A chunk is [version, CRC of the body, body]; the body [after, [segment ...], finished or null, [recipient,
 // seq, ...] of the cursors, [rule ...], [first, count ...] of what was removed lately, and in version 4
-// [token ...], and in version 5 [key, value, ...] of the parts, and in version 7 whether remnants are marked,
-// the two bookmarks and [first, end, entries, ...] of the leaves; a segment [firstSeq,
-// count, term, index, [skipped ...], command]; finished [index, term, lastSeq, hash, newestReceive,
-// watermark, last delivery, highest delivered, late, reordered, orderHash, first kept, messages kept, bytes
-// kept]. Version 9 goes on with the three numbers of ForgettingState, of which the last is 0 unless it
-// is finished, the delivery seq before its runs, [first, count, late, ...] of the runs, and [first, count
+// [token ...], and in version 5 [key, value, ...] of the parts, and in version 7 whether tombstones are
+// marked, the two bookmarks and [first, end, entries, ...] of the leaves; a segment [firstSeq, count, term,
+// index, [skipped ...], command]; finished [index, term, lastSeq, hash, newestReceive, watermark, last
+// delivery, highest delivered, late, reordered, orderHash, first kept, messages kept, bytes kept]. Version 9
+// goes on with the three numbers of ForgettingState, of which the last is 0 unless it is finished, the
+// delivery seq before its runs, [first, count, late, ...] of the runs, and [first, count
 // ...] of what was forgotten lately.
 #include "core/messaging/Snapshot.h"
 
@@ -169,7 +169,7 @@ std::vector<StatePart> readParts(CborReader& reader)
 
 void writeLeaves(CborWriter& writer, const StateChunk& chunk)
 {
-    writer.boolean(chunk.remnants == RemnantForm::Marked);
+    writer.boolean(chunk.tombstones == TombstoneForm::Marked);
     writer.unsignedInteger(chunk.fromBookmark);
     writer.unsignedInteger(chunk.toBookmark);
     writer.array(3 * chunk.leaves.size());
@@ -182,7 +182,7 @@ void writeLeaves(CborWriter& writer, const StateChunk& chunk)
 
 void readLeaves(CborReader& reader, StateChunk& chunk)
 {
-    chunk.remnants = reader.boolean() ? RemnantForm::Marked : RemnantForm::Plain;
+    chunk.tombstones = reader.boolean() ? TombstoneForm::Marked : TombstoneForm::Plain;
     chunk.fromBookmark = reader.unsignedInteger();
     chunk.toBookmark = reader.unsignedInteger();
     for (std::uint64_t n = reader.array(); n > 2 && reader.ok(); n -= 3) {
@@ -389,7 +389,7 @@ Result<StateChunk> decodeChunk(std::string_view encoded)
     if (version >= partChunkVersion)
         chunk.parts = readParts(reader);
     if (version == markedChunkVersion)
-        chunk.remnants = RemnantForm::Marked;
+        chunk.tombstones = TombstoneForm::Marked;
     if (version >= leafChunkVersion)
         readLeaves(reader, chunk);
     if (version >= forgettingChunkVersion)

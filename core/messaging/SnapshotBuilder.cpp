@@ -120,8 +120,8 @@ Result<void> SnapshotBuilder::addAll(const StateChunk& chunk, AppliedState& stat
 {
     if (auto indexed = chunk.withTopics ? store_.indexTopics() : Result<void>(); !indexed)
         return indexed;
-    if (chunk.remnants == RemnantForm::Marked) {
-        if (auto marked = store_.markRemnants(); !marked)
+    if (chunk.tombstones == TombstoneForm::Marked) {
+        if (auto marked = store_.markTombstones(); !marked)
             return marked;
     }
     for (const StateSegment& segment : chunk.segments) {
@@ -266,7 +266,7 @@ Result<void> SnapshotBuilder::removeKept(std::span<const SeqRange> ranges, Appli
 Result<void> SnapshotBuilder::catchUpRemovals(const StateChunk& chunk, AppliedState& state)
 {
     if (state.forgetting.hasBegun())
-        store_.stampRemnants(chunk.finished ? chunk.finished->forgetting.lastRemoval : chunk.lastRemoval);
+        store_.stampTombstones(chunk.finished ? chunk.finished->forgetting.lastRemoval : chunk.lastRemoval);
     const std::vector<SeqRange> beforeFirst{
         {Seq(1), chunk.finished ? chunk.finished->kept.first - Seq(1) : 0}};
     for (const std::vector<SeqRange>* ranges : {&beforeFirst, &chunk.removed, &chunk.forgotten}) {

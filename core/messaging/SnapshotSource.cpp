@@ -182,11 +182,11 @@ Result<bool> SnapshotSource::addRemovals(StateChunk& chunk, Place& place, std::s
     std::vector<SeqRange>& unchecked = place.unchecked;
     for (std::size_t left = timesOrMost(bytesMax, checkedBytesPerMessageByte);
          left > 0 && !unchecked.empty();) {
-        const auto page = store_.remnants(unchecked.front(), left);
+        const auto page = store_.tombstones(unchecked.front(), left);
         if (!page)
             return page.error();
-        for (const Remnant& remnant : page->remnants)
-            changes.removed.push_back({remnant.seq, 1});
+        for (const Tombstone& tombstone : page->tombstones)
+            changes.removed.push_back({tombstone.seq, 1});
         changes.forgotten.insert(changes.forgotten.end(), page->gaps.begin(), page->gaps.end());
         left -= std::min(left, page->bytes);
         unchecked.front() = {page->end, unchecked.front().end() - page->end};

@@ -14,16 +14,16 @@ void SnapshotTally::take(const StateSegment& segment)
         return forgotten_.add({segment.firstSeq, segment.count});
     }
     const auto messages = splitBatch(segment.command);
-    std::vector<SeqRange> remnants;
+    std::vector<SeqRange> tombstones;
     Seq seq = segment.firstSeq;
     for (std::uint32_t position = 0; messages && position < messages->size(); ++position) {
         if (std::ranges::binary_search(segment.skipped, position))
             continue;
         if (const auto message = decodeMessage((*messages)[position]); message && message->remnantOf)
-            appendRange(remnants, {seq, 1});
+            appendRange(tombstones, {seq, 1});
         ++seq;
     }
-    removed_.add(remnants);
+    removed_.add(tombstones);
 }
 
 bool SnapshotTally::take(const StateChunk& chunk)

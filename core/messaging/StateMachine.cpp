@@ -228,8 +228,8 @@ Result<void> StateMachine::beginCommand(const Batch& batch)
         !indexed)
         return indexed;
     const auto removes = [](const Order& order) { return std::holds_alternative<Removal>(order); };
-    return batch.rules.marksRemnants && std::ranges::any_of(batch.orders, removes) ? store_.markRemnants()
-                                                                                   : Result<void>();
+    return batch.rules.marksTombstones && std::ranges::any_of(batch.orders, removes) ? store_.markTombstones()
+                                                                                     : Result<void>();
 }
 
 Result<AppliedEntry> StateMachine::applyOne(const raft::EntryPtr& entry, AppliedState& state)
@@ -445,7 +445,7 @@ Result<OrderOutcome> StateMachine::carryOut(const Removal& order, AppliedState& 
         return OrderOutcome{false, {}};
     if (state.forgetting.hasBegun()) {
         state.forgetting.lastRemoval = out.stamp;
-        store_.stampRemnants(out.stamp);
+        store_.stampTombstones(out.stamp);
     }
     auto removed = store_.remove(order.ranges);
     if (!removed)

@@ -48,8 +48,8 @@ struct KeptMessages
 /// refuse any other state.
 struct ForgettingState
 {
-    UnixTime since{};            ///< of that order; remnants without a stamp are older
-    UnixTime lastRemoval{};      ///< the stamp of the newest remnants
+    UnixTime since{};            ///< of that order; tombstones without a stamp are older
+    UnixTime lastRemoval{};      ///< the stamp of the newest tombstones
     std::uint64_t forgotten = 0; ///< messages
 
     bool hasBegun() const { return since != UnixTime(); }
@@ -71,7 +71,7 @@ struct AppliedState
     ForgettingState forgetting{};
 
     /// The number of removed messages whose ids are known.
-    std::uint64_t remnants() const { return lastSeq.value - kept.messages - forgetting.forgotten; }
+    std::uint64_t tombstones() const { return lastSeq.value - kept.messages - forgetting.forgotten; }
     bool operator==(const AppliedState&) const = default;
 };
 
@@ -103,7 +103,7 @@ struct BatchRecord
     std::uint32_t count = 0;            ///< of messages kept; at least 1
     std::vector<IdHash> ids;            ///< of the kept messages, in order
     std::vector<Expiry> expiries;       ///< of those with a ttl, in order
-    /// Sender and recipient of each kept message but the remnants, in order; views into the entry.
+    /// Sender and recipient of each kept message but the tombstones, in order; views into the entry.
     std::vector<std::string_view> senders;
     std::vector<std::string_view> recipients;
 
@@ -148,7 +148,7 @@ struct StateChunk
     std::vector<StatePart> parts{};       ///< same, by key
     /// Removed since earlier pieces were read. When finished, so is all before finished->kept.first.
     std::vector<SeqRange> removed;
-    RemnantForm remnants = RemnantForm::Plain; ///< of the store that it was read from
+    TombstoneForm tombstones = TombstoneForm::Plain; ///< of the store that it was read from
 
     std::vector<Leaf> leaves{};     ///< each replaces those in its range
     std::uint64_t fromBookmark = 0; ///< the position that it continues; 0: `after`
@@ -182,19 +182,19 @@ struct StateChunk
 };
 
 /// The facts that decide when the id of a removed message is forgotten.
-struct Remnant
+struct Tombstone
 {
     Seq seq;
     std::optional<std::uint32_t> recipient; ///< recipientMark()
     std::optional<UnixTime> removedAt;
     std::optional<UnixTime> idNeededUntil{}; ///< of a brief id
 
-    bool operator==(const Remnant&) const = default;
+    bool operator==(const Tombstone&) const = default;
 };
 
-struct RemnantPage
+struct TombstonePage
 {
-    std::vector<Remnant> remnants; ///< ascending
+    std::vector<Tombstone> tombstones; ///< ascending
     Seq end;                       ///< the first seq that was not looked at
     std::size_t bytes = 0;         ///< read for it
     std::vector<SeqRange> gaps{};  ///< the forgotten messages, ascending
@@ -225,21 +225,21 @@ public:
     virtual Result<std::vector<RemovedMessage>> remove(std::span<const SeqRange> ranges) = 0;
     /// The seq before which remove() of `ranges` rewrites about `bytesMax`. It lies after their first seq.
     virtual Result<Seq> reachOfRemoval(std::span<const SeqRange> ranges, std::size_t bytesMax) = 0;
-    /// From now on remove() leaves marked remnants.
-    virtual Result<void> markRemnants() = 0;
+    /// From now on remove() leaves marked tombstones.
+    virtual Result<void> markTombstones() = 0;
     /// From now on a filter need not read every batch.
     virtual Result<void> indexTopics() { return {}; }
     virtual bool indexesTopics() const { return false; }
     /// Whether indexTopics() would write something.
     virtual bool lacksTopicIndex() const { return false; }
-    /// Until the transaction ends, remove() leaves remnants with this time.
-    virtual void stampRemnants(UnixTime removedAt) = 0;
-    /// Deletes the remnants in `ranges`, and returns their seqs. Kept messages stay.
+    /// Until the transaction ends, remove() leaves tombstones with this time.
+    virtual void stampTombstones(UnixTime removedAt) = 0;
+    /// Deletes the tombstones in `ranges`, and returns their seqs. Kept messages stay.
     virtual Result<std::vector<SeqRange>> forget(std::span<const SeqRange> ranges) = 0;
     /// As addBatch(), for messages of a snapshot that are forgotten.
     virtual Result<void> addGap(SeqRange seqs) = 0;
-    /// The remnants in `range`, until about `bytesMax` are read. Outside a transaction only.
-    virtual Result<RemnantPage> remnants(SeqRange range, std::size_t bytesMax) = 0;
+    /// The tombstones in `range`, until about `bytesMax` are read. Outside a transaction only.
+    virtual Result<TombstonePage> tombstones(SeqRange range, std::size_t bytesMax) = 0;
     /// At most `runsMax` runs of the order of delivery after `after`. Outside a transaction only.
     virtual Result<std::vector<DeliveryRun>> deliveredAfter(DeliverySeq after, std::size_t runsMax) = 0;
     /// The first message from `from` on that is not removed; one past the last seq when there is none.

@@ -240,8 +240,8 @@ Result<RetentionStatus> ApplyWorker::retention()
     if (!rules)
         return rules.error();
     const messaging::AppliedState state = state_->machine().applied();
-    return RetentionStatus{std::move(*rules), state.kept, state.lastSeq,    removedMessages_,
-                           removedBytes_,     {},         state.remnants(), state.forgetting.forgotten};
+    return RetentionStatus{std::move(*rules), state.kept, state.lastSeq,      removedMessages_,
+                           removedBytes_,     {},         state.tombstones(), state.forgetting.forgotten};
 }
 
 void ApplyWorker::noteTime(const timesync::ProvenTime::Note& note)

@@ -20,7 +20,7 @@ constexpr minutes steadyFor{5};
 constexpr hours soonIfSteady{24};
 constexpr minutes soonAnyway{10};
 constexpr double noticeableBytes = 8 << 20;
-constexpr std::uint64_t bytesPerRemovedId = 90; ///< its remnant, and its entry in the index
+constexpr std::uint64_t bytesPerRemovedId = 90; ///< its tombstone, and its entry in the index
 
 std::string roundedSpan(Duration span)
 {
@@ -186,7 +186,7 @@ DiskOutlook DiskTrend::outlook(const messaging::AppliedState& state, const Keepi
 {
     DiskOutlook outlook;
     const std::uint64_t inState = last_.state - std::min(last_.state, last_.reusableInState);
-    outlook.removedIds = std::min(inState, state.remnants() * bytesPerRemovedId);
+    outlook.removedIds = std::min(inState, state.tombstones() * bytesPerRemovedId);
     outlook.messages = inState - outlook.removedIds;
     outlook.log = last_.log - std::min(last_.log, last_.reusableInLog);
     outlook.reusable = last_.reusableInLog + last_.reusableInState;

@@ -75,7 +75,8 @@ void Compaction::compactToState()
         markedAt_ = engine_.now();
         aged_ = std::exchange(marked_, state.index);
     }
-    const std::uint64_t stateBytes = state.kept.bytes + bytesPerId * (state.kept.messages + state.remnants());
+    const std::uint64_t stateBytes =
+        state.kept.bytes + bytesPerId * (state.kept.messages + state.tombstones());
     const auto target = gauge_.target({std::max(stateBytes, bytesLeast), settings_.logKept.messages});
     if (target && aged_ > gauge_.base())
         compactWhenDurable(std::min(*target, aged_));

@@ -26,7 +26,8 @@ dsmsg_layer(storage WITHOUT_MOC
           tables/AppliedRow.cpp tables/AppliedRow.h tables/BatchSegments.cpp tables/BatchSegments.h tables/BatchTable.cpp
           tables/BatchTable.h tables/CursorTable.cpp tables/CursorTable.h tables/DeliveryTable.cpp tables/DeliveryTable.h
           tables/ExpiryTable.cpp tables/ExpiryTable.h tables/ForgottenTable.cpp tables/ForgottenTable.h tables/LeafTable.cpp
-          tables/LeafTable.h tables/PartTable.cpp tables/PartTable.h tables/RemnantRows.cpp tables/RemnantRows.h
+          tables/LeafTable.h tables/PartTable.cpp tables/PartTable.h
+          tables/TombstoneRows.cpp tables/TombstoneRows.h
   COLD directory/DataDirectory.cpp directory/DataDirectory.h directory/DirectoryIdentity.cpp directory/DirectoryIdentity.h
        directory/Quarantine.cpp directory/Quarantine.h
        log/LogRecovery.cpp log/LogRecovery.h

@@ -42,7 +42,7 @@ file(GLOB dsmsg_pure_sources CONFIGURE_DEPENDS ${core}/base/*.cpp ${core}/raft/*
 list(FILTER dsmsg_pure_sources EXCLUDE REGEX "/HostAddresses.cpp$")
 add_library(dsmsg_fuzzed STATIC ${dsmsg_fuzz_sources} ${dsmsg_pure_sources}
   ${CMAKE_SOURCE_DIR}/app/sim/memory/MemoryStore.cpp
-  ${CMAKE_SOURCE_DIR}/app/sim/memory/MemoryRemnants.cpp
+  ${CMAKE_SOURCE_DIR}/app/sim/memory/MemoryTombstones.cpp
   ${core}/net/Frame.cpp ${core}/net/RaftCodec.cpp ${core}/net/TlsIdentity.cpp ${core}/net/Urls.cpp
   ${core}/net/ClientCertificates.cpp ${core}/net/PemFiles.cpp ${core}/net/RenewedCredentials.cpp ${core}/net/TlsCredentials.cpp
   ${core}/front/Drafts.cpp ${core}/front/access/Principal.cpp ${core}/node/Faults.cpp ${core}/replica/forwarding/PeerMessage.cpp ${core}/replica/Submission.cpp ${core}/timesync/Correction.cpp ${core}/timesync/Drift.cpp

@@ -143,7 +143,7 @@ private Q_SLOTS:
         QCOMPARE(std::get<SetBridge>(batch.orders.at(1)).bridge.value().holds,
                  std::vector<std::string>{"shop*"});
         QCOMPARE(encodeBatch({&message, 1}, {}, batch.orders, 13), stored);
-        // Remnants keep this hash for ever.
+        // Tombstones keep this hash for ever.
         QCOMPARE(toHex(decodeMessage(batch.messages.at(0))->id()),
                  std::string("c9cfc4ab596b223c516550d8dc6e4938"));
     }

@@ -292,12 +292,12 @@ private Q_SLOTS:
         QVERIFY(!SnapshotBuilder(copy).add(chunk).ok());
     }
 
-    void aRemnantInTheLogIsNotApplied()
+    void aTombstoneInTheLogIsNotApplied()
     {
         const Message message = messageOf("1");
         const std::string whole = encodeBatch({&message, 1});
         const std::string remnant =
-            encodeRemnant(*decodeMessage(splitBatch(whole)->front()), RemnantForm::Plain);
+            encodeRemnant(*decodeMessage(splitBatch(whole)->front()), TombstoneForm::Plain);
         const std::string_view view = remnant;
         MemoryStore store;
         const raft::EntryPtr entry = std::make_shared<const raft::Entry>(
@@ -306,7 +306,8 @@ private Q_SLOTS:
         QCOMPARE(StateMachine(store).apply({&entry, 1}).error().kind, Error::Kind::Invalid); // no damage
     }
 
-    /// A command of version 9 as it is in logs. From then on remnants are marked, also in a snapshot's copy.
+    /// A command of version 9 as it is in logs. From then on tombstones are marked, also in a snapshot's
+    /// copy.
     void aStoredRemovalLeavesMarks()
     {
         Subject node;

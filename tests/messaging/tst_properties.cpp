@@ -65,7 +65,7 @@ private Q_SLOTS:
         QVERIFY(*splitBatch(joinBatch(parts, {})) == parts);
     }
 
-    void aStoredBriefIdAndItsRemnantStayReadable()
+    void aStoredBriefIdAndItsTombstoneStayReadable()
     {
         const std::string command =
             QByteArray::fromHex("860f01008153a109f58a6269646173617141310506002002f48000").toStdString();
@@ -75,11 +75,12 @@ private Q_SLOTS:
         QCOMPARE(encodeBatch({&message, 1}, {}, {}, std::uint8_t(command[1])), command);
         QCOMPARE(only(joinBatch(*splitBatch(command), {})).toMessage(), message);
 
-        const std::string remnant =
+        const std::string tombstone =
             QByteArray::fromHex("8a50" + QByteArray(32, '0') + "0506002002f40107f5").toStdString();
-        QVERIFY(isRemnant(remnant));
-        QVERIFY(decodeMessage(remnant).value().idNeededUntil() == message.receiveTs + briefIdTime);
-        QVERIFY(decodeMessage(encodeRemnant(only(command), RemnantForm::Marked, UnixTime())).value().briefId);
+        QVERIFY(isTombstone(tombstone));
+        QVERIFY(decodeMessage(tombstone).value().idNeededUntil() == message.receiveTs + briefIdTime);
+        QVERIFY(
+            decodeMessage(encodeRemnant(only(command), TombstoneForm::Marked, UnixTime())).value().briefId);
     }
 
     /// The state counts by views, retention by messages. A difference would make the kept bytes drift.

@@ -94,8 +94,8 @@ public:
             return failure().error();
         return store_.remove(ranges);
     }
-    Result<void> markRemnants() override { return store_.markRemnants(); }
-    void stampRemnants(UnixTime removedAt) override { store_.stampRemnants(removedAt); }
+    Result<void> markTombstones() override { return store_.markTombstones(); }
+    void stampTombstones(UnixTime removedAt) override { store_.stampTombstones(removedAt); }
     Result<Seq> reachOfRemoval(std::span<const SeqRange> ranges, std::size_t bytesMax) override
     {
         return store_.reachOfRemoval(ranges, bytesMax);
@@ -105,9 +105,9 @@ public:
         return store_.forget(ranges);
     }
     Result<void> addGap(SeqRange seqs) override { return store_.addGap(seqs); }
-    Result<RemnantPage> remnants(SeqRange range, std::size_t bytesMax) override
+    Result<TombstonePage> tombstones(SeqRange range, std::size_t bytesMax) override
     {
-        return store_.remnants(range, bytesMax);
+        return store_.tombstones(range, bytesMax);
     }
     Result<std::vector<DeliveryRun>> deliveredAfter(DeliverySeq after, std::size_t runsMax) override
     {

@@ -394,7 +394,7 @@ MUTATIONS: list[tuple[str, str | list[str], str | list[str], str | list[str]]] =
     ("admission: a wiped node takes its tokens for current", "replica/TokenWatch.cpp", "    if (hasOwnState())\n", "    if (true)\n"),
     # Forgotten ids and dropped jobs
     ("forgetting: an id is forgotten before its time", "messaging/ForgettingScan.cpp",
-     "remnant.removedAt.value_or(since) + *after,", "remnant.removedAt.value_or(since),"),
+     "tombstone.removedAt.value_or(since) + *after,", "tombstone.removedAt.value_or(since),"),
     ("forgetting: a snapshot keeps ids that were forgotten meanwhile", "messaging/SnapshotBuilder.cpp",
      "store_.forget(chunk.forgotten);", "store_.forget({});"),
     ("forgetting: an asynchronous leader answers with a seq that is being forgotten", "replica/Admission.cpp",

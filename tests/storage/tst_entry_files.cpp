@@ -196,10 +196,12 @@ private Q_SLOTS:
         Stores stores;
         stores.form();
         stores.send(1);
-        QCOMPARE(stores.state->readChunk(Seq(), SIZE_MAX).value().remnants, messaging::RemnantForm::Plain);
+        QCOMPARE(stores.state->readChunk(Seq(), SIZE_MAX).value().tombstones,
+                 messaging::TombstoneForm::Plain);
         stores.remove(1, 1);
         stores.send(1);
-        QCOMPARE(stores.state->readChunk(Seq(), SIZE_MAX).value().remnants, messaging::RemnantForm::Marked);
+        QCOMPARE(stores.state->readChunk(Seq(), SIZE_MAX).value().tombstones,
+                 messaging::TombstoneForm::Marked);
     }
 
     void aFileStaysUntilNeitherNeedsIt_data()

@@ -166,7 +166,7 @@ void verifySample(StateFixture& fixture)
 {
     Store& store = fixture.store();
     QCOMPARE(store.rules().value().at(0).limits.forgetIdsAfter, Duration(std::chrono::hours(1)));
-    QCOMPARE(store.remnants({Seq(1), 3}, SIZE_MAX).value().remnants.at(0).removedAt, someStamp);
+    QCOMPARE(store.tombstones({Seq(1), 3}, SIZE_MAX).value().tombstones.at(0).removedAt, someStamp);
     QCOMPARE(store.findId(hashMessageId(makeMessage(1).msgId)).value(), Seq(1));
     QCOMPARE(store.findId(hashMessageId(makeMessage(2).msgId)).value(), std::nullopt);
     QCOMPARE(fixture.reader().bySeq(Seq(3)).value().value().message.payload, makeMessage(3).payload);

@@ -141,8 +141,8 @@ private Q_SLOTS:
         QCOMPARE(parts, (std::vector<messaging::StatePart>{{"k", "v"}}));
     }
 
-    /// And as the first that marks remnants did.
-    void aStoreThatMarksRemnantsGoesOnWithIt()
+    /// And as the first that marks tombstones did.
+    void aStoreThatMarksTombstonesGoesOnWithIt()
     {
         {
             auto file = Database::open(place_->file("state.db"), {}).value();
@@ -156,7 +156,7 @@ private Q_SLOTS:
                 QVERIFY(file->execute(QLatin1String(sql)).ok());
         }
         const auto chunk = StateStore::open(place_->directory()).value()->readChunk(Seq(), 1000).value();
-        QCOMPARE(chunk.remnants, messaging::RemnantForm::Marked);
+        QCOMPARE(chunk.tombstones, messaging::TombstoneForm::Marked);
     }
 
     /// And as the first with leaves did: a ledger and its index.

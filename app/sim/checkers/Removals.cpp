@@ -122,7 +122,7 @@ void Removals::forget(const messaging::Forgetting& forgetting, const raft::Entry
         const Known& message = messages_[seq.value - 1];
         const std::optional<Duration> own = rules_[message.recipient].forgetIdsAfter;
         const std::optional<Duration> after = own ? own : rules_[std::nullopt].forgetIdsAfter;
-        // A remnant has the stamp of its removal or of a later entry, whose leader's clock may be behind.
+        // A tombstone has the stamp of its removal or of a later entry, whose leader's clock may be behind.
         UnixTime removed = UnixTime::max();
         for (auto stamp = stamps_.lower_bound(message.removedAt); stamp != stamps_.end(); ++stamp)
             removed = std::min(removed, stamp->second);

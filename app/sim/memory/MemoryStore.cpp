@@ -87,7 +87,7 @@ MemoryStore::remove(std::span<const messaging::SeqRange> ranges)
             if (const auto expiry = message.expiry())
                 change().expiries.erase({*expiry, seq});
             change().removed.insert(seq);
-            if (now_->remnants == messaging::RemnantForm::Marked || removedAt_)
+            if (now_->tombstones == messaging::TombstoneForm::Marked || removedAt_)
                 change().marked.insert(seq);
             if (removedAt_)
                 change().removedAt[seq] = *removedAt_;
@@ -96,10 +96,10 @@ MemoryStore::remove(std::span<const messaging::SeqRange> ranges)
     return removed;
 }
 
-Result<void> MemoryStore::markRemnants()
+Result<void> MemoryStore::markTombstones()
 {
     DSMSG_ASSERT(inTransaction_, "begin() comes first");
-    change().remnants = messaging::RemnantForm::Marked;
+    change().tombstones = messaging::TombstoneForm::Marked;
     return {};
 }
 
@@ -209,7 +209,7 @@ Result<std::optional<messaging::Leaf>> MemoryStore::leafAt(std::string_view key)
 Result<void> MemoryStore::putLeaf(const messaging::Leaf& leaf)
 {
     DSMSG_ASSERT(inTransaction_, "begin() comes first");
-    change().remnants = messaging::RemnantForm::Marked;
+    change().tombstones = messaging::TombstoneForm::Marked;
     const std::uint64_t stamp = leaf.isShared() ? ++change().stamp : 0;
     change().leaves[leaf.first] = std::make_shared<const StampedLeaf>(StampedLeaf{leaf, stamp});
     return {};
@@ -356,7 +356,7 @@ Result<messaging::StateChunk> MemoryStore::readChunk(Seq after, std::size_t byte
         return Error{Error::Kind::NotFound, "The state does not reach seq " + std::to_string(after.value)};
     messaging::StateChunk chunk;
     chunk.after = after;
-    chunk.remnants = now_->remnants;
+    chunk.tombstones = now_->tombstones;
     chunk.forgetsSince = committed_.state.forgetting.since;
     std::size_t bytes = 0;
     for (Seq next = after.next(); next <= committed_.state.lastSeq;) {
@@ -408,8 +408,8 @@ std::optional<messaging::StoredMessage> MemoryStore::message(Seq seq) const
     messaging::StoredMessage stored{whole(seq).toMessage(), seq, batch.term, batch.index, {}, false};
     stored.expired = committed_.rest->removed.contains(seq);
     if (stored.expired) {
-        stored.remnantMarks = committed_.rest->marked.contains(seq) ? messaging::marksOf(stored.message)
-                                                                    : whole(seq).remnantMarks;
+        stored.tombstoneMarks = committed_.rest->marked.contains(seq) ? messaging::marksOf(stored.message)
+                                                                      : whole(seq).tombstoneMarks;
         for (std::string* gone : {&stored.message.msgId, &stored.message.sender, &stored.message.recipient,
                                   &stored.message.payload})
             gone->clear();

@@ -28,11 +28,11 @@ public:
     Result<std::vector<messaging::RemovedMessage>>
     remove(std::span<const messaging::SeqRange> ranges) override;
     Result<Seq> reachOfRemoval(std::span<const messaging::SeqRange> ranges, std::size_t bytesMax) override;
-    Result<void> markRemnants() override;
-    void stampRemnants(UnixTime removedAt) override;
+    Result<void> markTombstones() override;
+    void stampTombstones(UnixTime removedAt) override;
     Result<std::vector<messaging::SeqRange>> forget(std::span<const messaging::SeqRange> ranges) override;
     Result<void> addGap(messaging::SeqRange seqs) override;
-    Result<messaging::RemnantPage> remnants(messaging::SeqRange range, std::size_t bytesMax) override;
+    Result<messaging::TombstonePage> tombstones(messaging::SeqRange range, std::size_t bytesMax) override;
     Result<std::vector<messaging::DeliveryRun>> deliveredAfter(DeliverySeq after,
                                                                std::size_t runsMax) override;
     Result<Seq> nextKept(Seq from) override;
@@ -102,7 +102,7 @@ private:
         messaging::SeqSet forgotten;
         std::map<Seq, UnixTime> removedAt;
         std::set<Seq> marked; ///< a subset of `removed`
-        messaging::RemnantForm remnants = messaging::RemnantForm::Plain;
+        messaging::TombstoneForm tombstones = messaging::TombstoneForm::Plain;
         std::set<std::pair<UnixTime, Seq>> expiries;
         std::map<std::string, Seq> cursors;
         std::map<std::optional<std::string>, messaging::RetentionLimits> rules;

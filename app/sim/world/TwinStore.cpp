@@ -62,17 +62,17 @@ Result<std::vector<messaging::RemovedMessage>> TwinStore::remove(std::span<const
                 [&](auto& store) { return store.remove(ranges); });
 }
 
-Result<void> TwinStore::markRemnants()
+Result<void> TwinStore::markTombstones()
 {
-    return both("mark remnants", MemoryStore::markRemnants(),
-                [](auto& store) { return store.markRemnants(); });
+    return both("mark remnants", MemoryStore::markTombstones(),
+                [](auto& store) { return store.markTombstones(); });
 }
 
-void TwinStore::stampRemnants(UnixTime removedAt)
+void TwinStore::stampTombstones(UnixTime removedAt)
 {
-    MemoryStore::stampRemnants(removedAt);
+    MemoryStore::stampTombstones(removedAt);
     if (real_ != nullptr)
-        real_->state().stampRemnants(removedAt);
+        real_->state().stampTombstones(removedAt);
 }
 
 Result<std::vector<messaging::SeqRange>> TwinStore::forget(std::span<const messaging::SeqRange> ranges)
@@ -85,14 +85,14 @@ Result<void> TwinStore::addGap(messaging::SeqRange seqs)
     return both("add a gap", MemoryStore::addGap(seqs), [&](auto& store) { return store.addGap(seqs); });
 }
 
-Result<messaging::RemnantPage> TwinStore::remnants(messaging::SeqRange range, std::size_t bytesMax)
+Result<messaging::TombstonePage> TwinStore::tombstones(messaging::SeqRange range, std::size_t bytesMax)
 {
     if (real_ == nullptr)
-        return MemoryStore::remnants(range, bytesMax);
-    auto page = real_->state().remnants(range, bytesMax);
+        return MemoryStore::tombstones(range, bytesMax);
+    auto page = real_->state().tombstones(range, bytesMax);
     const auto expected =
-        page ? MemoryStore::remnants({range.first, page->end - range.first}, SIZE_MAX) : page;
-    if (!page || page->remnants != expected->remnants || page->gaps != expected->gaps)
+        page ? MemoryStore::tombstones({range.first, page->end - range.first}, SIZE_MAX) : page;
+    if (!page || page->tombstones != expected->tombstones || page->gaps != expected->gaps)
         complain_(text("the state store has other remnants from seq ", range.first, " on"));
     return page;
 }
@@ -172,7 +172,7 @@ Result<void> TwinStore::putLeaf(const messaging::Leaf& leaf)
 {
     if (real_ == nullptr)
         return MemoryStore::putLeaf(leaf);
-    (void)MemoryStore::markRemnants(); // as a leaf does
+    (void)MemoryStore::markTombstones(); // as a leaf does
     return real_->state().putLeaf(leaf);
 }
 

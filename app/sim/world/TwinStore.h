@@ -39,11 +39,11 @@ public:
     Result<void> addDeliveries(std::span<const messaging::DeliveryRun> runs) override;
     Result<std::vector<messaging::RemovedMessage>>
     remove(std::span<const messaging::SeqRange> ranges) override;
-    Result<void> markRemnants() override;
-    void stampRemnants(UnixTime removedAt) override;
+    Result<void> markTombstones() override;
+    void stampTombstones(UnixTime removedAt) override;
     Result<std::vector<messaging::SeqRange>> forget(std::span<const messaging::SeqRange> ranges) override;
     Result<void> addGap(messaging::SeqRange seqs) override;
-    Result<messaging::RemnantPage> remnants(messaging::SeqRange range, std::size_t bytesMax) override;
+    Result<messaging::TombstonePage> tombstones(messaging::SeqRange range, std::size_t bytesMax) override;
     Result<std::vector<messaging::DeliveryRun>> deliveredAfter(DeliverySeq after,
                                                                std::size_t runsMax) override;
     Result<Seq> nextKept(Seq from) override;

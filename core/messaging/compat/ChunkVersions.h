@@ -10,7 +10,7 @@ namespace dsmsg::messaging {
 
 inline constexpr std::uint64_t tokenChunkVersion = 4;
 inline constexpr std::uint64_t partChunkVersion = 5;
-/// The fields of version 5, from a store that marks its remnants.
+/// The fields of version 5, from a store that marks its tombstones.
 inline constexpr std::uint64_t markedChunkVersion = 6;
 inline constexpr std::uint64_t leafChunkVersion = 7;
 /// From a state that forgets.

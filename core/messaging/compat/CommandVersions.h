@@ -12,7 +12,7 @@ namespace dsmsg::messaging {
 inline constexpr std::uint64_t firstCommandVersion = 3;
 /// The hash of the state takes in the checksum of a command instead of all its bytes.
 inline constexpr std::uint64_t summedVersion = 8;
-/// From the first removal on, remnants have the Marks of their messages.
+/// From the first removal on, tombstones have the Marks of their messages.
 inline constexpr std::uint64_t markingVersion = 9;
 /// An order moves its queue from LegacyQueues into the database.
 inline constexpr std::uint64_t jobsVersion = 12;

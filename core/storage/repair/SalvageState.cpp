@@ -164,7 +164,7 @@ Result<void> SalvageState::copyTo(StateStore& store, const std::function<bool()>
         if (stopped && stopped())
             return Error{Error::Kind::Busy, "The salvage was stopped"};
         chunk.forgetsSince = forgetting.since;
-        chunk.remnants = messaging::RemnantForm::Marked;
+        chunk.tombstones = messaging::TombstoneForm::Marked;
         chunk.withTopics = true;
         if (auto added = builder.add(chunk); !added)
             return added;

@@ -28,14 +28,14 @@ using Write = ssize_t (*)(int, const void*, size_t, off_t);
 Write writeBelow = nullptr;
 
 thread_local Stretch stretch;
-thread_local bool patient = false;
+thread_local bool awaitsWriteback = false;
 
 /// Starts writeback. False if the disk has failed: the kernel may report that only once, so that a later sync
 /// would succeed.
 bool send(const Stretch& written)
 {
     const unsigned flags =
-        patient ? SYNC_FILE_RANGE_WRITE | SYNC_FILE_RANGE_WAIT_AFTER : SYNC_FILE_RANGE_WRITE;
+        awaitsWriteback ? SYNC_FILE_RANGE_WRITE | SYNC_FILE_RANGE_WAIT_AFTER : SYNC_FILE_RANGE_WRITE;
     return ::sync_file_range(written.file, written.from, written.to - written.from, flags) == 0 ||
            (errno != EIO && errno != ENOSPC && errno != EDQUOT); // other errors mean "not supported here"
 }
@@ -68,14 +68,14 @@ void sendWritesEarly(sqlite3_vfs& vfs)
     }
 }
 
-PatientWrites::PatientWrites()
+BlockingWriteback::BlockingWriteback()
 {
-    patient = true;
+    awaitsWriteback = true;
 }
 
-PatientWrites::~PatientWrites()
+BlockingWriteback::~BlockingWriteback()
 {
-    patient = false;
+    awaitsWriteback = false;
 }
 
 } // namespace dsmsg::storage

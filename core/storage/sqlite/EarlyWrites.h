@@ -14,13 +14,13 @@ void sendWritesEarly(sqlite3_vfs& vfs);
 
 /// While this object lives, its thread waits for the writeback of each piece, so that the disk stays
 /// responsive for other threads.
-class PatientWrites
+class BlockingWriteback
 {
 public:
-    PatientWrites();
-    ~PatientWrites();
-    PatientWrites(const PatientWrites&) = delete;
-    PatientWrites& operator=(const PatientWrites&) = delete;
+    BlockingWriteback();
+    ~BlockingWriteback();
+    BlockingWriteback(const BlockingWriteback&) = delete;
+    BlockingWriteback& operator=(const BlockingWriteback&) = delete;
 };
 
 } // namespace dsmsg::storage

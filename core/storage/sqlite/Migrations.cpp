@@ -112,14 +112,14 @@ Result<void> takeDeferredStep(Database& database, std::span<const Migration> mig
                                                  : runStatements(database, migrations.back());
 }
 
-// A row in marked_remnants means that remnants are not marked yet.
+// A row in marked_remnants means that tombstones are not marked yet.
 
-Result<void> markRemnants(Database& database)
+Result<void> markTombstones(Database& database)
 {
     return database.execute(QStringLiteral("DELETE FROM marked_remnants WHERE id = 0"));
 }
 
-Result<bool> marksRemnants(Database& database)
+Result<bool> marksTombstones(Database& database)
 {
     auto there = database.hasTable(QStringLiteral("marked_remnants"));
     if (!there || !*there)

@@ -33,9 +33,9 @@ Result<void> migrate(Database& database, std::span<const Migration> migrations);
 /// program's. It would otherwise take the fields that it does not know for damage.
 Result<void> takeDeferredStep(Database& database, std::span<const Migration> migrations);
 
-/// From markRemnants() on, a state gives its remnants the Marks of their messages.
-Result<void> markRemnants(Database& database);
-Result<bool> marksRemnants(Database& database);
+/// From markTombstones() on, a state gives its tombstones the Marks of their messages.
+Result<void> markTombstones(Database& database);
+Result<bool> marksTombstones(Database& database);
 
 std::span<const Migration> raftMigrations();
 std::span<const Migration> stateMigrations();

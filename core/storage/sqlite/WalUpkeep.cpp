@@ -74,7 +74,7 @@ Result<void> WalUpkeep::step(LogIndex committed)
     ++begun_;
     passThrough_ = committed;
     pass_ = std::async(policy_, [copier = copier_.get(), free = free_.get()] {
-        const PatientWrites patient;
+        const BlockingWriteback blocking;
         auto result = copier->checkpoint();
         if (result && result->isComplete() && free->areSpare())
             free->release(*copier);

@@ -75,7 +75,7 @@ Result<void> MessageRemover::rewrite(const BatchRow& row, std::span<const messag
         return true;
     };
     const auto segments =
-        leaveRemnants(row.firstSeq, viewOf(row.segments), sort, form.remnants, form.removedAt);
+        leaveRemnants(row.firstSeq, viewOf(row.segments), sort, form.tombstones, form.removedAt);
     if (!segments)
         return segments.error();
     if (sorted.removed.empty())

@@ -31,7 +31,7 @@ public:
 
     struct Form
     {
-        messaging::RemnantForm remnants;
+        messaging::TombstoneForm tombstones;
         std::optional<UnixTime> removedAt;
     };
     struct Removed

@@ -21,9 +21,9 @@
 #include "core/storage/tables/ExpiryTable.h"
 #include "core/storage/tables/LeafTable.h"
 #include "core/storage/tables/PartTable.h"
-#include "core/storage/tables/RemnantRows.h"
 #include "core/storage/tables/RetentionTable.h"
 #include "core/storage/tables/TokenTable.h"
+#include "core/storage/tables/TombstoneRows.h"
 
 namespace dsmsg::storage {
 
@@ -66,14 +66,14 @@ public:
     Result<std::vector<messaging::RemovedMessage>>
     remove(std::span<const messaging::SeqRange> ranges) override;
     Result<Seq> reachOfRemoval(std::span<const messaging::SeqRange> ranges, std::size_t bytesMax) override;
-    Result<void> markRemnants() override;
+    Result<void> markTombstones() override;
     Result<void> indexTopics() override;
     bool indexesTopics() const override { return indexesTopics_; }
     bool lacksTopicIndex() const override { return !indexesTopics_; }
-    void stampRemnants(UnixTime removedAt) override { removedAt_ = removedAt; }
+    void stampTombstones(UnixTime removedAt) override { removedAt_ = removedAt; }
     Result<std::vector<messaging::SeqRange>> forget(std::span<const messaging::SeqRange> ranges) override;
     Result<void> addGap(messaging::SeqRange seqs) override;
-    Result<messaging::RemnantPage> remnants(messaging::SeqRange range, std::size_t bytesMax) override;
+    Result<messaging::TombstonePage> tombstones(messaging::SeqRange range, std::size_t bytesMax) override;
     Result<std::vector<messaging::DeliveryRun>> deliveredAfter(DeliverySeq after,
                                                                std::size_t runsMax) override;
     Result<Seq> nextKept(Seq from) override;
@@ -109,7 +109,7 @@ private:
     Result<void> commitTransaction();
     Result<BatchBounds> insertBatch(const messaging::BatchRecord& batch, std::span<const NameHash> names);
     Result<void> flushIndexes();
-    Result<messaging::RemnantForm> remnantForm();
+    Result<messaging::TombstoneForm> tombstoneForm();
     Result<void> addTheRest(messaging::StateChunk& chunk);
     Result<void> maintainStep();
     bool hasWork() const;
@@ -140,7 +140,7 @@ private:
     PartTable parts_;
     LeafTable leaves_;
     MessageRemover remover_;
-    RemnantRows remnants_{batches_};
+    TombstoneRows tombstones_{batches_};
     StateScrub scrub_;
     EntryFileCollector collector_;
     std::optional<UnixTime> removedAt_; ///< of the running transaction

@@ -10,7 +10,7 @@ Result<std::vector<messaging::SeqRange>> SqliteStateStore::forget(std::span<cons
 {
     DSMSG_ASSERT(inTransaction_, "begin() comes first");
     DSMSG_ASSERT(ranges.empty() || ranges.back().end() <= lastSeq_.next(), "only messages are forgotten");
-    auto forgotten = passOn(remnants_.forget(indexes_.forgotten().missing(ranges)));
+    auto forgotten = passOn(tombstones_.forget(indexes_.forgotten().missing(ranges)));
     if (!forgotten)
         return forgotten.error();
     if (forgotten->ranges.empty())
@@ -30,7 +30,7 @@ Result<void> SqliteStateStore::addGap(messaging::SeqRange seqs)
 {
     DSMSG_ASSERT(inTransaction_, "begin() comes first");
     DSMSG_ASSERT(seqs.first == lastSeq_.next() && seqs.count > 0, "every seq has a row");
-    if (auto inserted = passOn(remnants_.insertGap(seqs)); !inserted)
+    if (auto inserted = passOn(tombstones_.insertGap(seqs)); !inserted)
         return inserted;
     wal_.grew(4 * gapBytes);
     lastSeq_ = lastSeq_ + seqs.count;
@@ -38,10 +38,10 @@ Result<void> SqliteStateStore::addGap(messaging::SeqRange seqs)
     return passOn(indexes_.forget({&seqs, 1}));
 }
 
-Result<messaging::RemnantPage> SqliteStateStore::remnants(messaging::SeqRange range, std::size_t bytesMax)
+Result<messaging::TombstonePage> SqliteStateStore::tombstones(messaging::SeqRange range, std::size_t bytesMax)
 {
     DSMSG_ASSERT(!inTransaction_, "remnants are read between transactions");
-    return passOn(remnants_.read(range, bytesMax));
+    return passOn(tombstones_.read(range, bytesMax));
 }
 
 Result<std::vector<messaging::DeliveryRun>> SqliteStateStore::deliveredAfter(DeliverySeq after,

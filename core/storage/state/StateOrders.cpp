@@ -15,18 +15,18 @@ Result<void> SqliteStateStore::indexTopics()
                                                : passOn(writeTopicsFrom(*database_, lastSeq_.next()));
 }
 
-Result<void> SqliteStateStore::markRemnants()
+Result<void> SqliteStateStore::markTombstones()
 {
     DSMSG_ASSERT(inTransaction_, "begin() comes first");
-    return passOn(storage::markRemnants(*database_));
+    return passOn(storage::markTombstones(*database_));
 }
 
-Result<messaging::RemnantForm> SqliteStateStore::remnantForm()
+Result<messaging::TombstoneForm> SqliteStateStore::tombstoneForm()
 {
-    const auto marked = passOn(marksRemnants(*database_));
+    const auto marked = passOn(marksTombstones(*database_));
     if (!marked)
         return marked.error();
-    return *marked ? messaging::RemnantForm::Marked : messaging::RemnantForm::Plain;
+    return *marked ? messaging::TombstoneForm::Marked : messaging::TombstoneForm::Plain;
 }
 
 Result<std::vector<messaging::RemovedMessage>>
@@ -34,7 +34,7 @@ SqliteStateStore::remove(std::span<const messaging::SeqRange> ranges)
 {
     DSMSG_ASSERT(inTransaction_, "begin() comes first");
     DSMSG_ASSERT(ranges.empty() || ranges.back().end() <= lastSeq_.next(), "only messages are removed");
-    const auto form = remnantForm();
+    const auto form = tombstoneForm();
     if (!form)
         return form.error();
     auto removed = remover_.remove(ranges, {*form, removedAt_});

@@ -203,12 +203,12 @@ Result<messaging::StateChunk> SqliteStateStore::readChunk(Seq after, std::size_t
     DSMSG_ASSERT(!inTransaction_, "a snapshot is read between transactions");
     if (failure_)
         return *failure_;
-    const auto form = remnantForm();
+    const auto form = tombstoneForm();
     if (!form)
         return form.error();
     auto chunk = readChunkFrom(batches_, applied_, after, bytesMax);
     if (chunk)
-        chunk->remnants = *form;
+        chunk->tombstones = *form;
     if (chunk && chunk->finished) {
         if (auto added = addTheRest(*chunk); !added)
             return fail(added.error());

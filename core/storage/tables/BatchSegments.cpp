@@ -113,7 +113,7 @@ void appendGap(std::string& out, std::uint64_t count)
 }
 
 Result<std::string> leaveRemnants(Seq firstSeq, std::string_view segments, const RemovalChoice& goes,
-                                  messaging::RemnantForm form, std::optional<UnixTime> removedAt)
+                                  messaging::TombstoneForm form, std::optional<UnixTime> removedAt)
 {
     std::string out;
     out.reserve(segments.size());
@@ -170,7 +170,7 @@ Result<std::string> leaveGaps(Seq firstSeq, std::string_view segments,
             piece.clear();
         };
         const auto sort = [&](std::string_view encoded) {
-            if (messaging::isAmong(ranges, seq) && messaging::isRemnant(encoded)) {
+            if (messaging::isAmong(ranges, seq) && messaging::isTombstone(encoded)) {
                 isCut = true;
                 endPiece();
                 ++gap;
@@ -255,8 +255,8 @@ Result<messaging::StoredMessage> UnpackedBatch::message(Seq seq) const
     if (!view)
         return damaged(firstSeq);
     return messaging::StoredMessage{
-        view->toMessage(), seq, item.term, item.index, {}, false, view->remnantOf.has_value(),
-        view->remnantMarks};
+        view->toMessage(),   seq, item.term, item.index, {}, false, view->remnantOf.has_value(),
+        view->tombstoneMarks};
 }
 
 } // namespace dsmsg::storage

@@ -3,7 +3,7 @@
 // What a batch row holds: one segment per applied entry, with its term, its index, the positions of the
 // duplicates it contained and the command's bytes exactly as the log has them. Joining rows is therefore
 // putting their segments one after another; nothing is encoded again. Only where a message was removed is the
-// command another one: without duplicates, and with a remnant in the message's place. Forgotten
+// command another one: without duplicates, and with a tombstone in the message's place. Forgotten
 // messages cut their segment into several, with gaps between them that hold only a count.
 #pragma once
 
@@ -72,9 +72,9 @@ Result<UnpackedBatch> unpackBatch(Seq firstSeq, std::size_t count, QByteArray se
 /// `goes` is asked about every message in order that is no remnant yet. Corrupt: malformed.
 using RemovalChoice = std::function<bool(Seq seq, const messaging::MessageView& message)>;
 Result<std::string> leaveRemnants(Seq firstSeq, std::string_view segments, const RemovalChoice& goes,
-                                  messaging::RemnantForm form, std::optional<UnixTime> removedAt);
+                                  messaging::TombstoneForm form, std::optional<UnixTime> removedAt);
 
-/// A row's segments with gaps for the remnants in `ranges`, whose seqs are appended to `forgotten`.
+/// A row's segments with gaps for the tombstones in `ranges`, whose seqs are appended to `forgotten`.
 Result<std::string> leaveGaps(Seq firstSeq, std::string_view segments,
                               std::span<const messaging::SeqRange> ranges,
                               std::vector<messaging::SeqRange>& forgotten);

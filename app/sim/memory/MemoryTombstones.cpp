@@ -22,7 +22,7 @@ Result<Seq> MemoryStore::reachOfRemoval(std::span<const messaging::SeqRange> ran
     return ranges.back().end();
 }
 
-void MemoryStore::stampRemnants(UnixTime removedAt)
+void MemoryStore::stampTombstones(UnixTime removedAt)
 {
     removedAt_ = removedAt;
 }
@@ -54,20 +54,20 @@ Result<void> MemoryStore::addGap(messaging::SeqRange seqs)
     return {};
 }
 
-Result<messaging::RemnantPage> MemoryStore::remnants(messaging::SeqRange range, std::size_t bytesMax)
+Result<messaging::TombstonePage> MemoryStore::tombstones(messaging::SeqRange range, std::size_t bytesMax)
 {
     range.count =
         std::min<std::uint64_t>(range.count, std::max<std::size_t>(bytesMax, 1)); // a seq counts as a byte
-    messaging::RemnantPage page{{}, range.end(), range.count};
+    messaging::TombstonePage page{{}, range.end(), range.count};
     messaging::SeqSet known;
     known.add(now_->forgotten.missing({&range, 1}));
     page.gaps = known.missing({&range, 1});
     for (auto seq = now_->removed.lower_bound(range.first); seq != now_->removed.end() && *seq < range.end();
          ++seq) {
-        const messaging::MessageView remnant = *messaging::decodeMessage(remnantOf(*seq));
-        const auto& marks = remnant.remnantMarks;
-        page.remnants.push_back({*seq, marks ? std::optional(marks->recipient) : std::nullopt,
-                                 remnant.removedAt, remnant.idNeededUntil()});
+        const messaging::MessageView tombstone = *messaging::decodeMessage(remnantOf(*seq));
+        const auto& marks = tombstone.tombstoneMarks;
+        page.tombstones.push_back({*seq, marks ? std::optional(marks->recipient) : std::nullopt,
+                                   tombstone.removedAt, tombstone.idNeededUntil()});
     }
     return page;
 }
@@ -98,8 +98,8 @@ std::string MemoryStore::remnantOf(Seq seq) const
         return std::string(batch.kept[seq - batch.firstSeq]);
     const auto at = now_->removedAt.find(seq);
     return messaging::encodeRemnant(whole(seq),
-                                    now_->marked.contains(seq) ? messaging::RemnantForm::Marked
-                                                               : messaging::RemnantForm::Plain,
+                                    now_->marked.contains(seq) ? messaging::TombstoneForm::Marked
+                                                               : messaging::TombstoneForm::Plain,
                                     at != now_->removedAt.end() ? std::optional(at->second) : std::nullopt);
 }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Reads the remnants in the batch rows, and takes them out, on the apply thread. A row keeps its place as
+// Reads the tombstones in the batch rows, and takes them out, on the apply thread. A row keeps its place as
 // long as one of its messages is not forgotten. After that it is a gap, and is joined with the gaps beside
 // it: every seq still has a row, and any number of forgotten messages in sequence cost one.
 #pragma once
@@ -10,26 +10,26 @@
 
 namespace dsmsg::storage {
 
-class RemnantRows
+class TombstoneRows
 {
 public:
     /// `batches` must outlive this.
-    explicit RemnantRows(BatchTable& batches)
+    explicit TombstoneRows(BatchTable& batches)
         : batches_(batches)
     {
     }
 
     struct Forgotten
     {
-        std::vector<messaging::SeqRange> ranges; ///< where remnants were
+        std::vector<messaging::SeqRange> ranges; ///< where tombstones were
         std::uint64_t bytes = 0;                 ///< an estimate of the bytes written
     };
     /// Inside a transaction. `ranges` ascending, of messages that are in the rows.
     Result<Forgotten> forget(std::span<const messaging::SeqRange> ranges);
     /// Inside a transaction: a row for these seqs, which have none.
     Result<void> insertGap(messaging::SeqRange seqs);
-    /// As messaging::Store::remnants().
-    Result<messaging::RemnantPage> read(messaging::SeqRange range, std::size_t bytesMax);
+    /// As messaging::Store::tombstones().
+    Result<messaging::TombstonePage> read(messaging::SeqRange range, std::size_t bytesMax);
 
 private:
     Result<void> replaceByGap(const BatchRow& row);

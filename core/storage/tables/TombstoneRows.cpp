@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/storage/tables/RemnantRows.h"
+#include "core/storage/tables/TombstoneRows.h"
 
 #include <algorithm>
 
@@ -11,14 +11,14 @@ namespace dsmsg::storage {
 
 using messaging::SeqRange;
 
-Result<void> RemnantRows::insertGap(SeqRange seqs)
+Result<void> TombstoneRows::insertGap(SeqRange seqs)
 {
     std::string segments;
     appendGap(segments, seqs.count);
     return batches_.insert({seqs.first, seqs.count, rawBlob(noNames), rawBlob(segments)});
 }
 
-Result<void> RemnantRows::replaceByGap(const BatchRow& row)
+Result<void> TombstoneRows::replaceByGap(const BatchRow& row)
 {
     Seq first = row.firstSeq;
     Seq end = row.endSeq();
@@ -36,7 +36,7 @@ Result<void> RemnantRows::replaceByGap(const BatchRow& row)
     return insertGap({first, end - first});
 }
 
-Result<RemnantRows::Forgotten> RemnantRows::forget(std::span<const SeqRange> ranges)
+Result<TombstoneRows::Forgotten> TombstoneRows::forget(std::span<const SeqRange> ranges)
 {
     Forgotten out;
     for (Seq next; !ranges.empty(); ranges = messaging::rangesFrom(ranges, next)) {
@@ -58,10 +58,10 @@ Result<RemnantRows::Forgotten> RemnantRows::forget(std::span<const SeqRange> ran
     return out;
 }
 
-Result<messaging::RemnantPage> RemnantRows::read(SeqRange range, std::size_t bytesMax)
+Result<messaging::TombstonePage> TombstoneRows::read(SeqRange range, std::size_t bytesMax)
 {
     constexpr std::size_t rowCostBytes = 1024;
-    messaging::RemnantPage page{{}, range.first};
+    messaging::TombstonePage page{{}, range.first};
     Seq next = range.first; // after the last message that is not forgotten
     const auto passTo = [&](Seq seq) {
         if (next < seq)
@@ -71,9 +71,9 @@ Result<messaging::RemnantPage> RemnantRows::read(SeqRange range, std::size_t byt
     const auto note = [&](Seq seq, const auto&, const messaging::MessageView& message) {
         passTo(std::min(seq, range.end()));
         if (message.remnantOf && seq < range.end()) {
-            const auto& marks = message.remnantMarks;
-            page.remnants.push_back({seq, marks ? std::optional(marks->recipient) : std::nullopt,
-                                     message.removedAt, message.idNeededUntil()});
+            const auto& marks = message.tombstoneMarks;
+            page.tombstones.push_back({seq, marks ? std::optional(marks->recipient) : std::nullopt,
+                                       message.removedAt, message.idNeededUntil()});
         }
         return seq < range.end();
     };
@@ -86,7 +86,7 @@ Result<messaging::RemnantPage> RemnantRows::read(SeqRange range, std::size_t byt
         return page.end < range.end() && page.bytes < bytesMax;
     });
     passTo(page.end);
-    return read ? Result<messaging::RemnantPage>(std::move(page)) : read.error();
+    return read ? Result<messaging::TombstonePage>(std::move(page)) : read.error();
 }
 
 } // namespace dsmsg::storage
