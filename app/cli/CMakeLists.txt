@@ -12,30 +12,54 @@ target_link_libraries(dsmsg_bench PUBLIC dsmsg_compile dsmsg_load PRIVATE OpenSS
 
 # What a command has for itself is in a namespace of its own, because several of them are compiled as one.
 add_library(dsmsg_cli STATIC
-  Backup.cpp Hook.cpp HookList.cpp HookList.h Bridges.cpp BridgeText.cpp BridgeText.h Certs.cpp certs/Authority.cpp certs/Authority.h Cluster.cpp CommandLine.cpp CommandLine.h Commands.cpp Commands.h Completion.cpp ConcernText.cpp ConcernText.h Confirm.cpp Confirm.h Console.cpp Console.h
-  Destination.cpp Destination.h EachNode.cpp EachNode.h ExitCode.cpp ExitCode.h Follow.cpp Follow.h GapReport.cpp GapReport.h Inbox.cpp inbox/CommandReader.cpp inbox/CommandReader.h inbox/Cursors.cpp inbox/Cursors.h
-  inbox/InboxRun.cpp inbox/InboxRun.h inbox/PipeReader.cpp inbox/PipeReader.h inbox/Reader.h Interrupt.h Job.cpp JsonTable.cpp JsonTable.h ListOptions.cpp ListOptions.h Members.cpp Members.h MessageRemoval.cpp MessageRemoval.h Messages.cpp MessageText.cpp MessageText.h
-  NodePoller.cpp NodePoller.h OneRequest.cpp OneRequest.h Ordering.cpp OutputFile.cpp OutputFile.h Profiles.cpp Profiles.h Progress.cpp Progress.h Queue.cpp
-  queue/JobList.cpp queue/JobList.h queue/JobText.cpp queue/JobText.h queue/QueueText.cpp queue/QueueText.h queue/SettingOptions.cpp queue/SettingOptions.h
-  ReaderWatch.h Recover.cpp Replies.cpp Replies.h Request.cpp Restore.cpp Retention.cpp RetentionPreview.cpp RetentionPreview.h Salvage.cpp Schedule.cpp Screen.cpp Screen.h
-  Send.cpp send/Drafts.cpp send/Drafts.h send/HeaderOption.cpp send/HeaderOption.h send/ImportDrafts.cpp send/ImportDrafts.h send/LineReader.cpp send/LineReader.h send/QueueOptions.cpp send/QueueOptions.h send/Receipt.cpp send/Receipt.h send/SendRun.cpp send/SendRun.h send/Source.cpp send/Source.h send/TemplateDrafts.cpp send/TemplateDrafts.h send/TextInput.cpp send/TextInput.h
-  Soak.cpp Status.cpp StatusTable.cpp StatusTable.h StopSignal.cpp StopSignal.h NewDirectory.h Suggest.cpp Suggest.h Tail.cpp Texts.cpp Texts.h Time.cpp Token.cpp token/Restored.cpp token/Restored.h token/Rotate.cpp token/Rotate.h token/SecretFile.cpp token/SecretFile.h
-  token/TokenOptions.cpp token/TokenOptions.h TokenText.h UserCommand.cpp UserCommand.h Verify.cpp Warden.cpp Warden.h Watch.cpp When.cpp When.h Whoami.cpp
-  words/Forms.cpp words/Forms.h words/Names.cpp words/Names.h words/Rephrase.cpp words/Rephrase.h
-  Work.cpp work/WorkReport.cpp work/WorkReport.h work/WorkRun.cpp work/WorkRun.h
+  # What all commands share.
+  Commands.cpp Commands.h
+  arguments/CommandLine.cpp arguments/CommandLine.h arguments/Destination.cpp arguments/Destination.h arguments/ListOptions.cpp
+  arguments/ListOptions.h arguments/Profiles.cpp arguments/Profiles.h arguments/When.cpp arguments/When.h
+  calls/EachNode.cpp calls/EachNode.h calls/Follow.cpp calls/Follow.h calls/Members.cpp calls/Members.h calls/NodePoller.cpp
+  calls/NodePoller.h calls/OneRequest.cpp calls/OneRequest.h
+  output/Confirm.cpp output/Confirm.h output/Console.cpp output/Console.h output/JsonTable.cpp output/JsonTable.h output/MessageText.cpp
+  output/MessageText.h output/OutputFile.cpp output/OutputFile.h output/Progress.cpp output/Progress.h output/Texts.cpp output/Texts.h
+  process/ExitCode.cpp process/ExitCode.h process/Interrupt.h process/ReaderWatch.h process/StopSignal.cpp process/StopSignal.h
+  process/UserCommand.cpp process/UserCommand.h process/Warden.cpp process/Warden.h
+  words/Forms.cpp words/Forms.h words/Names.cpp words/Names.h words/Rephrase.cpp words/Rephrase.h words/Suggest.cpp words/Suggest.h
+  # A folder for each command, or for a few related ones.
+  backup/Backup.cpp backup/NewDirectory.h backup/Recover.cpp backup/Restore.cpp backup/Salvage.cpp backup/Verify.cpp
   bench/Bench.cpp bench/Report.cpp bench/Report.h bench/Settings.cpp bench/Settings.h
+  bridges/BridgeText.cpp bridges/BridgeText.h bridges/Bridges.cpp
+  certs/Authority.cpp certs/Authority.h certs/Certs.cpp
+  cluster/Cluster.cpp
   collect/Chart.cpp collect/Chart.h collect/Collect.cpp collect/Page.cpp collect/Page.h collect/Report.cpp collect/Report.h
-  doctor/Access.cpp doctor/Access.h doctor/ClockProbe.cpp doctor/ClusterProbe.cpp doctor/ClusterProbe.h doctor/Disk.cpp doctor/Doctor.cpp doctor/Expiries.cpp doctor/Expiries.h doctor/Finding.h doctor/Host.cpp doctor/Room.cpp doctor/Room.h
-  doctor/Probes.h
-  endpoint/Endpoint.cpp endpoint/EndpointOptions.cpp endpoint/EndpointOptions.h endpoint/EndpointText.cpp endpoint/EndpointText.h Hook.h
+  completion/Completion.cpp
+  doctor/Access.cpp doctor/Access.h doctor/ClockProbe.cpp doctor/ClusterProbe.cpp doctor/ClusterProbe.h doctor/Disk.cpp doctor/Doctor.cpp
+  doctor/Expiries.cpp doctor/Expiries.h doctor/Finding.h doctor/Host.cpp doctor/Probes.h doctor/Room.cpp doctor/Room.h
+  endpoint/Endpoint.cpp endpoint/EndpointOptions.cpp endpoint/EndpointOptions.h endpoint/EndpointText.cpp endpoint/EndpointText.h
+  hook/Hook.cpp hook/Hook.h hook/HookList.cpp hook/HookList.h
+  inbox/CommandReader.cpp inbox/CommandReader.h inbox/Cursors.cpp inbox/Cursors.h inbox/Inbox.cpp inbox/InboxRun.cpp inbox/InboxRun.h
+  inbox/PipeReader.cpp inbox/PipeReader.h inbox/Reader.h
+  messages/GapReport.cpp messages/GapReport.h messages/MessageRemoval.cpp messages/MessageRemoval.h messages/Messages.cpp messages/Tail.cpp
   mqtt/Accounts.cpp mqtt/Accounts.h mqtt/Actions.h mqtt/Admission.cpp mqtt/Admission.h mqtt/BrokerLink.cpp mqtt/BrokerLink.h
   mqtt/Changes.cpp mqtt/Configuration.cpp mqtt/Configuration.h mqtt/Import.cpp mqtt/ImportedUsers.cpp mqtt/ImportedUsers.h mqtt/Lists.cpp
   mqtt/Mqtt.cpp mqtt/NodeSettings.cpp mqtt/NodeSettings.h mqtt/Remote.cpp mqtt/Remote.h mqtt/RetainedReader.cpp mqtt/RetainedReader.h
-  mqtt/SourceFiles.cpp mqtt/SourceFiles.h mqtt/Text.cpp mqtt/Text.h mqtt/TextFile.cpp mqtt/TextFile.h mqtt/Upload.cpp mqtt/Upload.h)
+  mqtt/SourceFiles.cpp mqtt/SourceFiles.h mqtt/Text.cpp mqtt/Text.h mqtt/TextFile.cpp mqtt/TextFile.h mqtt/Upload.cpp mqtt/Upload.h
+  queue/Job.cpp queue/JobList.cpp queue/JobList.h queue/JobText.cpp queue/JobText.h queue/Queue.cpp queue/QueueText.cpp queue/QueueText.h
+  queue/Schedule.cpp queue/SettingOptions.cpp queue/SettingOptions.h
+  request/Replies.cpp request/Replies.h request/Request.cpp
+  retention/Retention.cpp retention/RetentionPreview.cpp retention/RetentionPreview.h
+  send/Drafts.cpp send/Drafts.h send/HeaderOption.cpp send/HeaderOption.h send/ImportDrafts.cpp send/ImportDrafts.h send/LineReader.cpp
+  send/LineReader.h send/QueueOptions.cpp send/QueueOptions.h send/Receipt.cpp send/Receipt.h send/Send.cpp send/SendRun.cpp send/SendRun.h
+  send/Source.cpp send/Source.h send/TemplateDrafts.cpp send/TemplateDrafts.h send/TextInput.cpp send/TextInput.h
+  soak/Soak.cpp
+  status/ConcernText.cpp status/ConcernText.h status/Status.cpp status/StatusTable.cpp status/StatusTable.h
+  time/Ordering.cpp time/Time.cpp
+  token/Restored.cpp token/Restored.h token/Rotate.cpp token/Rotate.h token/SecretFile.cpp token/SecretFile.h token/Token.cpp
+  token/TokenOptions.cpp token/TokenOptions.h token/TokenText.h token/Whoami.cpp
+  watch/Screen.cpp watch/Screen.h watch/Watch.cpp
+  work/Work.cpp work/WorkReport.cpp work/WorkReport.h work/WorkRun.cpp work/WorkRun.h)
 target_precompile_headers(dsmsg_cli REUSE_FROM dsmsg_precompiled)
 dsmsg_merge(dsmsg_cli)
 dsmsg_cold(dsmsg_cli)
-dsmsg_with_exceptions(Profiles.cpp)
+dsmsg_with_exceptions(arguments/Profiles.cpp)
 # net only for what a base URL is: the one that a node compares its own with.
 target_link_libraries(dsmsg_cli PUBLIC dsmsg_program dsmsg_backup dsmsg_drafts dsmsg_soak dsmsg_bench dsmsg_storage dsmsg_net OpenSSL::Crypto PkgConfig::tomlplusplus)
 

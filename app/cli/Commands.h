@@ -6,8 +6,8 @@
 
 #include <vector>
 
-#include "app/cli/CommandLine.h"
-#include "app/cli/ExitCode.h"
+#include "app/cli/arguments/CommandLine.h"
+#include "app/cli/process/ExitCode.h"
 
 namespace dsmsg::cli {
 

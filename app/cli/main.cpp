@@ -7,11 +7,11 @@
 #include <QCoreApplication>
 
 #include "app/cli/Commands.h"
-#include "app/cli/Console.h"
-#include "app/cli/Suggest.h"
-#include "app/cli/Texts.h"
+#include "app/cli/output/Console.h"
+#include "app/cli/output/Texts.h"
 #include "app/cli/words/Forms.h"
 #include "app/cli/words/Rephrase.h"
+#include "app/cli/words/Suggest.h"
 #include "app/program/Process.h"
 
 using namespace dsmsg;

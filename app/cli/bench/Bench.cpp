@@ -9,17 +9,17 @@
 #include <QJsonDocument>
 
 #include "app/cli/Commands.h"
-#include "app/cli/Console.h"
-#include "app/cli/OutputFile.h"
-#include "app/cli/Progress.h"
-#include "app/cli/StopSignal.h"
-#include "app/cli/Texts.h"
 #include "app/cli/bench/HttpProtocol.h"
 #include "app/cli/bench/Load.h"
 #include "app/cli/bench/NodeCpu.h"
 #include "app/cli/bench/Report.h"
 #include "app/cli/bench/Settings.h"
 #include "app/cli/bench/WebSocketProtocol.h"
+#include "app/cli/output/Console.h"
+#include "app/cli/output/OutputFile.h"
+#include "app/cli/output/Progress.h"
+#include "app/cli/output/Texts.h"
+#include "app/cli/process/StopSignal.h"
 #include "app/program/Process.h"
 
 namespace dsmsg::cli {

@@ -7,9 +7,9 @@
 #include <QSysInfo>
 #include <QThread>
 
-#include "app/cli/Console.h"
-#include "app/cli/Members.h"
-#include "app/cli/Texts.h"
+#include "app/cli/calls/Members.h"
+#include "app/cli/output/Console.h"
+#include "app/cli/output/Texts.h"
 
 namespace dsmsg::bench {
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/bench/Settings.h"
 
-#include "app/cli/Console.h"
-#include "app/cli/Members.h"
-#include "app/cli/Texts.h"
+#include "app/cli/calls/Members.h"
+#include "app/cli/output/Console.h"
+#include "app/cli/output/Texts.h"
 #include "core/base/Random.h"
 
 namespace dsmsg::bench {

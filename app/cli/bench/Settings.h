@@ -7,7 +7,7 @@
 
 #include <QJsonObject>
 
-#include "app/cli/CommandLine.h"
+#include "app/cli/arguments/CommandLine.h"
 #include "app/cli/bench/Load.h"
 
 namespace dsmsg::bench {

@@ -7,7 +7,7 @@
 #include <openssl/rand.h>
 #include <openssl/x509v3.h>
 
-#include "app/cli/Texts.h"
+#include "app/cli/output/Texts.h"
 
 namespace dsmsg::cli {
 

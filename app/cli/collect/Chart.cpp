@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "app/cli/Texts.h"
+#include "app/cli/output/Texts.h"
 
 namespace dsmsg::collect {
 

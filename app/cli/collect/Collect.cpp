@@ -9,13 +9,13 @@
 #include <QSocketNotifier>
 
 #include "app/cli/Commands.h"
-#include "app/cli/Console.h"
-#include "app/cli/NodePoller.h"
-#include "app/cli/OutputFile.h"
-#include "app/cli/Progress.h"
-#include "app/cli/StopSignal.h"
-#include "app/cli/Texts.h"
+#include "app/cli/calls/NodePoller.h"
 #include "app/cli/collect/Page.h"
+#include "app/cli/output/Console.h"
+#include "app/cli/output/OutputFile.h"
+#include "app/cli/output/Progress.h"
+#include "app/cli/output/Texts.h"
+#include "app/cli/process/StopSignal.h"
 
 namespace dsmsg::cli {
 

@@ -6,10 +6,10 @@
 
 #include <QJsonDocument>
 
-#include "app/cli/Console.h"
-#include "app/cli/Members.h"
-#include "app/cli/Texts.h"
+#include "app/cli/calls/Members.h"
 #include "app/cli/collect/Chart.h"
+#include "app/cli/output/Console.h"
+#include "app/cli/output/Texts.h"
 
 namespace dsmsg::collect {
 

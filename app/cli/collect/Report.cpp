@@ -6,8 +6,8 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 
-#include "app/cli/Members.h"
-#include "app/cli/Texts.h"
+#include "app/cli/calls/Members.h"
+#include "app/cli/output/Texts.h"
 
 namespace dsmsg::collect {
 

@@ -3,9 +3,9 @@
 
 #include <QDateTime>
 
-#include "app/cli/Members.h"
-#include "app/cli/Texts.h"
-#include "app/cli/When.h"
+#include "app/cli/arguments/When.h"
+#include "app/cli/calls/Members.h"
+#include "app/cli/output/Texts.h"
 
 namespace dsmsg::doctor {
 

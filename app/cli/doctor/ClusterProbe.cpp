@@ -11,13 +11,13 @@
 #include <QEventLoop>
 #include <QJsonDocument>
 
-#include "app/cli/ExitCode.h"
-#include "app/cli/Members.h"
-#include "app/cli/Texts.h"
+#include "app/cli/calls/Members.h"
 #include "app/cli/doctor/Access.h"
 #include "app/cli/doctor/Expiries.h"
 #include "app/cli/doctor/Probes.h"
 #include "app/cli/doctor/Room.h"
+#include "app/cli/output/Texts.h"
+#include "app/cli/process/ExitCode.h"
 
 namespace dsmsg::doctor {
 

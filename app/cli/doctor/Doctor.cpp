@@ -9,12 +9,12 @@
 #include <QJsonArray>
 
 #include "app/cli/Commands.h"
-#include "app/cli/Console.h"
-#include "app/cli/Destination.h"
-#include "app/cli/Members.h"
-#include "app/cli/Texts.h"
+#include "app/cli/arguments/Destination.h"
+#include "app/cli/calls/Members.h"
 #include "app/cli/doctor/ClusterProbe.h"
 #include "app/cli/doctor/Probes.h"
+#include "app/cli/output/Console.h"
+#include "app/cli/output/Texts.h"
 
 namespace dsmsg::cli {
 

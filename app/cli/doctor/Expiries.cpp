@@ -5,10 +5,10 @@
 
 #include <QJsonArray>
 
-#include "app/cli/Console.h"
-#include "app/cli/Members.h"
-#include "app/cli/Texts.h"
-#include "app/cli/When.h"
+#include "app/cli/arguments/When.h"
+#include "app/cli/calls/Members.h"
+#include "app/cli/output/Console.h"
+#include "app/cli/output/Texts.h"
 
 namespace dsmsg::doctor {
 

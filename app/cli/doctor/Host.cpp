@@ -10,9 +10,9 @@
 #include <QFile>
 #include <QThread>
 
-#include "app/cli/Members.h"
-#include "app/cli/Texts.h"
+#include "app/cli/calls/Members.h"
 #include "app/cli/doctor/Probes.h"
+#include "app/cli/output/Texts.h"
 
 namespace dsmsg::doctor {
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/doctor/Room.h"
 
-#include "app/cli/Console.h"
-#include "app/cli/Members.h"
-#include "app/cli/Texts.h"
-#include "app/cli/When.h"
+#include "app/cli/arguments/When.h"
+#include "app/cli/calls/Members.h"
 #include "app/cli/doctor/Probes.h"
+#include "app/cli/output/Console.h"
+#include "app/cli/output/Texts.h"
 
 namespace dsmsg::doctor {
 

@@ -3,11 +3,11 @@
 
 #include <QUrl>
 
-#include "app/cli/Console.h"
-#include "app/cli/JsonTable.h"
-#include "app/cli/Members.h"
-#include "app/cli/Texts.h"
-#include "app/cli/When.h"
+#include "app/cli/arguments/When.h"
+#include "app/cli/calls/Members.h"
+#include "app/cli/output/Console.h"
+#include "app/cli/output/JsonTable.h"
+#include "app/cli/output/Texts.h"
 #include "core/client/Types.h"
 
 namespace dsmsg::cli::endpointParts {

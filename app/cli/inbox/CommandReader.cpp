@@ -3,9 +3,9 @@
 
 #include <csignal>
 
-#include "app/cli/Console.h"
-#include "app/cli/ExitCode.h"
-#include "app/cli/Texts.h"
+#include "app/cli/output/Console.h"
+#include "app/cli/output/Texts.h"
+#include "app/cli/process/ExitCode.h"
 
 namespace dsmsg::cli {
 

@@ -9,9 +9,9 @@
 
 #include <QTimer>
 
-#include "app/cli/Interrupt.h"
-#include "app/cli/UserCommand.h"
 #include "app/cli/inbox/Reader.h"
+#include "app/cli/process/Interrupt.h"
+#include "app/cli/process/UserCommand.h"
 #include "core/client/Backoff.h"
 
 namespace dsmsg::cli {

@@ -5,14 +5,14 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 
-#include "app/cli/Confirm.h"
-#include "app/cli/Console.h"
-#include "app/cli/ExitCode.h"
-#include "app/cli/ListOptions.h"
-#include "app/cli/Members.h"
-#include "app/cli/OneRequest.h"
-#include "app/cli/Texts.h"
-#include "app/cli/When.h"
+#include "app/cli/arguments/ListOptions.h"
+#include "app/cli/arguments/When.h"
+#include "app/cli/calls/Members.h"
+#include "app/cli/calls/OneRequest.h"
+#include "app/cli/output/Confirm.h"
+#include "app/cli/output/Console.h"
+#include "app/cli/output/Texts.h"
+#include "app/cli/process/ExitCode.h"
 #include "app/cli/words/Names.h"
 
 namespace dsmsg::cli {

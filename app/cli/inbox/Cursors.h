@@ -4,7 +4,7 @@
 // code.
 #pragma once
 
-#include "app/cli/CommandLine.h"
+#include "app/cli/arguments/CommandLine.h"
 
 namespace dsmsg::cli {
 

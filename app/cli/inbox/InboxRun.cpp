@@ -6,9 +6,9 @@
 
 #include <QCoreApplication>
 
-#include "app/cli/Console.h"
-#include "app/cli/MessageText.h"
-#include "app/cli/Texts.h"
+#include "app/cli/output/Console.h"
+#include "app/cli/output/MessageText.h"
+#include "app/cli/output/Texts.h"
 
 namespace dsmsg::cli {
 

@@ -10,7 +10,7 @@
 #include <QElapsedTimer>
 #include <QTimer>
 
-#include "app/cli/Follow.h"
+#include "app/cli/calls/Follow.h"
 #include "app/cli/inbox/Reader.h"
 #include "core/client/Client.h"
 

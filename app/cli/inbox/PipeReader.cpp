@@ -10,9 +10,9 @@
 
 #include <QTimer>
 
-#include "app/cli/Console.h"
-#include "app/cli/ExitCode.h"
-#include "app/cli/MessageText.h"
+#include "app/cli/output/Console.h"
+#include "app/cli/output/MessageText.h"
+#include "app/cli/process/ExitCode.h"
 
 namespace dsmsg::cli {
 

@@ -3,7 +3,7 @@
 // The actions of `dsmsg mqtt`. Each has its operands in `words`, and leaves its exit code in `remote`.
 #pragma once
 
-#include "app/cli/CommandLine.h"
+#include "app/cli/arguments/CommandLine.h"
 #include "app/cli/mqtt/Remote.h"
 
 namespace dsmsg::cli::mqttParts {

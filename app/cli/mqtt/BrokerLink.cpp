@@ -5,9 +5,9 @@
 #include <QSslConfiguration>
 #include <QSslKey>
 
-#include "app/cli/Console.h"
 #include "app/cli/mqtt/Text.h"
 #include "app/cli/mqtt/TextFile.h"
+#include "app/cli/output/Console.h"
 
 namespace dsmsg::cli::mqttParts {
 

@@ -6,8 +6,8 @@
 
 #include <QSslSocket>
 
-#include "app/cli/CommandLine.h"
-#include "app/cli/ExitCode.h"
+#include "app/cli/arguments/CommandLine.h"
+#include "app/cli/process/ExitCode.h"
 #include "core/mqtt/codec/Packets.h"
 
 namespace dsmsg::cli::mqttParts {

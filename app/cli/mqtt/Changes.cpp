@@ -3,11 +3,11 @@
 // The actions that change one thing: a user, a connection, a session or a retained message.
 #include <QRegularExpression>
 
-#include "app/cli/Console.h"
-#include "app/cli/Members.h"
+#include "app/cli/calls/Members.h"
 #include "app/cli/mqtt/Actions.h"
 #include "app/cli/mqtt/Text.h"
 #include "app/cli/mqtt/TextFile.h"
+#include "app/cli/output/Console.h"
 #include "app/cli/words/Names.h"
 
 namespace dsmsg::cli::mqttParts {

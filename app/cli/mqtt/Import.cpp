@@ -2,14 +2,14 @@
 //
 // `dsmsg mqtt import`: reads everything before it changes anything. Its text on stdout is valid in a node's
 // configuration file, because all but the settings are comments.
-#include "app/cli/Console.h"
-#include "app/cli/Members.h"
+#include "app/cli/calls/Members.h"
 #include "app/cli/mqtt/Actions.h"
 #include "app/cli/mqtt/ImportedUsers.h"
 #include "app/cli/mqtt/NodeSettings.h"
 #include "app/cli/mqtt/RetainedReader.h"
 #include "app/cli/mqtt/Text.h"
 #include "app/cli/mqtt/Upload.h"
+#include "app/cli/output/Console.h"
 #include "core/messaging/topics/TopicFilter.h"
 
 namespace dsmsg::cli::mqttParts {

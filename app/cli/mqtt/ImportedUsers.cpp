@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/mqtt/ImportedUsers.h"
 
-#include "app/cli/Members.h"
+#include "app/cli/calls/Members.h"
 #include "app/cli/mqtt/Accounts.h"
 #include "app/cli/mqtt/Text.h"
 

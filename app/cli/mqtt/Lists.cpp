@@ -6,14 +6,14 @@
 
 #include <QJsonDocument>
 
-#include "app/cli/Console.h"
-#include "app/cli/JsonTable.h"
-#include "app/cli/Members.h"
-#include "app/cli/Suggest.h"
-#include "app/cli/When.h"
+#include "app/cli/arguments/When.h"
+#include "app/cli/calls/Members.h"
 #include "app/cli/mqtt/Actions.h"
 #include "app/cli/mqtt/Text.h"
+#include "app/cli/output/Console.h"
+#include "app/cli/output/JsonTable.h"
 #include "app/cli/words/Forms.h"
+#include "app/cli/words/Suggest.h"
 
 namespace dsmsg::cli::mqttParts {
 

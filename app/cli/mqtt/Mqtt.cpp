@@ -4,9 +4,9 @@
 #include <climits>
 
 #include "app/cli/Commands.h"
-#include "app/cli/Suggest.h"
 #include "app/cli/mqtt/Actions.h"
 #include "app/cli/mqtt/Text.h"
+#include "app/cli/words/Suggest.h"
 
 namespace dsmsg::cli {
 

@@ -4,9 +4,9 @@
 #include <QEventLoop>
 #include <QJsonDocument>
 
-#include "app/cli/Console.h"
-#include "app/cli/Members.h"
+#include "app/cli/calls/Members.h"
 #include "app/cli/mqtt/Text.h"
+#include "app/cli/output/Console.h"
 #include "core/base/Json.h"
 #include "core/base/JsonWriter.h"
 

@@ -7,7 +7,7 @@
 #include <QJsonArray>
 #include <QJsonObject>
 
-#include "app/cli/ExitCode.h"
+#include "app/cli/process/ExitCode.h"
 #include "core/client/Client.h"
 
 namespace dsmsg::cli::mqttParts {

@@ -3,7 +3,7 @@
 
 #include <QUrl>
 
-#include "app/cli/Console.h"
+#include "app/cli/output/Console.h"
 
 namespace dsmsg::cli::mqttParts {
 

@@ -5,8 +5,8 @@
 
 #include <QFile>
 
-#include "app/cli/Console.h"
 #include "app/cli/mqtt/Text.h"
+#include "app/cli/output/Console.h"
 #include "app/drafts/ReadToEnd.h"
 
 namespace dsmsg::cli::mqttParts {

@@ -6,7 +6,7 @@
 #include <QCryptographicHash>
 #include <QMap>
 
-#include "app/cli/Members.h"
+#include "app/cli/calls/Members.h"
 #include "app/cli/mqtt/Text.h"
 
 namespace dsmsg::cli::mqttParts {

@@ -5,12 +5,12 @@
 
 #include <QCoreApplication>
 
-#include "app/cli/Console.h"
-#include "app/cli/ExitCode.h"
-#include "app/cli/ListOptions.h"
-#include "app/cli/MessageText.h"
-#include "app/cli/OneRequest.h"
-#include "app/cli/Texts.h"
+#include "app/cli/arguments/ListOptions.h"
+#include "app/cli/calls/OneRequest.h"
+#include "app/cli/output/Console.h"
+#include "app/cli/output/MessageText.h"
+#include "app/cli/output/Texts.h"
+#include "app/cli/process/ExitCode.h"
 #include "app/cli/queue/JobText.h"
 
 namespace dsmsg::cli {

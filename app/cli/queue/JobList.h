@@ -4,7 +4,7 @@
 // asks again until it has as many jobs as were wanted.
 #pragma once
 
-#include "app/cli/CommandLine.h"
+#include "app/cli/arguments/CommandLine.h"
 #include "core/client/QueueAdmin.h"
 
 namespace dsmsg::cli {

@@ -3,10 +3,10 @@
 
 #include <algorithm>
 
-#include "app/cli/Console.h"
-#include "app/cli/MessageText.h"
-#include "app/cli/Texts.h"
-#include "app/cli/When.h"
+#include "app/cli/arguments/When.h"
+#include "app/cli/output/Console.h"
+#include "app/cli/output/MessageText.h"
+#include "app/cli/output/Texts.h"
 #include "core/client/JsonText.h"
 
 namespace dsmsg::cli {

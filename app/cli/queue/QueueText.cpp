@@ -7,10 +7,10 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 
-#include "app/cli/Console.h"
-#include "app/cli/Members.h"
-#include "app/cli/Texts.h"
-#include "app/cli/When.h"
+#include "app/cli/arguments/When.h"
+#include "app/cli/calls/Members.h"
+#include "app/cli/output/Console.h"
+#include "app/cli/output/Texts.h"
 
 namespace dsmsg::cli {
 

@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <limits>
 
-#include "app/cli/Console.h"
-#include "app/cli/Texts.h"
-#include "app/cli/When.h"
+#include "app/cli/arguments/When.h"
+#include "app/cli/output/Console.h"
+#include "app/cli/output/Texts.h"
 #include "app/cli/send/QueueOptions.h"
 
 namespace dsmsg::cli {

@@ -3,7 +3,7 @@
 // The options of `dsmsg queue` that set how a queue hands out its messages.
 #pragma once
 
-#include "app/cli/CommandLine.h"
+#include "app/cli/arguments/CommandLine.h"
 #include "core/client/QueueTypes.h"
 
 namespace dsmsg::cli {

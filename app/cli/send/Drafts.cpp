@@ -5,7 +5,7 @@
 
 #include <QFileInfo>
 
-#include "app/cli/Texts.h"
+#include "app/cli/output/Texts.h"
 #include "app/drafts/CommonPart.h"
 #include "core/base/PlainText.h"
 #include "core/client/DraftLine.h"

@@ -3,8 +3,8 @@
 
 #include <QRegularExpression>
 
-#include "app/cli/Console.h"
-#include "app/cli/Texts.h"
+#include "app/cli/output/Console.h"
+#include "app/cli/output/Texts.h"
 #include "core/client/HeadersJson.h"
 
 namespace dsmsg::cli {

@@ -4,7 +4,7 @@
 // A JSON object gives several headers, with any names.
 #pragma once
 
-#include "app/cli/CommandLine.h"
+#include "app/cli/arguments/CommandLine.h"
 
 namespace dsmsg::cli {
 

@@ -6,9 +6,9 @@
 
 #include <QCryptographicHash>
 
-#include "app/cli/Confirm.h"
-#include "app/cli/Console.h"
-#include "app/cli/Texts.h"
+#include "app/cli/output/Confirm.h"
+#include "app/cli/output/Console.h"
+#include "app/cli/output/Texts.h"
 #include "app/drafts/CommonPart.h"
 #include "app/drafts/DraftCheck.h"
 

@@ -10,7 +10,7 @@
 
 #include <QSocketNotifier>
 
-#include "app/cli/Texts.h"
+#include "app/cli/output/Texts.h"
 
 namespace dsmsg::cli {
 
@@ -108,5 +108,5 @@ LineReader::Next LineReader::next(QByteArray& line)
 
 } // namespace dsmsg::cli
 
-#include "app/cli/Texts.h"
+#include "app/cli/output/Texts.h"
 #include "moc_LineReader.cpp"

@@ -3,7 +3,7 @@
 // The options that say in which order and when a queue hands out a message.
 #pragma once
 
-#include "app/cli/CommandLine.h"
+#include "app/cli/arguments/CommandLine.h"
 
 namespace dsmsg::cli {
 

@@ -3,7 +3,7 @@
 // What became of one message: in words, as JSON, and as an exit code.
 #pragma once
 
-#include "app/cli/ExitCode.h"
+#include "app/cli/process/ExitCode.h"
 #include "core/client/Types.h"
 
 namespace dsmsg::cli {

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <array>
 
-#include "app/cli/Console.h"
-#include "app/cli/Texts.h"
+#include "app/cli/output/Console.h"
+#include "app/cli/output/Texts.h"
 #include "app/cli/send/Receipt.h"
 
 namespace dsmsg::cli {

@@ -11,8 +11,8 @@
 #include <QElapsedTimer>
 #include <QTimer>
 
-#include "app/cli/ExitCode.h"
-#include "app/cli/Progress.h"
+#include "app/cli/output/Progress.h"
+#include "app/cli/process/ExitCode.h"
 #include "app/cli/send/Drafts.h"
 #include "app/load/Sender.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/send/Source.h"
 
-#include "app/cli/Texts.h"
+#include "app/cli/output/Texts.h"
 #include "app/cli/send/ImportDrafts.h"
 #include "app/cli/send/TemplateDrafts.h"
 #include "app/cli/send/TextInput.h"

@@ -3,8 +3,8 @@
 // Chooses the source of the messages of `dsmsg send` from its command line.
 #pragma once
 
-#include "app/cli/CommandLine.h"
-#include "app/cli/ExitCode.h"
+#include "app/cli/arguments/CommandLine.h"
+#include "app/cli/process/ExitCode.h"
 #include "app/cli/send/Drafts.h"
 
 namespace dsmsg::cli {

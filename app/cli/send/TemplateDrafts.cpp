@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/send/TemplateDrafts.h"
 
-#include "app/cli/Texts.h"
+#include "app/cli/output/Texts.h"
 #include "app/drafts/DraftCheck.h"
 
 namespace dsmsg::cli {

@@ -7,9 +7,9 @@
 #include <QMimeDatabase>
 #include <algorithm>
 
-#include "app/cli/Confirm.h"
-#include "app/cli/Console.h"
-#include "app/cli/Texts.h"
+#include "app/cli/output/Confirm.h"
+#include "app/cli/output/Console.h"
+#include "app/cli/output/Texts.h"
 #include "app/drafts/ReadToEnd.h"
 #include "core/base/PlainText.h"
 #include "core/client/Types.h"

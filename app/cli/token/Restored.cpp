@@ -3,9 +3,9 @@
 
 #include <QJsonArray>
 
-#include "app/cli/Members.h"
-#include "app/cli/Texts.h"
-#include "app/cli/TokenText.h"
+#include "app/cli/calls/Members.h"
+#include "app/cli/output/Texts.h"
+#include "app/cli/token/TokenText.h"
 
 namespace dsmsg::cli {
 

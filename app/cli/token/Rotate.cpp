@@ -4,13 +4,13 @@
 #include <QFile>
 #include <QJsonDocument>
 
-#include "app/cli/Interrupt.h"
-#include "app/cli/Members.h"
-#include "app/cli/OneRequest.h"
-#include "app/cli/Texts.h"
-#include "app/cli/TokenText.h"
+#include "app/cli/calls/Members.h"
+#include "app/cli/calls/OneRequest.h"
+#include "app/cli/output/Texts.h"
+#include "app/cli/process/Interrupt.h"
 #include "app/cli/token/SecretFile.h"
 #include "app/cli/token/TokenOptions.h"
+#include "app/cli/token/TokenText.h"
 #include "core/base/NewSecret.h"
 
 namespace dsmsg::cli {

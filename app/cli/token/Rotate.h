@@ -5,7 +5,7 @@
 
 #include <QJsonObject>
 
-#include "app/cli/CommandLine.h"
+#include "app/cli/arguments/CommandLine.h"
 
 namespace dsmsg::cli {
 

@@ -7,7 +7,7 @@
 #include <QFile>
 #include <QFileInfo>
 
-#include "app/cli/Texts.h"
+#include "app/cli/output/Texts.h"
 #include "core/base/NewSecret.h"
 #include "core/client/Access.h"
 #include "core/storage/directory/SystemFiles.h"

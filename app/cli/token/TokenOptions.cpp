@@ -6,9 +6,9 @@
 #include <QJsonArray>
 #include <QRegularExpression>
 
-#include "app/cli/Console.h"
-#include "app/cli/Texts.h"
-#include "app/cli/TokenText.h"
+#include "app/cli/output/Console.h"
+#include "app/cli/output/Texts.h"
+#include "app/cli/token/TokenText.h"
 
 namespace dsmsg::cli {
 

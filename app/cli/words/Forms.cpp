@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/words/Forms.h"
 
-#include "app/cli/Texts.h"
+#include "app/cli/output/Texts.h"
 
 namespace dsmsg::cli {
 

@@ -6,13 +6,13 @@
 #include <QCoreApplication>
 #include <QJsonDocument>
 
-#include "app/cli/Console.h"
-#include "app/cli/ExitCode.h"
-#include "app/cli/Members.h"
-#include "app/cli/OneRequest.h"
-#include "app/cli/Suggest.h"
-#include "app/cli/Texts.h"
+#include "app/cli/calls/Members.h"
+#include "app/cli/calls/OneRequest.h"
+#include "app/cli/output/Console.h"
+#include "app/cli/output/Texts.h"
+#include "app/cli/process/ExitCode.h"
 #include "app/cli/words/Forms.h"
+#include "app/cli/words/Suggest.h"
 
 namespace dsmsg::cli {
 

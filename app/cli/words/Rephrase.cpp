@@ -5,13 +5,13 @@
 
 #include <unistd.h>
 
-#include "app/cli/Console.h"
-#include "app/cli/ExitCode.h"
-#include "app/cli/ListOptions.h"
-#include "app/cli/Suggest.h"
-#include "app/cli/Texts.h"
+#include "app/cli/arguments/ListOptions.h"
+#include "app/cli/output/Console.h"
+#include "app/cli/output/Texts.h"
+#include "app/cli/process/ExitCode.h"
 #include "app/cli/words/Forms.h"
 #include "app/cli/words/Names.h"
+#include "app/cli/words/Suggest.h"
 
 namespace dsmsg::cli {
 

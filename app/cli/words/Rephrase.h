@@ -7,7 +7,7 @@
 // data: a plain `list` is the verb, unless the cluster knows that name.
 #pragma once
 
-#include "app/cli/CommandLine.h"
+#include "app/cli/arguments/CommandLine.h"
 
 namespace dsmsg::cli {
 

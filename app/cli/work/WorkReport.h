@@ -6,7 +6,7 @@
 
 #include <QElapsedTimer>
 
-#include "app/cli/UserCommand.h"
+#include "app/cli/process/UserCommand.h"
 #include "core/client/QueueJob.h"
 
 namespace dsmsg::cli {

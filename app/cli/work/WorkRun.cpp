@@ -6,9 +6,9 @@
 #include <QCoreApplication>
 #include <QRegularExpression>
 
-#include "app/cli/Console.h"
-#include "app/cli/Replies.h"
-#include "app/cli/Texts.h"
+#include "app/cli/output/Console.h"
+#include "app/cli/output/Texts.h"
+#include "app/cli/request/Replies.h"
 #include "core/client/DraftBody.h"
 
 namespace dsmsg::cli {

@@ -7,9 +7,9 @@
 #include <map>
 #include <optional>
 
-#include "app/cli/Follow.h"
-#include "app/cli/Interrupt.h"
-#include "app/cli/UserCommand.h"
+#include "app/cli/calls/Follow.h"
+#include "app/cli/process/Interrupt.h"
+#include "app/cli/process/UserCommand.h"
 #include "app/cli/work/WorkReport.h"
 #include "core/client/Client.h"
 

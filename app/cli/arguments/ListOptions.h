@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The options that search, sort and page the lists of queues and of inboxes.
+#pragma once
+
+#include "app/cli/arguments/CommandLine.h"
+
+namespace dsmsg::cli {
+
+inline constexpr CommandLine::Option searchOption{"search", "TEXT", "list only names that contain TEXT"};
+inline constexpr CommandLine::Option offsetOption{"offset", "N", "leave out the first N of the list"};
+/// Whether one of these is given, or --sort.
+bool hasListOptions(const CommandLine& line);
+/// Complains and returns nothing when --offset is wrong.
+std::optional<quint64> listOffset(const CommandLine& line);
+/// Says on stderr that a list is cut, and which `options` get its next page.
+void tellNextPage(const QString& options);
+
+} // namespace dsmsg::cli

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/arguments/Profiles.h"
+
+#include <toml++/toml.h>
+
+#include <QDir>
+#include <QFile>
+
+#include "app/cli/output/Texts.h"
+#include "app/cli/words/Suggest.h"
+#include "app/program/StateHome.h"
+#include "core/base/PlainText.h"
+
+namespace dsmsg::cli {
+
+namespace profileParts {
+
+const QString byDefault = u"default"_s;
+
+Error wrong(const QString& path, const toml::source_region& where, const QString& what)
+{
+    return {Error::Kind::Invalid, filled("%1, line %2: %3", path, where.begin.line, what).toStdString()};
+}
+
+Result<toml::table> parse(const QString& path, const QByteArray& content)
+{
+    const auto text = plainText({content.constData(), std::size_t(content.size())});
+    if (!text)
+        return Error{Error::Kind::Invalid, path.toStdString() + ": " + text.error().text};
+    try {
+        return toml::parse(*text);
+    } catch (const toml::parse_error& error) {
+        return wrong(path, error.source(), QString::fromUtf8(error.description()));
+    }
+}
+
+/// A string, or several joined by commas; empty when it is neither.
+QString textOf(const toml::node& value)
+{
+    if (const auto text = value.value_exact<std::string>())
+        return QString::fromStdString(*text).trimmed();
+    QStringList all;
+    if (const toml::array* list = value.as_array())
+        list->for_each([&all](const toml::node& element) { all.append(textOf(element)); });
+    return all.contains(QString()) ? QString() : all.join(QLatin1Char(','));
+}
+
+/// Resolves `path` as a shell would, but relative to the file that names it.
+QString located(const QString& path, const QString& file)
+{
+    if (path.startsWith("~/"_L1))
+        return QDir::homePath() + path.mid(1);
+    return QFileInfo(file).dir().filePath(path);
+}
+
+Result<Profile> readTable(const toml::table& table, const QString& path)
+{
+    Profile profile;
+    const QMap<QString, QString*> known{
+        {u"nodes"_s, &profile.nodes}, {u"ca"_s, &profile.ca}, {u"token_file"_s, &profile.tokenFile}};
+    for (const auto& [key, value] : table) {
+        const QString name = QString::fromUtf8(key.str()).replace(QLatin1Char('-'), QLatin1Char('_'));
+        if (!known.contains(name))
+            return wrong(path, key.source(),
+                         filled("a profile has nodes, ca and token_file, but no %1%2", name,
+                                didYouMean(name, known.keys())));
+        const QString text = textOf(value);
+        if (text.isEmpty())
+            return wrong(path, key.source(), filled("%1 is a text in quotes", name));
+        *known.value(name) = name == "nodes"_L1 ? text : located(text, path);
+    }
+    return profile;
+}
+
+/// The names of all profiles; an error when something stands outside of them.
+Result<QStringList> namesIn(const toml::table& all, const QString& path)
+{
+    QStringList names;
+    for (const auto& [key, value] : all) {
+        const QString name = QString::fromUtf8(key.str());
+        if (value.is_table())
+            names.append(name);
+        else if (name != byDefault)
+            return wrong(path, key.source(),
+                         filled("%1 belongs below the name of a profile, such as [default]", name));
+    }
+    return names;
+}
+
+} // namespace profileParts
+
+Result<Profile> readProfile(const QString& name)
+{
+    using namespace profileParts;
+    const QString home = app::configHome();
+    const QString path = home + u"/dsmsg/profiles.toml"_s;
+    QFile file(path);
+    const bool exists = !home.isEmpty() && file.exists();
+    if (!exists && name.isEmpty())
+        return Profile();
+    if (!exists || !file.open(QIODevice::ReadOnly))
+        return Error{Error::Kind::Invalid, filled("cannot read the profiles in %1: %2", path,
+                                                  exists ? file.errorString() : u"there is no such file"_s)
+                                               .toStdString()};
+    const auto all = parse(path, file.readAll());
+    if (!all)
+        return all.error();
+    const auto names = namesIn(*all, path);
+    if (!names)
+        return names.error();
+    const QString chosen =
+        !name.isEmpty()
+            ? name
+            : QString::fromStdString((*all)[byDefault.toStdString()].value_or(std::string("default")));
+    if (const toml::table* table = (*all)[chosen.toStdString()].as_table())
+        return readTable(*table, path);
+    if (name.isEmpty() && !all->contains(byDefault.toStdString()))
+        return Profile();
+    return Error{
+        Error::Kind::Invalid,
+        filled("%1 has no profile '%2', only: %3", path, chosen, names->join(", "_L1)).toStdString()};
+}
+
+} // namespace dsmsg::cli

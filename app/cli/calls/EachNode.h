@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// One question to every node at once, for subcommands that show the nodes side by side. A node that does not
+// answer is a row like the others: what is missing is the point of looking.
+#pragma once
+
+#include <functional>
+
+#include <QJsonObject>
+
+#include "app/cli/output/Console.h"
+#include "app/cli/process/ExitCode.h"
+#include "core/client/Client.h"
+
+namespace dsmsg::cli {
+
+struct NodeAnswer
+{
+    QUrl url;
+    bool answered = false;
+    QByteArray body;      ///< when it answered: a JSON object
+    QString problem{};    ///< when it did not
+    bool refused = false; ///< the node answered, but with a refusal
+
+    /// Empty when the body is no JSON object.
+    QJsonObject object() const;
+    /// host:port
+    QString address() const;
+};
+
+/// One attempt each, within the attempt limit; `done` is called once, in this thread, with an answer for each
+/// of the client's endpoints in their order. `client` outlives that.
+void askEachNode(client::Client& client, const client::Call::Request& request,
+                 std::function<void(QList<NodeAnswer>)> done);
+
+/// Refused when every node refuses, else Unreachable.
+ExitCode failureOf(const QList<NodeAnswer>& answers);
+
+/// The cell that a table shows for a node without an answer.
+Table::Cell silence(bool refused);
+
+/// Prints one line of JSON a node: {url, answered, answer} or {url, answered, reason}.
+void printJson(const QList<NodeAnswer>& answers);
+
+/// Prints the table, with a row that says so and the reason below it for each node that did not answer.
+/// `columns` come behind the address, and `row` gives their cells.
+void printTable(const QList<NodeAnswer>& answers, const QList<Table::Column>& columns,
+                const std::function<QList<Table::Cell>(const QJsonObject&)>& row);
+
+/// Seconds as milliseconds with microseconds behind the point; "unknown" for what is no number.
+QString milliseconds(const QJsonValue& seconds);
+
+} // namespace dsmsg::cli
+
+// A QList may move it as bytes, so no member may point into itself, as a std::string does.
+Q_DECLARE_TYPEINFO(dsmsg::cli::NodeAnswer, Q_RELOCATABLE_TYPE);

@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// `dsmsg hook`: creates, lists, changes and removes the addresses of sources of webhooks.
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QRegularExpression>
+
+#include "app/cli/Commands.h"
+#include "app/cli/arguments/When.h"
+#include "app/cli/calls/OneRequest.h"
+#include "app/cli/hook/Hook.h"
+#include "app/cli/hook/HookList.h"
+#include "app/cli/output/Texts.h"
+#include "app/cli/words/Names.h"
+#include "app/program/WebhookSecrets.h"
+#include "core/signing/Kind.h"
+
+namespace dsmsg::cli {
+
+namespace hookParts {
+
+using Method = client::HttpRequest::Method;
+
+CommandLine commandLine()
+{
+    QStringList kinds;
+    for (const signing::Kind& kind : signing::kinds())
+        kinds.append(QString::fromLatin1(kind.name.data(), qsizetype(kind.name.size())));
+    static const QRegularExpression fullLine(QStringLiteral("(.{90,}?) "));
+    const QString kindsInLines = QString::fromStdString("KIND is one of " + signing::kindsInWords() + '.')
+                                     .replace(fullLine, QStringLiteral("\\1\n"));
+    static const QByteArray text =
+        QStringLiteral(
+            "  create NAME --from KIND --secret-file FILE    take the signed webhooks of a source at /hooks/NAME\n"
+            "  list                                          show the hooks, their counts and their last refusals\n"
+            "  show NAME                                     show one of them, with its settings\n"
+            "  change NAME OPTION...                         change what the options name; '' removes a setting\n"
+            "  rotate NAME --secret-file FILE                give it a new secret; the previous one works for --overlap\n"
+            "  remove NAME                                   its requests are refused from now on\n\n"
+            "%1\n"
+            "standard is Standard Webhooks, and hmac any source that signs the body.\n"
+            "PLACE is header:NAME, or body:PATH as in body:data.object.customer.\n\n"
+            "Exit codes: 0 done; 1 refused; 2 wrong usage; 3 no answer in time.")
+            .arg(kindsInLines)
+            .toUtf8();
+    static const CommandLine::Page page{
+        "hook", "ACTION [OPTIONS]", text.constData(),
+        "  dsmsg hook create payments --from standard --secret-file payments.secret\n"
+        "  dsmsg hook create tickets --from hmac --header X-Signature --id-from body:id --secret-file desk.secret\n"
+        "  dsmsg hook rotate payments --secret-file new.secret\n"
+        "  dsmsg hook list",
+        "create list show change rotate remove"};
+    static const QByteArray choices = kinds.join(u' ').toLatin1();
+    static const CommandLine::Option options[] = {
+        {"from", "KIND", "create: the kind of source", choices.constData()},
+        {"secret-file", "FILE",
+         "the secret that the source signs with, or its public key; -: standard input"},
+        {"to", "NAME", "the recipient of its messages (the name of the hook)"},
+        {"id-from", "PLACE", "where the id of an event is (the usual place for that kind)"},
+        {"key-from", "PLACE", "where the key is, within which a queue keeps the order"},
+        {"header", "NAME", "hmac: the header with the signature"},
+        {"hash", "HASH", "hmac: the hash (sha256)", "sha1 sha256 sha512"},
+        {"url", "URL", "the public address, if it is signed and a proxy changes host or path"},
+        {"verify-token", "TEXT", "what a source shows that checks the address with a GET"},
+        {"overlap", "DURATION", "rotate, change: how long the previous secret stays valid from now (24h)"},
+        CommandLine::localOption,
+    };
+    return CommandLine(page, {options});
+}
+
+Result<QString> secretIn(const QString& file)
+{
+    const auto secrets = app::readWebhookSecrets(file == u"-" ? QStringLiteral("/dev/stdin") : file);
+    if (!secrets)
+        return secrets.error();
+    if (secrets->size() > 1)
+        return Error{Error::Kind::Invalid, file.toStdString() + " has " + std::to_string(secrets->size()) +
+                                               " lines that could be the secret; leave the one to use"};
+    static const QRegularExpression wrapped(QStringLiteral(R"(\A(["'].*["']|[A-Z_]+=[^=].*)\z)"));
+    if (secrets->constFirst().contains(wrapped))
+        complain(file + QLatin1String(": its quotes, or the name before =, count as a part of the secret"));
+    return secrets->constFirst();
+}
+
+/// Complains and returns nothing when the options are wrong.
+std::optional<QJsonObject> settingsIn(const CommandLine& line)
+{
+    QJsonObject body;
+    for (const char* option : {"to", "id-from", "key-from", "header", "url", "verify-token"}) {
+        if (line.isSet(option))
+            body[QString::fromLatin1(option).replace(u'-', u'_')] = line.text(option);
+    }
+    for (const char* option : {"from", "hash"}) {
+        if (line.isSet(option))
+            body[QLatin1String(option)] = line.choice(option, "");
+    }
+    std::optional<double> overlap;
+    if (!line.duration("overlap", overlap))
+        return std::nullopt;
+    if (overlap)
+        body[u"overlap"] = *overlap;
+    if (!line.isSet("secret-file"))
+        return body;
+    const auto secret = secretIn(line.text("secret-file"));
+    if (!secret) {
+        line.wrongUsage(QLatin1String("--secret-file: ") +
+                        printable(QString::fromStdString(secret.error().text)));
+        return std::nullopt;
+    }
+    body[u"secret"] = *secret;
+    return body;
+}
+
+/// Empty: the options fit the action.
+QString misfit(const QString& action, const QJsonObject& body)
+{
+    if (action == u"list" || action == u"show" || action == u"remove")
+        return body.isEmpty() ? QString() : action + QLatin1String(" takes no settings");
+    if (action == u"create" && body.contains(u"overlap"))
+        return QStringLiteral("--overlap is for rotate and change");
+    if ((action == u"create") != body.contains(u"from"))
+        return action == u"create"
+                   ? QStringLiteral("say who signs, with --from KIND")
+                   : QStringLiteral("--from cannot be changed; remove the hook, and create it again");
+    if (action != u"change" && !body.contains(u"secret"))
+        return QStringLiteral("name the file with the source's secret: --secret-file FILE");
+    return body.isEmpty() ? QStringLiteral("say what to change, such as --to orders") : QString();
+}
+
+QString inWords(const QJsonObject& hook, const QUrl& node)
+{
+    QString text = QStringLiteral("%1 takes the webhooks of %2, as messages to %3")
+                       .arg(node.adjusted(QUrl::RemoveUserInfo | QUrl::StripTrailingSlash).toString() +
+                                hook[u"path"].toString(),
+                            hook[u"from"].toString(), hook[u"to"].toString());
+    if (hook[u"overlap_ends"].isDouble())
+        text += QLatin1String(". Its previous secret is valid until ") +
+                localTime(hook[u"overlap_ends"].toDouble());
+    return printable(text);
+}
+
+int run(const CommandLine& line)
+{
+    const QStringList words = line.positional();
+    const QString action = words.value(0);
+    if (!line.actions().contains(action) || words.size() != (action == u"list" ? 1 : 2))
+        return line.wrongAction();
+    const auto options = line.clientOptions();
+    auto body = options ? settingsIn(line) : std::nullopt;
+    if (!body || !options)
+        return ExitCode::Usage;
+    if (const QString why = misfit(action, *body); !why.isEmpty())
+        return line.wrongUsage(why);
+    client::Client client(*options);
+    if (action == u"list" || action == u"show")
+        return listHooks(client, line);
+
+    const QString& name = words.at(1);
+    client::Call::Request request{Method::Post, QStringLiteral("/cluster/hooks"), {}, {}};
+    if (action == u"create") {
+        body->insert(u"name", name);
+    } else {
+        request.method = action == u"remove" ? Method::Delete : Method::Put;
+        request.path += u'/' + encoded(name);
+    }
+    if (action != u"remove")
+        request.body = QJsonDocument(*body).toJson(QJsonDocument::Compact);
+    const int code =
+        runOneRequest(client, request, client::Client::To::Leader, [&](const QByteArray& answer) {
+            if (line.isSet("json"))
+                print(answer);
+            else if (action == u"remove")
+                print(QStringLiteral("the hook %1 is removed").arg(printable(name)));
+            else
+                print(inWords(QJsonDocument::fromJson(answer).object(), options->endpoints.constFirst()));
+            if (action == u"create" && !line.isSet("json"))
+                complain(filled(
+                    "retention spares waiting events once a worker has run, or after: dsmsg queue create %1",
+                    printable(QJsonDocument::fromJson(answer)[u"to"].toString())));
+        });
+    return action == u"create" ? code : withNearest(line, nouns::hook, name, code);
+}
+
+} // namespace hookParts
+
+const Command hookCommand{"hook", "take signed webhooks: set up, show and change their addresses",
+                          hookParts::commandLine, hookParts::run};
+
+} // namespace dsmsg::cli

@@ -1,0 +1,265 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// `dsmsg queue`: shows queues, manages dead messages, and sets how messages are handed out.
+#include <algorithm>
+#include <array>
+
+#include <QJsonDocument>
+
+#include "app/cli/Commands.h"
+#include "app/cli/arguments/ListOptions.h"
+#include "app/cli/calls/OneRequest.h"
+#include "app/cli/output/Confirm.h"
+#include "app/cli/output/Console.h"
+#include "app/cli/output/MessageText.h"
+#include "app/cli/output/Texts.h"
+#include "app/cli/queue/JobList.h"
+#include "app/cli/queue/JobText.h"
+#include "app/cli/queue/QueueText.h"
+#include "app/cli/queue/SettingOptions.h"
+#include "app/cli/words/Names.h"
+#include "core/client/Answers.h"
+
+namespace dsmsg::cli {
+
+namespace queueParts {
+
+constexpr std::array actions{"dead", "revive", "purge", "purge-dead", "forget"};
+
+CommandLine commandLine()
+{
+    static constexpr CommandLine::Page page{
+        "queue", "[ACTION] [QUEUE] [OPTIONS]",
+        "Without QUEUE it lists the queues: jobs that are ready, leased, delayed and dead, and the age of the\n"
+        "oldest. With QUEUE it shows the waiting jobs, and the jobs of each worker. Every recipient has a queue as soon as\n"
+        "a worker takes from it (dsmsg work). dsmsg job shows single jobs of a queue.\n\n"
+        "A job is dead when its last attempt has failed. --dead lists these with their reasons, and --revive gives\n"
+        "them all their attempts again. --reason selects among them.\n\n"
+        "The options from --pause on set how QUEUE hands out its jobs. What is left out stays.\n\n"
+        "A single word is a QUEUE, even if it is spelt like an action. Only list is the action, unless a queue has that\n"
+        "name. An action fails for a QUEUE that has had no message, worker or setting; create and set make it.",
+        "  dsmsg queue\n"
+        "  dsmsg queue --search mail --sort worst --limit 10\n"
+        "  dsmsg queue orders\n"
+        "  dsmsg queue orders --dead\n"
+        "  dsmsg queue orders --revive 4711 4712\n"
+        "  dsmsg queue orders --purge-dead --reason 'no such order'\n"
+        "  dsmsg queue pause orders\n"
+        "  dsmsg queue orders --concurrency 20 --rate 100/m --max-time 1h\n"
+        "  dsmsg queue orders --attempts 10 --backoff 1,30,5m --on-dead hold"};
+    static constexpr CommandLine::Option options[] = {
+        searchOption,
+        {"sort", "ORDER", "order of the list: name, worst, ready, dead (name)", "name worst ready dead"},
+        offsetOption,
+        {"dead", "", "list the dead jobs and their reasons"},
+        {"limit", "N", "list at most this many, 1 to 1000 (1000 queues, 50 jobs)"},
+        {"after", "SEQ", "--dead: only those with a greater seq"},
+        {"revive", "", "try the dead jobs again, or those whose SEQ follow"},
+        {"purge", "",
+         "give up every job, also the delayed, leased and dead. They count as done, and stay readable"},
+        {"purge-dead", "", "settle only the dead jobs"},
+        {"forget", "", "forget the queue; a later worker gets all stored messages again, also the done ones"},
+        {"reason", "TEXT", "--dead, --revive, --purge-dead: only jobs whose reason contains TEXT"},
+        {"yes", "", "do not ask before jobs are purged"},
+    };
+    return CommandLine(page, {options, settingOptions});
+}
+
+bool setsUp(const CommandLine& line)
+{
+    return hasSettingOptions(line) || line.verb() == "create"_L1;
+}
+
+/// Describes a conflict between the options; empty: there is none.
+QString contradiction(const CommandLine& line)
+{
+    const auto isSet = [&line](const char* option) { return line.isSet(option); };
+    const auto acts = std::ranges::count_if(actions, isSet);
+    const bool sets = setsUp(line);
+    const QStringList words = line.positional();
+    if (acts > 1 || (acts == 1 && sets))
+        return u"use only one of --dead, --revive, --purge, --purge-dead and --forget, and "
+               "without settings"_s;
+    if (line.verb() == "set"_L1 && !sets)
+        return u"say what to set, such as --attempts 10"_s;
+    if (words.isEmpty() && (acts > 0 || sets))
+        return u"say which QUEUE"_s;
+    if (words.size() > 1 && !line.isSet("revive"))
+        return u"takes one QUEUE"_s;
+    if (!words.isEmpty() && hasListOptions(line))
+        return u"--search, --sort and --offset are for the list of queues: leave QUEUE out"_s;
+    if (line.isSet("reason") && !std::ranges::any_of(std::array{"dead", "revive", "purge-dead"}, isSet))
+        return u"--reason needs --dead, --revive or --purge-dead"_s;
+    if (line.isSet("reason") && line.text("reason").isEmpty())
+        return u"--reason takes a TEXT; leave it out for all dead jobs"_s;
+    return {};
+}
+
+QString messagesAre(quint64 count)
+{
+    return count == 1 ? u"1 job is"_s : grouped(count) + " jobs are"_L1;
+}
+
+int listQueues(const CommandLine& line, client::Client& client)
+{
+    const auto limit = line.number("limit", 1000, 1, 1000);
+    const auto offset = listOffset(line);
+    if (!limit || !offset)
+        return ExitCode::Usage;
+    const client::QueuesQuery query{line.text("search"), line.choice("sort", ""), *offset, quint32(*limit)};
+    client::QueueAdmin::list(
+        client, query, showAndExit([&](const client::QueueList& list) {
+            if (line.isSet("json"))
+                print(list.json);
+            else if (!list.queues.isEmpty())
+                print(queuesInWords(list.queues).join(QLatin1Char('\n')));
+            else if (!query.search.isEmpty() || query.offset > 0)
+                print(u"there is no such queue"_s);
+            else
+                print(u"nobody has taken from a queue yet; see dsmsg work --help"_s);
+            if (list.more)
+                tellNextPage(filled("--offset %1", query.offset + quint64(list.queues.size())));
+        }));
+    return QCoreApplication::exec();
+}
+
+int listDead(const CommandLine& line, client::Client& client)
+{
+    const auto limit = line.number("limit", 50, 1, 1000);
+    const auto after = line.number("after", 0, 0, numberMax);
+    if (!limit || !after)
+        return ExitCode::Usage;
+    const QString query = filled("limit=%1&after=%2", *limit, *after);
+    const QString queue = encoded(line.positional().first());
+    const client::Call::Request request{
+        client::HttpRequest::Method::Get, filled("/queue/%1/dead", queue), query, {}};
+    return runOneRequest(client, request, client::Client::To::Leader, [&line](const QByteArray& answer) {
+        const auto page = client::readPage(answer);
+        if (!page)
+            return complain(QString::fromStdString(page.error().text));
+        if (line.isSet("json")) {
+            for (const client::Message& message : page->messages)
+                print(messageJson(message));
+        } else {
+            printShortened(deadInWords(page->messages).join(QLatin1Char('\n')));
+        }
+        if (page->nextAfter)
+            tellNextPage(filled("--after %1", *page->nextAfter));
+    });
+}
+
+/// Complains and returns nothing if a word after QUEUE is no seq.
+std::optional<QList<quint64>> seqsIn(const CommandLine& line)
+{
+    QList<quint64> seqs;
+    for (const QString& word : line.positional().mid(1)) {
+        seqs.append(word.toULongLong());
+        if (seqs.last() == 0 || seqs.last() > numberMax) {
+            line.wrongUsage(filled("--revive takes the seqs of jobs, not '%1'", printable(word)));
+            return std::nullopt;
+        }
+    }
+    return seqs;
+}
+
+int revive(const CommandLine& line, const client::QueueAdmin& queue, const QList<quint64>& seqs)
+{
+    queue.revive({seqs, line.text("reason")}, printAndExit(line, [&](const client::QueueChange& revived) {
+                     if (revived.count < quint64(seqs.size()))
+                         complain(u"not every SEQ is that of a dead job; --dead lists them"_s);
+                     return QStringList{messagesAre(revived.count) + " tried again"_L1};
+                 }));
+    return QCoreApplication::exec();
+}
+
+int purge(const CommandLine& line, const client::QueueAdmin& queue, bool isMissing)
+{
+    const QString name = printable(line.positional().first());
+    const bool forgets = line.isSet("forget");
+    const QString which = line.isSet("reason")
+                              ? filled("dead jobs with '%1' in their reason", printable(line.text("reason")))
+                          : line.isSet("purge-dead") ? u"dead jobs"_s
+                                                     : u"jobs"_s;
+    const QString what =
+        forgets ? filled("forgets the queue %1, its dead jobs, settings and schedules. The next worker "
+                         "begins with the first message to %1, done or not",
+                         name)
+                : filled("settles all %2 of the queue %1: nobody works on them", name, which);
+    if (!isMissing && !line.isSet("yes") && canAsk() &&
+        !confirm(what + countsNow(lookUp(line, "/queue/"_L1 + encoded(line.positional().first()))),
+                 u"go on?"_s))
+        return ExitCode::Refused;
+    const auto show = showAndExit([&](const client::QueueChange& settled) {
+        if (line.isSet("json"))
+            print(settled.json);
+        else if (!forgets)
+            print(messagesAre(settled.count) + " settled"_L1);
+        else if (!isMissing)
+            print(filled("the queue %1 is forgotten", name));
+        if (line.verb() == "remove"_L1)
+            complain(
+                u"its stored messages stay, and a later worker gets them all again, also the done ones"_s);
+    });
+    if (forgets)
+        queue.forget(show);
+    else if (line.isSet("purge-dead"))
+        queue.purgeDead(line.text("reason"), show);
+    else
+        queue.purge(show);
+    return QCoreApplication::exec();
+}
+
+int showQueue(const CommandLine& line, const client::QueueAdmin& queue)
+{
+    bool isMissing = false;
+    queue.status(showAndExit([&](const client::QueueStatus& status) {
+        isMissing = !isQueue(QJsonDocument::fromJson(status.json).object());
+        if (!isMissing || line.verb().isEmpty())
+            line.isSet("json") ? print(status.json) : print(queueInWords(status).join(u'\n'));
+    }));
+    const int code = QCoreApplication::exec();
+    if (isMissing)
+        tellMissing(line, nouns::queue, line.positional().first());
+    return isMissing && !line.verb().isEmpty() ? ExitCode::Refused : code;
+}
+
+int run(const CommandLine& line)
+{
+    if (const QString wrong = contradiction(line); !wrong.isEmpty())
+        return line.wrongUsage(wrong);
+    client::QueueSettings settings;
+    const auto options = line.clientOptions();
+    const auto seqs = seqsIn(line);
+    if (!seqs || !readSettingOptions(line, settings) || !options)
+        return ExitCode::Usage;
+    client::Client client(*options);
+    if (line.positional().isEmpty())
+        return listQueues(line, client);
+    const QString name = line.positional().first();
+    const client::QueueAdmin queue(client, name);
+    if (!setsUp(line) && std::ranges::none_of(actions, [&line](const char* one) { return line.isSet(one); }))
+        return showQueue(line, queue);
+    const bool mayCreate = setsUp(line) && line.verb() != "pause"_L1 && line.verb() != "resume"_L1;
+    if (mayCreate)
+        tellIfNew(line, nouns::queue, name);
+    // Without a verb, a missing queue is no failure: scripts rely on that.
+    const bool isMissing = !mayCreate && tellIfMissing(line, nouns::queue, name);
+    if (isMissing && !line.verb().isEmpty())
+        return ExitCode::Refused;
+    if (line.isSet("dead"))
+        return line.isSet("reason") ? listJobs(line, queue, {client::JobState::Dead})
+                                    : listDead(line, client);
+    if (line.isSet("revive"))
+        return revive(line, queue, *seqs);
+    if (!setsUp(line))
+        return purge(line, queue, isMissing);
+    queue.configure(settings, printAndExit(line, &settingsInWords));
+    return QCoreApplication::exec();
+}
+
+} // namespace queueParts
+
+const Command queueCommand{"queue", "show queues, revive or purge their dead jobs, pause them, set them up",
+                           queueParts::commandLine, queueParts::run};
+
+} // namespace dsmsg::cli

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/retention/RetentionPreview.h"
+
+#include <algorithm>
+#include <set>
+
+#include <QDateTime>
+#include <QJsonDocument>
+#include <QJsonObject>
+
+#include "app/cli/arguments/When.h"
+#include "app/cli/calls/Members.h"
+#include "app/cli/calls/OneRequest.h"
+#include "app/cli/output/Confirm.h"
+#include "app/cli/output/Console.h"
+#include "app/cli/output/Texts.h"
+#include "app/cli/process/ExitCode.h"
+
+namespace dsmsg::cli {
+
+namespace {
+
+/// The lines of text that describe a preview.
+QStringList effectOf(const QJsonObject& preview)
+{
+    constexpr qsizetype recipientsShown = 10;
+    const QJsonObject removes = objectAt(preview, "removes");
+    QStringList lines;
+    const bool complete = flagAt(removes, "complete");
+    const auto messages = quint64(numberAt(removes, "messages"));
+    if (messages == 0) {
+        lines << (complete
+                      ? u"this rule removes nothing now"_s
+                      : u"the cluster keeps too many messages to count in time what this rule removes"_s);
+    } else {
+        lines << filled("this rule removes %1%2 messages now, %3 bytes, received from %4 to %5",
+                        complete ? QString() : u"at least "_s, grouped(messages),
+                        grouped(quint64(numberAt(removes, "bytes"))), localTime(numberAt(removes, "oldest")),
+                        localTime(numberAt(removes, "newest")));
+        const QJsonObject recipients = objectAt(removes, "recipients");
+        std::set<std::pair<double, QString>> most;
+        for (auto each = recipients.begin(); each != recipients.end(); ++each)
+            most.emplace(-each.value().toDouble(), each.key());
+        qsizetype shown = 0;
+        for (auto each = most.begin(); each != most.end() && shown < recipientsShown; ++each, ++shown)
+            lines << filled("  to %1: %2", printable(each->second), grouped(quint64(-each->first)));
+        if (std::ssize(most) > recipientsShown)
+            lines << u"  and to others, which --dry-run --json lists"_s;
+    }
+    if (const QString waits = textAt(preview, "waits"); !waits.isEmpty())
+        lines << printable(waits);
+    return lines;
+}
+
+/// The preview has its own path, because a node of an older version would ignore a parameter and set the
+/// rule.
+client::Call::Request previewOf(client::Call::Request request)
+{
+    request.path += u"/preview"_s;
+    return request;
+}
+
+} // namespace
+
+int showEffect(client::Client& client, const client::Call::Request& rule, bool asJson)
+{
+    return runOneRequest(
+        client, previewOf(rule), client::Client::To::Leader, [asJson](const QByteArray& answer) {
+            asJson ? print(answer)
+                   : print(effectOf(QJsonDocument::fromJson(answer).object()).join(QLatin1Char('\n')));
+        });
+}
+
+std::optional<int> confirmRule(client::Client& client, const client::Call::Request& rule)
+{
+    QStringList effect;
+    const int asked =
+        runOneRequest(client, previewOf(rule), client::Client::To::Leader, [&](const QByteArray& answer) {
+            effect = effectOf(QJsonDocument::fromJson(answer).object());
+        });
+    if (asked == ExitCode::Unreachable)
+        return asked;
+    if (asked != ExitCode::Ok)
+        effect = {u"the leader cannot tell what this rule removes"_s};
+    if (confirm(effect.join(QLatin1Char('\n')), u"set it?"_s))
+        return std::nullopt;
+    return ExitCode::Refused;
+}
+
+} // namespace dsmsg::cli

@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// `dsmsg send`: one message or a stream of them, each acknowledged or not, said in words and by exit code.
+#include <unistd.h>
+
+#include <QCoreApplication>
+
+#include "app/cli/Commands.h"
+#include "app/cli/output/Console.h"
+#include "app/cli/output/Texts.h"
+#include "app/cli/process/Interrupt.h"
+#include "app/cli/send/HeaderOption.h"
+#include "app/cli/send/QueueOptions.h"
+#include "app/cli/send/SendRun.h"
+#include "app/cli/send/Source.h"
+#include "core/client/DraftBody.h"
+
+namespace dsmsg::cli {
+
+namespace sendParts {
+
+CommandLine commandLine()
+{
+    static constexpr CommandLine::Page page{
+        "send", "[OPTIONS] [TEXT...]",
+        "Sends TEXT as one message. Without TEXT it sends all of stdin, except the last newline. It retries under\n"
+        "the same message id until the cluster answers or --timeout is over. The cluster stores each id only once.\n\n"
+        "With --ndjson each line is one message {payload, sender?, recipient?, msg_id?, ts?, ttl?, headers?, key?,\n"
+        "priority?, group?, delay?, at?, job?}, or a line that dsmsg messages --json has printed. Lines are stored in their\n"
+        "order. With --json or --window each line is sent in its own request, several at a time; then only --window 1\n"
+        "keeps the order.\n"
+        "Reading stops at the first message that the cluster cannot take. With --id, or an id in each line, the same\n"
+        "input can be sent again: every line is stored once.\n\n"
+        "--import sends the messages of a table (CSV), a JSON list or an export of the monitor. Columns are payload or\n"
+        "payload_json, sender, recipient, msg_id, ts and ttl. Without a payload column, all other columns are the\n"
+        "payload; beside one, also key, priority, group, delay, at, headers, content_type and id_space count. In a\n"
+        "JSON list without payloads, each object is one. It sends nothing when a line is no message, or seems to be a\n"
+        "total, unless you confirm it or say --yes. The same file can be sent again.\n\n"
+        "--repeat sends N messages. In TEXT, --to, --from, --id, --key, --group and the texts of headers it replaces\n"
+        "{{n}}, {{uuid}}, {{now}}, {{iso}}, {{random 1 100}}, {{pick a|b|c}} and {{fill 64}}; \\{{ stays two braces.\n\n"
+        "--key, --priority, --group, --delay and --at count when a worker takes the message from the queue of --to\n"
+        "(dsmsg work). Inboxes show it at once.\n\n"
+        "After Ctrl+C dsmsg reads no more input, waits for the answers that are still open and reports what was\n"
+        "acknowledged.\n\n"
+        "Good to know:\n"
+        "- Text is UTF-8; files and pipes may be UTF-16. A file that is no text is sent as bytes. An empty input is\n"
+        "  an error.\n"
+        "- --header takes NAME:TEXT, which drops blanks after the colon, NAME=TEXT, which keeps them, or a JSON\n"
+        "  object. With --ndjson and --import, each message gets the headers whose names it does not have.\n"
+        "- --ndjson names and skips a line that is no message. The exit code is the most serious of all results: 4,\n"
+        "  3, 1, 5.\n"
+        "- A copied message keeps its id, id space, names, headers and times. Its ttl starts again. Only an\n"
+        "  administrator may copy messages of other id spaces.\n"
+        "- --import reads up to 256 MB and 1048576 messages, in UTF-8 or UTF-16. Tables may use commas, semicolons,\n"
+        "  tabs or bars. Lines above the column names are refused. Columns that are left out are listed.\n"
+        "- Times in a table are seconds since 1970, or dates such as 2026-12-31 23:59:59, local if they name no\n"
+        "  zone. 01/02/2026 is refused, because its meaning depends on the country.\n"
+        "- An imported message without an id gets one from the file's content, its line, --to and --from. So a\n"
+        "  corrected file has new ids.\n"
+        "- --dry-run asks no node, and assumes the default limits. It does not know your rights, or which ids are\n"
+        "  stored.",
+        "  dsmsg send --to alice \"Hello, Alice\"\n"
+        "  dsmsg send --value '{\"temperature\": 21.50}'\n"
+        "  git log -1 | dsmsg send --from build --id build-4711\n"
+        "  dsmsg send --file report.txt --file picture.png\n"
+        "  dsmsg send --to orders --header trace:4711 -H 'Reply-To: shop' \"12 apples\"\n"
+        "  dsmsg send --to mails --key alice --delay 10m \"Your cart waits\"\n"
+        "  dsmsg send --ndjson --file orders.ndjson --id orders-2026-11 --json\n"
+        "  dsmsg send --import orders.csv --to orders --dry-run\n"
+        "  dsmsg send --repeat 1000 --to orders --value '{\"order\": {{n}}, \"item\": \"{{pick nut|bolt}}\"}'"};
+    static constexpr CommandLine::Option options[] = {
+        {"to", "NAME", "recipient (all)"},
+        {"from", "NAME", "sender (unknown)"},
+        {"id", "ID", "message id, up to 256 bytes (a new UUID); of many messages: ID-1, ID-2, ..."},
+        {"value", "", "TEXT is one JSON value, stored exactly as written"},
+        {"file", "FILE",
+         "read the message from FILE, a text or anything else; repeat the option for several"},
+        {"type", "TYPE", "what it is, as text/csv: it can be read back byte for byte"},
+        headerOption,
+        {"ndjson", "", "each line of the input is one message"},
+        {"import", "FILE", "send the messages in FILE: a table, a JSON list, an export"},
+        {"repeat", "N", "send TEXT N times, with values for its variables"},
+        {"dry-run", "", "show what --import or --repeat would send or refuse"},
+        {"yes", "", "send what --import can read, whatever else is in the file"},
+        {"ttl", "DURATION", "the message expires after this long"},
+        keyOption,
+        priorityOption,
+        groupOption,
+        {"delay", "DURATION", "workers get it after this long"},
+        {"at", "TIME", "workers get it at this time"},
+        {"window", "N", "send each line in its own request, up to N at a time, 1 to 64"},
+        {"verbose", "", "print each attempt on stderr: redirects, retries"},
+    };
+    return CommandLine(page, {options, jobOptions});
+}
+
+void tellAttempt(const client::Attempt& attempt)
+{
+    const client::HttpReply& reply = attempt.reply;
+    QString line =
+        filled("%1 %2: ", attempt.method == client::HttpRequest::Method::Post ? u"POST"_s : u"GET"_s,
+               reply.url.toString());
+    line += reply.status == 0 ? reply.problem : QString::number(reply.status);
+    line += filled(", %1 ms", reply.elapsed.count());
+    if (attempt.redirectedTo.isValid())
+        line += filled(", the leader is %1", attempt.redirectedTo.toString());
+    else if (attempt.nextIn)
+        line += filled(", again in %1 ms", attempt.nextIn->count());
+    writeTo(STDERR_FILENO, line.toUtf8() + '\n');
+}
+
+/// Reads the options that only queues use. If one is wrong, prints the error and returns false.
+bool readForQueue(const CommandLine& line, client::Draft& draft)
+{
+    if (!readDueOptions(line, draft.delay, draft.at) || !readOrderOptions(line, draft) ||
+        !readJobOptions(line, draft.job))
+        return false;
+    if (line.isSet("unique") && (line.isSet("import") || line.isSet("repeat"))) {
+        line.wrongUsage(u"--unique names one job; give each its own name in its line of JSON"_s);
+        return false;
+    }
+    const bool lacksQueue = client::isForQueue(draft) && draft.recipient.isEmpty() && !line.isSet("ndjson") &&
+                            !line.isSet("import");
+    if (lacksQueue)
+        line.wrongUsage(
+            u"--key, --priority, --group, --delay, --at and the options of a job are for the worker who gets the "
+            "message: say whose queue it goes to by --to"_s);
+    return !lacksQueue;
+}
+
+/// Prints what would be sent, a message a line, as POST /send takes it.
+int showAll(Drafts& source)
+{
+    int code = ExitCode::Ok;
+    client::Draft draft;
+    for (auto next = source.next(draft); next != Drafts::Next::End; next = source.next(draft)) {
+        if (next == Drafts::Next::Draft) {
+            QByteArray body = client::draftBody(draft, SystemClock().wall(), draft.clock);
+            for (const char blank : {'\n', '\r', '\t'}) // in JSON they occur only between tokens
+                body.replace(blank, ' ');
+            print(printable(QString::fromUtf8(body)));
+            continue;
+        }
+        const QString place = next == Drafts::Next::Bad ? source.nameOf(source.taken()) + ": "_L1 : QString();
+        complain(place + printable(source.problem()));
+        code = ExitCode::Refused;
+    }
+    return code;
+}
+
+int run(const CommandLine& line)
+{
+    auto options = line.clientOptions();
+    const auto window = line.number("window", 6, 1, 64);
+    const auto ttl = line.seconds("ttl", Milliseconds(0), std::chrono::hours(24 * 36500));
+    if (!options || !window || !ttl)
+        return ExitCode::Usage;
+    client::Draft common;
+    common.msgId = line.text("id");
+    common.sender = line.text("from");
+    common.recipient = line.text("to");
+    if (line.isSet("ttl"))
+        common.ttl = double(ttl->count()) / 1000;
+    if (common.ttl == 0.0)
+        return line.wrongUsage(u"--ttl takes a duration over 0"_s);
+    if (!readForQueue(line, common) || !readHeaderOptions(line, common.headers))
+        return ExitCode::Usage;
+    const QStringList words = line.positional();
+    if (!line.isSet("to") && words.size() > 1 &&
+        (words.first().contains(u'/') || ::isatty(STDERR_FILENO) != 0))
+        complain(filled("all words are the text, and it goes to everybody. For a queue or a topic: --to %1",
+                        printable(words.first().left(60))));
+    ExitCode whyNot{};
+    const auto source = sourceOf(line, common, whyNot);
+    if (!source)
+        return whyNot;
+    if (line.isSet("dry-run"))
+        return showAll(*source);
+    if (line.isSet("verbose"))
+        options->observer = tellAttempt;
+    options->window.inFlightMax = int(*window);
+    const bool isImport = line.isSet("import");
+    options->clock.enabled = !isImport; // a file's times do not come from this computer's clock
+
+    client::Client client(*options);
+    const bool many =
+        line.isSet("ndjson") || isImport || line.isSet("repeat") || line.texts("file").size() > 1;
+    // A line of JSON is the node's whole answer to one message, and --window counts messages.
+    const bool together = many && !line.isSet("json") && !line.isSet("window");
+    SendRun sending(client, *source,
+                    {together ? 1 : int(*window), together ? 1000 : 1, line.isSet("json"), many, !isImport},
+                    [](ExitCode code) { QCoreApplication::exit(code); });
+    const Interrupt interrupt([&sending] { sending.interrupt(); });
+    QMetaObject::invokeMethod(&sending, &SendRun::start, Qt::QueuedConnection);
+    return QCoreApplication::exec();
+}
+
+} // namespace sendParts
+
+const Command sendCommand{"send", "send a message", sendParts::commandLine, sendParts::run};
+
+} // namespace dsmsg::cli

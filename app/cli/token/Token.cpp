@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// `dsmsg token`: creates, lists, changes, rotates and revokes tokens. A new token is shown only once, so its
+// file is created before the token is.
+#include <algorithm>
+
+#include <QCoreApplication>
+#include <QFile>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+
+#include "app/cli/Commands.h"
+#include "app/cli/calls/Members.h"
+#include "app/cli/calls/OneRequest.h"
+#include "app/cli/output/Console.h"
+#include "app/cli/output/Texts.h"
+#include "app/cli/process/Interrupt.h"
+#include "app/cli/token/Rotate.h"
+#include "app/cli/token/TokenOptions.h"
+#include "app/cli/token/TokenText.h"
+#include "app/cli/words/Names.h"
+#include "core/base/NewSecret.h"
+
+namespace dsmsg::cli {
+
+namespace tokenParts {
+
+using Method = client::HttpRequest::Method;
+using To = client::Client::To;
+
+CommandLine commandLine()
+{
+    static constexpr CommandLine::Page page{
+        "token", "ACTION [OPTIONS]",
+        "  create NAME --allow RIGHT[,RIGHT...]    give out a token, which is printed this once\n"
+        "  list                                    show the tokens and their rights\n"
+        "  show NAME                               show one of them\n"
+        "  change NAME OPTION...                   change what the options name, and keep the secret\n"
+        "  rotate NAME                             give it a new secret; the previous one works for --overlap\n"
+        "  revoke NAME                             it is refused from now on\n\n"
+        "Rights: send:NAME (to that recipient), as:NAME (under that sender name), read:NAME (messages to NAME),\n"
+        "consume:NAME (work on its queue, use its inbox), observe, administer. NAME may end in * for all that begin so;\n"
+        "without :NAME a right is for all names. publish:FILTER, subscribe:FILTER and deny:FILTER take a topic filter.\n"
+        "endpoint:NAME manages that webhook endpoint, for topics that the token may read. deliver is for the bridge\n"
+        "that serves all endpoints, and sees their events and secrets.\n\n"
+        "With change, 0 removes a limit, --expires 0 the end, and --id-space '' the id space.\n\n"
+        "Until the first token exists, everybody may do everything. The first one must administer and must not expire. Once\n"
+        "it exists, the cluster refuses requests without a token.\n\n"
+        "Exit codes: 0 done; 1 refused; 2 wrong usage; 3 no answer in time; 130 interrupted.\n\n"
+        "Good to know about rotate:\n"
+        "- --out replaces the file in one step, and keeps its owner and permissions. Running commands and bridges\n"
+        "  read their token file again.\n"
+        "- It first asks for an overlap of its timeout plus 60 s, so that it can repeat its request, and then\n"
+        "  shortens it.\n"
+        "- If the cluster's answer is lost, the new secret is in FILE.new, or on stdout. Repeat the command with\n"
+        "  the same --out. If your own token is refused by then, use --token-file FILE.new.",
+        "  dsmsg token create admin --allow administer --out admin.token\n"
+        "  dsmsg token create shop --allow send:orders,read:orders --expires 90d --token-file admin.token\n"
+        "  dsmsg token change shop --rate 500 --queues 20 --token-file admin.token\n"
+        "  dsmsg token rotate shop --out shop.token --token-file admin.token\n"
+        "  dsmsg token revoke shop --token-file admin.token",
+        "create list show change rotate revoke"};
+    static constexpr CommandLine::Option options[] = {
+        {"open", "", "revoke: even the last token, which opens the cluster to everybody"},
+        CommandLine::localOption,
+    };
+    return CommandLine(page, {tokenOptions, options});
+}
+
+void showAll(const QJsonObject& answer)
+{
+    const QJsonArray tokens = arrayAt(answer, "tokens");
+    if (tokens.isEmpty())
+        return print(u"there is no token: everybody may do everything"_s);
+    QList<QStringList> rows;
+    for (const auto& value : tokens) {
+        const QJsonObject token = value.toObject();
+        rows.append(QStringList{printable(textAt(token, "name")), localTime(numberAt(token, "created")),
+                                endOf(token), overlapOf(token), printable(textAt(token, "id_space")),
+                                limitsOf(token), rightsOf(token)});
+    }
+    const QList<Table::Column> columns{{"name"},     {"created"}, {"expires"}, {"overlap ends"},
+                                       {"id space"}, {"limits"},  {"allow"}};
+    print(filledColumns(columns, rows).join(QLatin1Char('\n')));
+}
+
+/// Writes the new token to `file` if that is open, else to stdout. The remaining output is for people.
+void handOver(const QByteArray& answer, QFile& file, bool asJson, bool isFirst)
+{
+    QJsonObject made = QJsonDocument::fromJson(answer).object();
+    const QByteArray token = textAt(made, "token").toLatin1();
+    bool isKept = false;
+    if (file.isOpen()) {
+        isKept = file.write(token + '\n') > 0 && file.flush();
+        if (!isKept)
+            complain(filled("cannot write %1: %2. The token follows on stdout", file.fileName(),
+                            file.errorString()));
+    }
+    if (isKept)
+        made.remove("token"_L1);
+    if (asJson)
+        print(compact(made));
+    else if (!isKept)
+        print(token);
+    if (!isKept)
+        complain(u"keep this token: it is not shown again"_s);
+    if (isFirst)
+        complain(u"from now on the cluster refuses requests without a token. Show this one by "
+                 "--token-file FILE, and give one to each program: dsmsg token create --help"_s);
+}
+
+int create(const CommandLine& line, client::Client::Options options, QJsonObject body)
+{
+    put(body, "name", line.positional().at(1));
+    QFile file(line.text("out"));
+    if (line.isSet("out") && !file.open(QIODevice::WriteOnly | QIODevice::NewOnly,
+                                        QFileDevice::ReadOwner | QFileDevice::WriteOwner)) {
+        complain(filled("no token was made, because %1 cannot be created: %2", file.fileName(),
+                        file.errorString()));
+        return ExitCode::Refused;
+    }
+
+    // The client chooses the secret, so that it can repeat the request after a lost answer. The first token
+    // closes the cluster, so a repeat of its creation needs that token.
+    const std::string secret = newSecret();
+    put(body, "token", QString::fromStdString(secret));
+    const bool isFirst = options.access.token.isEmpty();
+    if (isFirst)
+        options.access.token = QByteArray::fromStdString(secret);
+    const Interrupt interrupt([] { QCoreApplication::exit(ExitCode::Interrupted); });
+    client::Client client(std::move(options));
+    const int code =
+        runOneRequest(client, {Method::Post, u"/tokens"_s, QString(), compact(body)}, To::Leader,
+                      [&](const QByteArray& answer) { handOver(answer, file, line.isSet("json"), isFirst); });
+    if (code == ExitCode::Ok)
+        return code;
+    if (file.isOpen())
+        file.remove();
+    if (isFirst && code == ExitCode::Refused)
+        complain(u"if the cluster has tokens already, show one that administers: --token-file FILE"_s);
+    return code;
+}
+
+int change(const CommandLine& line, client::Client::Options options, const QJsonObject& body)
+{
+    if (body.isEmpty())
+        return line.wrongUsage(u"say what to change, such as --rate 100 or --allow send:orders"_s);
+    client::Client client(std::move(options));
+    return runOneRequest(client, {Method::Put, tokenPath(line.positional().at(1)), QString(), compact(body)},
+                         To::Leader, [&line](const QByteArray& answer) {
+                             line.isSet("json")
+                                 ? print(answer)
+                                 : print(tokenInWords(QJsonDocument::fromJson(answer).object()));
+                         });
+}
+
+/// The actions that take a description of the token.
+int describe(const CommandLine& line, const QString& action)
+{
+    auto options = line.clientOptions();
+    const auto body = options ? readTokenOptions(line) : std::nullopt;
+    if (!body)
+        return ExitCode::Usage;
+    if (action == "create"_L1)
+        return create(line, std::move(*options), *body);
+    return action == "change"_L1 ? withNearest(line, nouns::token, line.positional().at(1),
+                                               change(line, std::move(*options), *body))
+                                 : rotateToken(line, std::move(*options), *body);
+}
+
+int run(const CommandLine& line)
+{
+    const QStringList words = line.positional();
+    const QString action = words.value(0);
+    const bool lists = action == "list"_L1;
+    if (!line.actions().contains(action) || words.size() != (lists ? 1 : 2))
+        return line.wrongAction();
+    if (!lists && action != "show"_L1 && action != "revoke"_L1)
+        return describe(line, action);
+    const auto options = line.clientOptions();
+    if (!options)
+        return ExitCode::Usage;
+    client::Client client(*options);
+    if (lists)
+        return runOneRequest(client, {Method::Get, u"/tokens"_s, QString(), {}}, To::AnyNode,
+                             [&line](const QByteArray& answer) {
+                                 if (line.isSet("json"))
+                                     print(answer);
+                                 else
+                                     showAll(QJsonDocument::fromJson(answer).object());
+                             });
+    if (action == "show"_L1)
+        return showNamed(line, client, nouns::token, words.at(1), tokenInWords);
+    const QString path = tokenPath(words.at(1));
+    const int code =
+        runOneRequest(client, {Method::Delete, path, line.isSet("open") ? u"open=true"_s : QString(), {}},
+                      To::Leader, [&](const QByteArray& answer) {
+                          print(line.isSet("json") ? QString::fromUtf8(answer)
+                                                   : filled("%1 is revoked", printable(words.at(1))));
+                      });
+    return withNearest(line, nouns::token, words.at(1), code);
+}
+
+} // namespace tokenParts
+
+const Command tokenCommand{"token", "give out, show, change, rotate and revoke tokens",
+                           tokenParts::commandLine, tokenParts::run};
+
+} // namespace dsmsg::cli
