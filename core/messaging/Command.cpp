@@ -31,7 +31,7 @@ CommandRules rulesOfVersion(std::uint64_t version)
 /// Whether a command of `version` may contain a feature that needs `need.release`.
 bool holds(std::uint64_t version, const Need& need)
 {
-    return need.release <= oldestMember || version >= formatsOf(need.release).command;
+    return need.release <= Release::V1_0 || version >= formatsOf(need.release).command;
 }
 
 /// Writes the first fields of a command. The caller appends the messages and the Orders.
@@ -74,7 +74,7 @@ std::string joinBatch(std::span<const std::string_view> messages, UnixTime water
     for (const std::string_view message : messages)
         bytes += 8 + message.size();
     CborWriter writer(bytes);
-    writeHead(writer, formatsOf(oldestMember).command, watermark);
+    writeHead(writer, formatsOf(Release::V1_0).command, watermark);
     writer.array(messages.size());
     for (const std::string_view message : messages)
         writer.bytes(message);

@@ -21,7 +21,7 @@ namespace dsmsg::messaging {
 /// `version`: that of a release (Formats::command). A node refuses a version that it does not know.
 std::string encodeBatch(std::span<const Message> messages, UnixTime watermark = {},
                         std::span<const Order> orders = {},
-                        std::uint64_t version = formatsOf(oldestMember).command, UnixTime stamp = {});
+                        std::uint64_t version = formatsOf(Release::V1_0).command, UnixTime stamp = {});
 /// A batch of messages that are encoded already, and no orders.
 std::string joinBatch(std::span<const std::string_view> messages, UnixTime watermark);
 

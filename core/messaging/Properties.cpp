@@ -232,7 +232,7 @@ Need needOf(const Properties& properties)
 {
     Need need;
     forEachProperty([&](const Property& property, auto member) {
-        if (property.since > oldestMember && isSet(properties.*member))
+        if (property.since > Release::V1_0 && isSet(properties.*member))
             need.add({property.since, property.name});
     });
     return need;

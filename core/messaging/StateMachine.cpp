@@ -360,7 +360,7 @@ Result<void> StateMachine::applyOrders(std::vector<Order> orders, AppliedState& 
             state.forgetting.begin(out.stamp);
         if (auto marked = needsTopics(order) ? markTopics() : Result<void>(); !marked)
             return marked;
-        if (needOfRecord(order).release > oldestMember) {
+        if (needOfRecord(order).release > Release::V1_0) {
             if (auto marked = store_.setPart({std::string(laterFieldsMark), "1"}); !marked)
                 return marked;
         }

@@ -18,8 +18,8 @@ MAY_COMPARE = {
     "the level in the log and on a link": "net/PeerHub.cpp raft/Configuration.cpp "
     "raft/Configuration.h raft/Follower.cpp raft/Formation.cpp raft/Membership.cpp "
     "raft/Snapshot.cpp",
-    "the codec of a format": "messaging/Command.cpp messaging/Command.h messaging/Properties.cpp "
-    "messaging/Snapshot.cpp messaging/StateMachine.cpp storage/directory/DirectoryIdentity.cpp "
+    "the codec of a format": "messaging/Command.cpp messaging/Command.h "
+    "messaging/Snapshot.cpp storage/directory/DirectoryIdentity.cpp "
     "storage/log/LogRecovery.cpp storage/log/LogStore.cpp storage/repair/Salvage.cpp "
     "storage/snapshots/Backup.cpp "
     "storage/snapshots/SnapshotInstall.cpp storage/sqlite/Migrations.cpp",

@@ -91,7 +91,7 @@ Result<void> migrateLog(Database& database, const Mark& mark)
     const auto version = database.integer(QStringLiteral("PRAGMA user_version"));
     if (!version)
         return version.error();
-    if (*version < formatsOf(oldestMember).log && mark != Mark()) {
+    if (*version < formatsOf(Release::V1_0).log && mark != Mark()) {
         // After a restore or a snapshot, the log may have only its base.
         const QString lastIndex = QStringLiteral("SELECT max(coalesce((SELECT max(log_index) FROM entry), 0),"
                                                  " coalesce((SELECT max(log_index) FROM log_base), 0))");
