@@ -16,9 +16,9 @@ OTHER_CLUSTER = "ab" * 16
 
 
 def give_token(s: Session, token: str, *allow: str, **members: object) -> None:
-    shown, wish = s.cluster.token, {"name": token.strip("-"), "allow": allow, "token": token}
+    shown, asked = s.cluster.token, {"name": token.strip("-"), "allow": allow, "token": token}
     s.cluster.token = shown or token  # the first token makes tokens mandatory
-    s.ask("POST /tokens", wish | members, token=shown)
+    s.ask("POST /tokens", asked | members, token=shown)
 
 
 def sending(s: Session) -> None:
@@ -134,8 +134,8 @@ def queues(s: Session) -> None:
     s.ask("GET /queue/all", None, 400)
     done = {"lease": leases[5], "do": "done"}
     s.ask(settle, {"results": [done], "send": [{"recipient": "results"}], "take": {"max": 1}})
-    verdicts = zip(leases, ("extend", "dead", "dead", "retry", "return"))
-    s.ask(settle, {"results": [{"lease": one, "do": do, "reason": "r"} for one, do in verdicts]})
+    actions = zip(leases, ("extend", "dead", "dead", "retry", "return"))
+    s.ask(settle, {"results": [{"lease": one, "do": do, "reason": "r"} for one, do in actions]})
     lost = [{"lease": leases[0], "do": "extend", "after": HOUR}, done | {"lease": leases[0] + "9"}]
     s.ask(settle, {"results": lost})
     s.ask(settle, {"results": lost, "send": [{"recipient": "results"}], "take": {}}, 409)
@@ -268,9 +268,9 @@ def bridges(s: Session) -> None:
 
 
 def hooks(s: Session) -> None:
-    wish = {"name": "desk", "from": "hmac", "secret": "s", "header": "X-Sign", "id_from": "body:n"}
-    s.ask("POST /cluster/hooks", wish)
-    s.ask("POST /cluster/hooks", wish | {"secret": "other"}, 409)
+    asked = {"name": "desk", "from": "hmac", "secret": "s", "header": "X-Sign", "id_from": "body:n"}
+    s.ask("POST /cluster/hooks", asked)
+    s.ask("POST /cluster/hooks", asked | {"secret": "other"}, 409)
     s.ask("PUT /cluster/hooks/desk", {"secret": "next", "overlap": HOUR})
     s.ask("PUT /cluster/hooks/desk", {"hash": "md5"}, 400)
     s.ask("POST /cluster/hooks", {"name": "ad", "from": "meta", "secret": "s", "verify_token": "v"})

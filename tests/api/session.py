@@ -14,7 +14,7 @@ from edges import AUDIT
 from nodes import LinkedNode, SteeredCluster
 from request import Answer, Request
 from rights import RAFT, Caller
-from wire import PATIENCE_SECONDS, begin
+from wire import TIMEOUT_SECONDS, begin
 
 JSON = "application/json"
 # The requests with a body that change nothing, or are the flow of messages.
@@ -66,7 +66,7 @@ class Session:
         shown = {"Authorization": f"Bearer {token}"} if token else {}
         sent = {"Content-Type": JSON, **shown, **self._headers, **(headers or {})}
         pending = self.node.link.send(method, target, content, sent)
-        answer = pending.receive(listen=PATIENCE_SECONDS, until=until)
+        answer = pending.receive(listen=TIMEOUT_SECONDS, until=until)
         request = f"{line} {(content or b'')[:120].decode('latin1')} as {token[:6] or 'anybody'}"
         self._record(method, path, request, answer)
         if answer.done:
@@ -86,7 +86,7 @@ class Session:
         request = Request(
             Operation("JSON", "/ws", frame["type"]), body=frame, more_headers=self._headers,
             caller=Caller("", token=self.cluster.token), node=self.node)
-        answer = begin(request).receive(listen=PATIENCE_SECONDS)
+        answer = begin(request).receive(listen=TIMEOUT_SECONDS)
         self._record("GET", "/ws", f"frame {json.dumps(frame)}", answer)
         self._await_followers()
 

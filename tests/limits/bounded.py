@@ -16,7 +16,7 @@ from cluster import PROGRAMS, Cluster, await_that
 
 FULL = os.environ.get("DSMSG_TEST_FULL") == "1"
 big = unittest.skipUnless(FULL, "takes minutes; set DSMSG_TEST_FULL=1")
-PATIENCE_SECONDS = 600
+TIMEOUT_SECONDS = 600
 PIPELINED = 64
 
 
@@ -34,7 +34,7 @@ class Line:
 
     def __init__(self, url, token=""):
         address = ("127.0.0.1", int(url.rpartition(":")[2]))
-        self.socket = socket.create_connection(address, PATIENCE_SECONDS)
+        self.socket = socket.create_connection(address, TIMEOUT_SECONDS)
         self.reader = self.socket.makefile("rb")
         self._fields = "Host: 127.0.0.1\r\nContent-Type: application/json\r\n"
         self._fields += "Prefer: return=minimal\r\n"
@@ -73,8 +73,8 @@ class LimitTest(unittest.TestCase):
     token = ""
 
     def start(self, *options):
-        patient = ("--election-timeout-min", "1500", "--election-timeout-max", "2500")
-        self.cluster = Cluster("--on-follower", "forward", *patient, *options, token=self.token)
+        timeouts = ("--election-timeout-min", "1500", "--election-timeout-max", "2500")
+        self.cluster = Cluster("--on-follower", "forward", *timeouts, *options, token=self.token)
         self.addCleanup(self.cluster.stop)
         self.find_leader()
 
@@ -141,7 +141,7 @@ class LimitTest(unittest.TestCase):
         settings = {"DSMSG_NODES": self.cluster.addresses, "XDG_CONFIG_HOME": self.cluster.folder}
         settings.update({"DSMSG_TOKEN": self.token} if self.token else {})
         done = subprocess.run(
-            [PROGRAMS / "dsmsg", *words, "--timeout", str(PATIENCE_SECONDS)], env=settings,
+            [PROGRAMS / "dsmsg", *words, "--timeout", str(TIMEOUT_SECONDS)], env=settings,
             stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
         self.assertEqual(done.returncode, 0, done.stderr)
         return done.stdout
@@ -152,8 +152,8 @@ class LimitTest(unittest.TestCase):
             self.assertIn(word, reason.replace(name, "NAME") + " NAME")
         return self.dsmsg(*(name if word == "NAME" else word for word in command.split()[1:]))
 
-    def take(self, queue, **wish):
-        return self.ok("POST", f"/queue/{queue}/take", {"lease": 3600, **wish})["messages"]
+    def take(self, queue, **asked):
+        return self.ok("POST", f"/queue/{queue}/take", {"lease": 3600, **asked})["messages"]
 
     def settle(self, queue, jobs, do="done", **more):
         results = [{"lease": job["lease"], "do": do, **more} for job in jobs]
@@ -188,5 +188,5 @@ class LimitTest(unittest.TestCase):
             own, leader = self.ok("GET", "/status", node=emptied), self.ok("GET", "/status")
             return own["membership"] == "member" and own["state_hash"] == leader["state_hash"]
 
-        await_that(is_filled, seconds=PATIENCE_SECONDS)
+        await_that(is_filled, seconds=TIMEOUT_SECONDS)
         return emptied

@@ -10,7 +10,7 @@ import statistics
 import threading
 import time
 
-from bounded import PATIENCE_SECONDS, LimitTest, big
+from bounded import TIMEOUT_SECONDS, LimitTest, big
 from cluster import SANITIZED, await_that
 
 BATCH = 10_000
@@ -34,7 +34,7 @@ class Backlog(LimitTest):
         """After a snapshot, a node needs about a minute for each million jobs."""
         queue = await_that(
             lambda: (got := self.ok("GET", "/queue/long"))["ready_counted"] and got,
-            seconds=PATIENCE_SECONDS)
+            seconds=TIMEOUT_SECONDS)
         return {name: queue[name] for name in ("ready", "leased", "delayed", "blocked", "dead")}
 
     def expect(self, **numbers):

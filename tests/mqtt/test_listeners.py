@@ -18,7 +18,7 @@ from pathlib import Path
 from cluster import PROGRAMS, Node, await_that, environment_in
 from links import Link
 from ports import free_port
-from wire import PATIENCE, packet, sized
+from wire import TIMEOUT_SECONDS, packet, sized
 
 TOKEN = "the-token-of-the-administrator-of-this-node"
 TLS = ("--tls-cert", "tls/localhost.pem", "--tls-key", "tls/localhost-key.pem",
@@ -99,7 +99,7 @@ class ListenerTest(unittest.TestCase):
     @classmethod
     def call(cls, *command, check=True):
         return subprocess.run(command, cwd=cls.folder, env=environment_in(cls.folder), text=True,
-                              check=check, capture_output=True, timeout=PATIENCE)
+                              check=check, capture_output=True, timeout=TIMEOUT_SECONDS)
 
     @classmethod
     def certs(cls, *arguments, **more):
@@ -113,7 +113,7 @@ class ListenerTest(unittest.TestCase):
         return context
 
     def dial(self, port, tls=None, header=b"", source="127.0.0.1", session=None):
-        link = socket.create_connection(("127.0.0.1", port), PATIENCE, (source, 0))
+        link = socket.create_connection(("127.0.0.1", port), TIMEOUT_SECONDS, (source, 0))
         self.enterContext(link).setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         link.sendall(header)
         if tls:

@@ -45,7 +45,8 @@ class MovingTest(MqttTest):
         with contextlib.suppress(ConnectionError):
             while True:
                 kinds.append(writer.read()[0] >> 4)
-        node.process.wait(wire.PATIENCE)  # the reader's session may be saved after the writer's end
+        # The reader's session may be saved after the writer's connection has ended.
+        node.process.wait(wire.TIMEOUT_SECONDS)
         node.terminate()
         self.cluster.restart(old)
         self.assertEqual(kinds, [wire.PUBACK] * len(self.stored("flow")) + [wire.DISCONNECT])

@@ -8,7 +8,7 @@ import itertools
 import time
 
 from cluster import await_that
-from teams import Holder, TeamsTest
+from teams import Principal, TeamsTest
 from wire import Device
 
 CODES_OF_MQTT = {0x86: "unauthenticated", 0x87: "forbidden", 0x97: "over_limit"}
@@ -20,18 +20,18 @@ def code_of(answer):
 
 
 class Http:
-    def __init__(self, holder, hold):
-        self.holder, self.hold = holder, hold
+    def __init__(self, principal, hold):
+        self.principal, self.hold = principal, hold
 
     def connect(self):
-        self.link = self.hold(self.holder.link())
+        self.link = self.hold(self.principal.link())
         return code_of(self.link.ask("GET", "/whoami"))
 
     def send(self, name):
         return code_of(self.link.ask("POST", "/send", {"recipient": name}))
 
     def subscribe(self, name):
-        return code_of(self.hold(self.holder.link()).ask("GET", f"/events?recipient={name}"))
+        return code_of(self.hold(self.principal.link()).ask("GET", f"/events?recipient={name}"))
 
     def work(self, name):
         return code_of(self.link.ask("POST", f"/queue/{name}/take", {}))
@@ -41,7 +41,7 @@ class WebSocket(Http):
     """/ws has no frames for queues, so its clients work over HTTP."""
 
     def connect(self):
-        self.socket = self.hold(self.holder.websocket())
+        self.socket = self.hold(self.principal.websocket())
         return {101: "ok", 401: "unauthenticated", 429: "over_limit"}[self.socket.status]
 
     def send(self, name):
@@ -51,13 +51,13 @@ class WebSocket(Http):
         return self.socket.ask(type="sub", sub=next(numbers), recipient=name).get("code", "ok")
 
     def work(self, name):
-        return code_of(self.holder.ask("POST", f"/queue/{name}/take", {}))
+        return code_of(self.principal.ask("POST", f"/queue/{name}/take", {}))
 
 
 class Mqtt(Http):
     def connect(self):
-        port = self.holder.cluster.nodes[self.holder.cluster.followers[0]].port
-        self.device = self.hold(Device(port, token=self.holder.secret))
+        port = self.principal.cluster.nodes[self.principal.cluster.followers[0]].port
+        self.device = self.hold(Device(port, token=self.principal.secret))
         return self.named(self.device.code)
 
     def send(self, name):
@@ -94,8 +94,8 @@ class ProtocolsTest(TeamsTest):
         """For each protocol the name of a new token, and its client at a follower."""
         for protocol in (Http, WebSocket, Mqtt):
             name = f"{protocol.__name__}-{next(numbers)}"
-            holder = self.cluster.token(name, allow.format(name), **more)
-            client = protocol(holder.at_follower, self.held)
+            principal = self.cluster.token(name, allow.format(name), **more)
+            client = protocol(principal.at_follower, self.held)
             self.assertEqual(client.connect(), "ok")
             yield name, client
 
@@ -109,7 +109,7 @@ class ProtocolsTest(TeamsTest):
 
     def test_no_token_and_a_wrong_one(self):
         for protocol, secret in itertools.product((Http, WebSocket, Mqtt), ("", "wrong")):
-            client = protocol(Holder(self.cluster, secret).at_follower, self.held)
+            client = protocol(Principal(self.cluster, secret).at_follower, self.held)
             self.assertEqual(client.connect(), "unauthenticated", protocol)
 
     def test_the_rate(self):

@@ -16,8 +16,8 @@ class TopicsTest(TeamsTest):
         for topic in topics:
             self.root.ok("POST", "/send?ack=quorum", {"recipient": topic})
 
-    def recipients(self, path, holder=None):
-        page = (holder or self.root.at_follower).ok("GET", path + "&consistency=linearizable")
+    def recipients(self, path, principal=None):
+        page = (principal or self.root.at_follower).ok("GET", path + "&consistency=linearizable")
         return [one["recipient"] for one in page["messages"]]
 
     def finish(self, queue, count):

@@ -70,12 +70,12 @@ class UsersTest(MqttTest):
         await_that(lambda: len(self.stored("c/plug")) == 2)
 
     def test_a_deny_of_a_token_holds_over_http(self):
-        holder = self.cluster.token("reader", "read,publish:h/#,deny:h/key")
+        principal = self.cluster.token("reader", "read,publish:h/#,deny:h/key")
         for topic, status in (("h/1", 200), ("h/key", 403), ("i", 403)):
-            self.assertEqual(holder.ask("POST", "/send", {"recipient": topic}).status, status)
+            self.assertEqual(principal.ask("POST", "/send", {"recipient": topic}).status, status)
         self.root.send("h/key", "key")
-        self.assertEqual([one["recipient"] for one in holder.messages(filter="h/#")], ["h/1"])
-        self.assertEqual(holder.ask("GET", "/retained").status, 403)
+        self.assertEqual([one["recipient"] for one in principal.messages(filter="h/#")], ["h/1"])
+        self.assertEqual(principal.ask("GET", "/retained").status, 403)
 
     def test_a_new_password_closes_the_device_and_keeps_its_session(self):
         device = self.device(0, "meter", lasts=60, **self.user("meter", "subscribe"))

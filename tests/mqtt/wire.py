@@ -16,7 +16,7 @@ EXPIRY, CONTENT_TYPE, RESPONSE_TOPIC, CORRELATION, SUBSCRIPTION_ID = 2, 3, 8, 9,
 SESSION_EXPIRY, ASSIGNED_ID, WILL_DELAY, REASON_STRING, RECEIVE_MAX = 17, 18, 24, 31, 33
 ALIAS, USER, PACKET_MAX = 35, 38, 39
 _WIDTHS = {1: 1, 2: 4, 17: 4, 19: 2, 24: 4, 33: 2, 34: 2, 35: 2, 39: 4}
-PATIENCE = 60
+TIMEOUT_SECONDS = 60
 
 
 def sized(text):
@@ -107,7 +107,7 @@ class Device:
         properties=(),
     ):
         self.version = version
-        self.socket = socket.create_connection(("127.0.0.1", port), PATIENCE)
+        self.socket = socket.create_connection(("127.0.0.1", port), TIMEOUT_SECONDS)
         self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         self.file = self.socket.makefile("rb")
         self.early = []  # packets that came while another was awaited
@@ -204,9 +204,9 @@ class Device:
         return code
 
     def subscribe(self, *filters, options=1, properties=()):
-        wishes = b"".join(sized(one) + bytes([options]) for one in filters)
+        entries = b"".join(sized(one) + bytes([options]) for one in filters)
         self.write(
-            packet(0x82, struct.pack("!H", self.next_id()) + self.block(properties) + wishes)
+            packet(0x82, struct.pack("!H", self.next_id()) + self.block(properties) + entries)
         )
         return list(self.expect(SUBACK).rest[-len(filters):])
 

@@ -14,7 +14,7 @@ from dsmsg import Client
 from links import Link
 from operating import dsmsg, status
 
-PATIENT = "--election-timeout-min", "1000", "--election-timeout-max", "1500"
+SLOW_ELECTIONS = "--election-timeout-min", "1000", "--election-timeout-max", "1500"
 
 
 class Safety(unittest.TestCase):
@@ -24,7 +24,7 @@ class Safety(unittest.TestCase):
         return link
 
     def test_the_mode_of_a_dead_voter_counts_until_it_is_removed(self):
-        cluster = self.enterContext(Cluster("--replication-mode", "async", *PATIENT))
+        cluster = self.enterContext(Cluster("--replication-mode", "async", *SLOW_ELECTIONS))
         careful, *others = cluster.nodes
 
         def modes():
@@ -34,7 +34,7 @@ class Safety(unittest.TestCase):
         cluster.leader()
         self.assertEqual(status(others[0])["effective_replication_mode"], "async")
         careful.terminate()
-        careful.options = "--replication-mode", "sync_quorum", *PATIENT
+        careful.options = "--replication-mode", "sync_quorum", *SLOW_ELECTIONS
         careful.start()
         await_that(lambda: modes() == {"n0": "sync_quorum", "n1": "async", "n2": "async"})
         careful.kill()
@@ -53,7 +53,7 @@ class Safety(unittest.TestCase):
         await_that(lambda: status(leader)["effective_replication_mode"] == "async")
 
     def test_force_removes_a_voter_that_is_needed(self):
-        cluster = self.enterContext(Cluster("--on-follower", "forward", *PATIENT))
+        cluster = self.enterContext(Cluster("--on-follower", "forward", *SLOW_ELECTIONS))
         leader = cluster.leader()
         dead, healthy = (node for node in cluster.nodes if node is not cluster.nodes[leader])
         dead.await_ready()
@@ -65,7 +65,7 @@ class Safety(unittest.TestCase):
         await_that(lambda: len(Client(dead.url).request("GET", "/cluster/members")["members"]) == 2)
 
     def test_a_voter_that_has_just_frozen_does_not_count(self):
-        cluster = self.enterContext(Cluster(*PATIENT))
+        cluster = self.enterContext(Cluster(*SLOW_ELECTIONS))
         leader = cluster.nodes[cluster.leader()]
         frozen, healthy = (node for node in cluster.nodes if node is not leader)
         frozen.await_ready()
@@ -78,7 +78,7 @@ class Safety(unittest.TestCase):
         frozen.resume()
 
     def test_a_stopping_node_answers_until_it_says_that_it_closes(self):
-        cluster = self.enterContext(Cluster("--on-follower", "forward", *PATIENT))
+        cluster = self.enterContext(Cluster("--on-follower", "forward", *SLOW_ELECTIONS))
         for leads in True, False:
             number = (cluster.leader() + (not leads)) % 3
             node, sending = cluster.nodes[number], threading.Semaphore(0)

@@ -9,7 +9,7 @@ from cluster import await_that
 from mqtt.wire import Device
 from receiver import Bridge, Receiver
 from sources import OTHER_SECRET, create_hook, deliver, run_dsmsg
-from teams import Holder
+from teams import Principal
 from troubles import OTHER, Trouble, TroubleChecks, needs_overview_and_promtool
 
 
@@ -95,9 +95,9 @@ class TroublesTest(ConcernsTest):
             self.root.ok(
                 "POST", "/endpoints", {"name": name, "url": receiver.url, "filters": [name]} | more
             )
-        holder = self.cluster.token("deliverer", "deliver,consume:deliverer")
+        principal = self.cluster.token("deliverer", "deliver,consume:deliverer")
         self.deliverer = Bridge(
-            self, holder, "deliverer", None, 'allow-networks = "127.0.0.1"'
+            self, principal, "deliverer", None, 'allow-networks = "127.0.0.1"'
         ).start()
         for name in self.answers:
             self.root.send(name, name)
@@ -247,7 +247,7 @@ class SeamsTest(ConcernsTest):
         self.assertIn("and 3 more of this kind", run_dsmsg(self.root, "status").stdout)
 
     def test_the_first_address_says_what_this_is_without_a_token(self):
-        answer = Holder(self.cluster, "").ok("GET", "/")
+        answer = Principal(self.cluster, "").ok("GET", "/")
         self.assertEqual(answer["name"], "dsmsg")
         for path in (route.split()[1] for route in answer["see"] if route.startswith("GET /")):
             self.root.ok("GET", path)

@@ -42,14 +42,14 @@ class Trouble(NamedTuple):
 
 
 class TroubleChecks(TeamsTest):
-    """`watcher` is the holder of a token that may observe."""
+    """`watcher` is a Principal that may observe."""
 
     def listening(self):
         return [n for n, node in enumerate(self.cluster.nodes) if node.affirms("/livez")]
 
-    def concerns(self, holder=None):
+    def concerns(self, principal=None):
         """Of all nodes that answer, by kind."""
-        answers = [(holder or self.root).at(n).ok("GET", "/concerns") for n in self.listening()]
+        answers = [(principal or self.root).at(n).ok("GET", "/concerns") for n in self.listening()]
         return {one["kind"]: one for answer in answers for one in answer["concerns"]}
 
     def check_alerts(self, troubles):

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 
 from cluster import PROGRAMS, Cluster, Node, Stuck, await_that, environment_in
 from request import NO_ANSWER
-from wire import PATIENCE_SECONDS, Link
+from wire import TIMEOUT_SECONDS, Link
 
 _OPTIONS = (
     "--fault-injection", "--ordering-window", "20", "--retention-interval", "50",
@@ -108,7 +108,7 @@ class SteeredCluster(Cluster):
     def await_that(self, condition, complaint):
         """Gives up as soon as a node has ended."""
         return await_that(
-            lambda: condition() or self.check_alive(), complaint, seconds=PATIENCE_SECONDS)
+            lambda: condition() or self.check_alive(), complaint, seconds=TIMEOUT_SECONDS)
 
     def check_alive(self):
         for node in self.running():

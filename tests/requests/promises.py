@@ -8,7 +8,7 @@ import time
 from doors import DOORS, SETTLE, messages_in, results_in
 from request import NO_ANSWER, Request
 from samples import LONG_SECONDS
-from wire import PATIENCE_SECONDS, begin
+from wire import TIMEOUT_SECONDS, begin
 
 _OF_THE_FIRST = ("seq", "receipt", "original_ts", "corrected_ts", "expired")
 _BACKLOG = 600_000
@@ -117,7 +117,7 @@ def waits_end_with_their_token(run):
             for operation in run.named(*parts) for node in cluster.nodes
         ]
         with concurrent.futures.ThreadPoolExecutor(len(requests)) as pool:
-            answers = [pool.submit(begin(one).receive, listen=PATIENCE_SECONDS) for one in requests]
+            answers = [pool.submit(begin(one).receive, listen=TIMEOUT_SECONDS) for one in requests]
             cluster.await_health()
             # Nodes look for expired tokens at intervals, so only a revocation is final at once.
             if ending == "revoked":
@@ -125,7 +125,7 @@ def waits_end_with_their_token(run):
                 cluster.await_health()
                 for _ in cluster.nodes:
                     run.samples.store(name)
-            if concurrent.futures.wait(answers, PATIENCE_SECONDS / 2).not_done:
+            if concurrent.futures.wait(answers, TIMEOUT_SECONDS / 2).not_done:
                 run.report("outlives its token", f"a request waits on, and its token is {ending}")
         for request, answer in zip(requests, (future.result() for future in answers)):
             run.judge(request, answer)

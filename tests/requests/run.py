@@ -15,7 +15,7 @@ from ledger import Ledger
 from request import HUNG_UP, NO_ANSWER
 from rights import ANYBODY, NARROW_RIGHTS, RAFT, SIGNED, STRANGER, Caller, changes_cluster
 from samples import Samples
-from wire import GLANCE_SECONDS, PATIENCE_SECONDS, begin
+from wire import GLANCE_SECONDS, TIMEOUT_SECONDS, begin
 
 # So often a request must get 503 from a cluster that serves others, and has kept its leader.
 _STRIKES = 4
@@ -50,8 +50,8 @@ class Run:
     def new_caller(self, name, allow, **members):
         token = f"{name}-{self.rng.getrandbits(128):032x}"
         self.cluster.token = self.cluster.token or token
-        wish = {"name": name, "allow": allow, "token": token, **members}
-        self.cluster.must("POST", "/tokens", wish)
+        asked = {"name": name, "allow": allow, "token": token, **members}
+        self.cluster.must("POST", "/tokens", asked)
         return Caller(name, allow, token)
 
     def named(self, *names):
@@ -82,7 +82,7 @@ class Run:
         if disturbs:
             self.ledger.check_news()
         self.recent.append(request)
-        strikes, term, end = 0, None, time.monotonic() + PATIENCE_SECONDS
+        strikes, term, end = 0, None, time.monotonic() + TIMEOUT_SECONDS
         while True:
             answer = self._exchange(request)
             if answer.status == 307 and request.node is not self.cluster.leading:

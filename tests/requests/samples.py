@@ -31,8 +31,8 @@ class Samples:
         return self._cluster.must("POST", "/send?ack=quorum", self._ledger.stamp(message))
 
     def take(self, queue, **members):
-        wish = {"lease": LONG_SECONDS, "take_id": self.new_id(), **members}
-        return self._cluster.must("POST", f"/queue/{in_url(queue)}/take", wish)["messages"]
+        asked = {"lease": LONG_SECONDS, "take_id": self.new_id(), **members}
+        return self._cluster.must("POST", f"/queue/{in_url(queue)}/take", asked)["messages"]
 
     def job(self, queue):
         """A message of the queue, with its lease."""

@@ -11,7 +11,7 @@ from doors import is_allowed
 from request import NO_ANSWER
 from rights import STRANGER, Caller
 from sweeps import report_changes, state_of
-from wire import PATIENCE_SECONDS, Link, begin
+from wire import TIMEOUT_SECONDS, Link, begin
 
 _INTRUDERS = 4
 # A node without data that reaches no leader tells about itself, so that it can be diagnosed.
@@ -165,7 +165,7 @@ def restore(run):
     requests = [one for node in cluster.nodes for one in _forbidden(run, node, run.narrow[-1:])]
     with _keeping_messages(run, "a restore"), contextlib.ExitStack() as intruders:
         cluster.await_health()
-        cluster.command("backup", backup, "--node", first.url, "--timeout", str(PATIENCE_SECONDS))
+        cluster.command("backup", backup, "--node", first.url, "--timeout", str(TIMEOUT_SECONDS))
         for node in cluster.nodes:
             node.kill()
             shutil.rmtree(node.data)

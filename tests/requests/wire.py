@@ -13,7 +13,7 @@ import time
 from encoding import as_cbor, as_json, from_cbor, from_json
 from request import HUNG_UP, NO_ANSWER, Answer
 
-PATIENCE_SECONDS = 120
+TIMEOUT_SECONDS = 120
 # How long the test listens to a stream or a long poll. On a slow machine it sees less, which
 # fails no check.
 GLANCE_SECONDS = 0.01
@@ -25,7 +25,7 @@ class Link:
     """A connection to a node, which is opened again when it has ended."""
 
     def __init__(self, port):
-        self._connection = http.client.HTTPConnection("127.0.0.1", port, PATIENCE_SECONDS)
+        self._connection = http.client.HTTPConnection("127.0.0.1", port, TIMEOUT_SECONDS)
         self._socket = None
 
     def send(self, method, target, content, headers):
@@ -36,13 +36,13 @@ class Link:
         self._socket = self._connection.sock
         return self
 
-    def receive(self, *, wait=PATIENCE_SECONDS, listen=GLANCE_SECONDS, until=None):
+    def receive(self, *, wait=TIMEOUT_SECONDS, listen=GLANCE_SECONDS, until=None):
         """Hangs up after `wait` without an answer, and on a stream that is quiet for `listen`
         or has a whole event with the bytes `until`."""
         try:
             if self._socket is None:
                 raise ConnectionError
-            if wait < PATIENCE_SECONDS and not select.select([self._socket], [], [], wait)[0]:
+            if wait < TIMEOUT_SECONDS and not select.select([self._socket], [], [], wait)[0]:
                 self.close()
                 return Answer(HUNG_UP)
             response = self._connection.getresponse()
@@ -56,7 +56,7 @@ class Link:
 
     def _stream(self, response, listen, until):
         self._socket.settimeout(listen)
-        body, end = b"", time.monotonic() + PATIENCE_SECONDS
+        body, end = b"", time.monotonic() + TIMEOUT_SECONDS
         with contextlib.suppress(*_BROKEN), response:
             while len(body) < 2**16 and time.monotonic() < end and (more := response.read1()):
                 body += more
@@ -73,7 +73,7 @@ class WebSocket:
     def __init__(self, request):
         self._request = request
         self._binary = request.operation.method == "CBOR"
-        self._socket = socket.create_connection(("127.0.0.1", request.node.port), PATIENCE_SECONDS)
+        self._socket = socket.create_connection(("127.0.0.1", request.node.port), TIMEOUT_SECONDS)
         self._socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         self._input = self._socket.makefile("rb")
         headers = {

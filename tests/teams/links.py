@@ -8,7 +8,7 @@ import struct
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
-from cluster import PATIENCE_SECONDS
+from cluster import TIMEOUT_SECONDS
 
 Json = dict[str, Any]
 
@@ -31,7 +31,7 @@ class Link:
     """One HTTP connection. Of a stream, the answer is only the head; `event` reads the rest."""
 
     def __init__(self, port: int, headers: Mapping[str, str]) -> None:
-        self._connection = http.client.HTTPConnection("127.0.0.1", port, PATIENCE_SECONDS)
+        self._connection = http.client.HTTPConnection("127.0.0.1", port, TIMEOUT_SECONDS)
         self._headers = {"Content-Type": "application/json", **headers}
         self._response: http.client.HTTPResponse | None = None
 
@@ -76,7 +76,7 @@ class WebSocket:
     """`status` is 101 if the node has accepted it."""
 
     def __init__(self, port: int, headers: Mapping[str, str], path: str = "/ws") -> None:
-        self._socket = socket.create_connection(("127.0.0.1", port), PATIENCE_SECONDS)
+        self._socket = socket.create_connection(("127.0.0.1", port), TIMEOUT_SECONDS)
         self._socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         self._input = self._socket.makefile("rb")
         upgrade = {"Host": "127.0.0.1", "Upgrade": "websocket", "Connection": "Upgrade",

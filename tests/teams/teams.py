@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A closed cluster that the tests of a class share, and the holders of its tokens."""
+"""A closed cluster that the tests of a class share, and a client for each of its tokens."""
 
 import contextlib
 import os
@@ -22,11 +22,11 @@ class SharedCluster(Cluster):
 
     def __init__(self, *options: str, election_ms: tuple[str, str] = ("1000", "1500")) -> None:
         low, high = election_ms
-        patient = ("--election-timeout-min", low, "--election-timeout-max", high)
+        timeouts = ("--election-timeout-min", low, "--election-timeout-max", high)
         quick = ("--ordering-window", "50", "--retention-interval", "100")
-        super().__init__("--on-follower", "forward", *patient, *quick, *options)
+        super().__init__("--on-follower", "forward", *timeouts, *quick, *options)
         self.leading = 0
-        self.root = Holder(self, "")
+        self.root = Principal(self, "")
 
     def close_to_strangers(self) -> None:
         self.find_leader()
@@ -39,20 +39,20 @@ class SharedCluster(Cluster):
     def followers(self) -> list[int]:
         return [node for node in range(3) if node != self.leading]
 
-    def token(self, name: str, allow: str, **more: Any) -> "Holder":
+    def token(self, name: str, allow: str, **more: Any) -> "Principal":
         """Every node knows the token when this returns, and nothing is used of its limits."""
-        wish = {"name": name, "allow": allow.split(","), **more}
-        holder = Holder(self, self.root.ok("POST", "/tokens", wish)["token"])
+        asked = {"name": name, "allow": allow.split(","), **more}
+        principal = Principal(self, self.root.ok("POST", "/tokens", asked)["token"])
         self.await_everywhere()
-        return holder
+        return principal
 
-    def team(self, name: str, also: str = "", **more: Any) -> "Holder":
+    def team(self, name: str, also: str = "", **more: Any) -> "Principal":
         """It may do everything with the names that begin with its own and a dot."""
         rights = ",".join(f"{act}:{name}.*" for act in ("send", "as", "read", "consume"))
         return self.token(name, f"{rights},{also}".rstrip(","), **more)
 
-    def change(self, name: str, **wish: Any) -> Json:
-        changed = self.root.ok("PUT", f"/tokens/{name}", wish)
+    def change(self, name: str, **asked: Any) -> Json:
+        changed = self.root.ok("PUT", f"/tokens/{name}", asked)
         self.await_everywhere()
         return changed
 
@@ -85,17 +85,17 @@ class SharedCluster(Cluster):
                 for note in self.root.messages(recipient=AUDIT, after=after)]
 
 
-class Holder:
+class Principal:
     """A client with one secret. It asks the leader, unless it was made by `at`."""
 
     def __init__(self, cluster: SharedCluster, secret: str, node: int | None = None) -> None:
         self.cluster, self.secret, self._node = cluster, secret, node
 
-    def at(self, node: int) -> "Holder":
-        return Holder(self.cluster, self.secret, node)
+    def at(self, node: int) -> "Principal":
+        return Principal(self.cluster, self.secret, node)
 
     @property
-    def at_follower(self) -> "Holder":
+    def at_follower(self) -> "Principal":
         return self.at(self.cluster.followers[0])
 
     def _access(self) -> tuple[int, dict[str, str]]:
@@ -139,10 +139,10 @@ class Holder:
             if (status := self.ok("POST", "/send/batch", batch)["status"]) != "ok":
                 raise AssertionError(f"a batch to {recipient} is {status}")
 
-    def take(self, queue: str, **wish: Any) -> list[Json]:
+    def take(self, queue: str, **asked: Any) -> list[Json]:
         """Waits for the first job."""
-        wish = {"lease": DAY, "wait": 5, **wish}
-        return await_that(lambda: self.ok("POST", f"/queue/{queue}/take", wish)["messages"])
+        asked = {"lease": DAY, "wait": 5, **asked}
+        return await_that(lambda: self.ok("POST", f"/queue/{queue}/take", asked)["messages"])
 
     def find(self, **query: Any) -> Json:
         """One page."""
@@ -160,7 +160,7 @@ class TeamsTest(unittest.TestCase):
 
     options: tuple[str, ...] = ()
     cluster: SharedCluster
-    root: Holder
+    root: Principal
 
     @classmethod
     def setUpClass(cls) -> None:
@@ -174,8 +174,8 @@ class TeamsTest(unittest.TestCase):
         self.addCleanup(connection.close)
         return connection
 
-    def stream(self, holder: Holder, path: str) -> Link:
-        link = self.held(holder.link())
+    def stream(self, principal: Principal, path: str) -> Link:
+        link = self.held(principal.link())
         self.assert_status(link.ask("GET", path), 200)
         return link
 

@@ -10,7 +10,7 @@ import unittest
 from cluster import await_that
 from links import Json
 from mqtt_session import open_session
-from teams import DAY, Holder, TeamsTest
+from teams import DAY, Principal, TeamsTest
 from tour import Call, Target, calls, own_target, routes
 
 # Besides every GET, only these are left out of the audit.
@@ -136,7 +136,7 @@ class AuditTest(Audited):
 
     def test_strangers_share_one_bound_of_refusals(self) -> None:
         node = self.cluster.followers[1]
-        links = [self.held(Holder(self.cluster, f"guess-{number}").at(node).link())
+        links = [self.held(Principal(self.cluster, f"guess-{number}").at(node).link())
                  .begin("GET", "/messages") for number in range(30)]
         self.assertEqual({link.answer().status for link in links}, {401})
         self.flush("strangers")
@@ -147,18 +147,18 @@ class AuditTest(Audited):
 
     def test_no_secret_is_in_the_audit_or_in_a_log(self) -> None:
         secret, team = "SECRET" + "x" * 40, self.cluster.team("careless")
-        wish = json.dumps({"name": "new", "allow": ["observe"], "token": secret})
-        bodies = [wish[:-1], wish[:-1] + ",}", f"[{wish}]", f'"{secret}"', f"token={secret}",
-                  wish.replace('"token"', '"tokn"'), wish.replace('"token"', '"Token"'),
-                  wish.replace('["observe"]', f'["{secret}"]'), json.dumps({secret: 1}),
+        asked = json.dumps({"name": "new", "allow": ["observe"], "token": secret})
+        bodies = [asked[:-1], asked[:-1] + ",}", f"[{asked}]", f'"{secret}"', f"token={secret}",
+                  asked.replace('"token"', '"tokn"'), asked.replace('"token"', '"Token"'),
+                  asked.replace('["observe"]', f'["{secret}"]'), json.dumps({secret: 1}),
                   json.dumps({"name": "new", "allow": ["observe"], "limits": {"token": secret}}),
-                  wish[:-1] + f', "token": "{secret}2"}}',
-                  wish.replace('"new"', '"escaped"').replace('"token": "S', '"\\u0074oken": "3S'),
+                  asked[:-1] + f', "token": "{secret}2"}}',
+                  asked.replace('"new"', '"escaped"').replace('"token": "S', '"\\u0074oken": "3S'),
                   json.dumps({"token": secret + "4", "overlap": "long"})]
         requests = [(method, path, body.encode()) for body in bodies for method, path in (
             ("POST", "/tokens"), ("POST", "/tokens/careless/rotate"), ("PUT", "/tokens/careless"))]
         requests += [
-            ("POST", "/tokens", wish.replace("new", "wide").replace("SECRET", "5SECRET")
+            ("POST", "/tokens", asked.replace("new", "wide").replace("SECRET", "5SECRET")
              .encode("utf-16")),
             ("POST", f"/tokens?token={secret}", {"name": "query", "allow": ["observe"]}),
             ("POST", f"/tokens/careless/rotate?token={secret}", {}),
@@ -173,7 +173,7 @@ class AuditTest(Audited):
         for request in requests[-9:]:
             clumsy.ask(*request)
         ticket = self.root.ok("POST", "/ticket")["ticket"]
-        wrong, stranger = Holder(self.cluster, secret + "6"), Holder(self.cluster, "")
+        wrong, stranger = Principal(self.cluster, secret + "6"), Principal(self.cluster, "")
         links = [self.held(wrong.link()).begin("DELETE", "/inbox/a"),
                  self.held(stranger.link()).begin("GET", f"/events?ticket={secret}"),
                  self.held(stranger.link()).begin("POST", f"/time/reset?ticket={ticket}", {})]

@@ -5,7 +5,7 @@ import re
 from pathlib import Path
 
 from dsmsg import Client, Draft, Refused, Unavailable
-from teams import Holder, TeamsTest
+from teams import Principal, TeamsTest
 
 ROOT = Path(__file__).resolve().parents[2]
 
@@ -20,12 +20,12 @@ class CodesTest(TeamsTest):
         late = {"results": [{"lease": job["lease"], "do": "retry"}],
                 "send": [{"recipient": "narrow.b"}]}
         member = {"changes": [{"action": "add", "id": "n0", "url": "http://127.0.0.1:1"}]}
-        for code, holder, *request in (
+        for code, principal, *request in (
             ("invalid", narrow, "GET", "/messages?limit=0"),
             ("invalid", self.root, "POST", "/time/correct", {}),
             ("invalid", narrow, "POST", "/send/batch", {"messages": [1]}),
             ("member_exists", self.root, "POST", "/cluster/members", member),
-            ("unauthenticated", Holder(self.cluster, ""), "POST", "/send", {}),
+            ("unauthenticated", Principal(self.cluster, ""), "POST", "/send", {}),
             ("forbidden", narrow, "POST", "/send", {"recipient": "theirs"}),
             ("not_found", narrow, "GET", "/nowhere"),
             ("not_found", narrow, "GET", "/queue/narrow.a/job?seq=99999"),
@@ -36,7 +36,7 @@ class CodesTest(TeamsTest):
             ("websocket_required", narrow, "GET", "/ws"),
             ("over_limit", narrow, "POST", "/queue/narrow.b/take", {}),
         ):
-            for at in (holder, holder.at_follower):
+            for at in (principal, principal.at_follower):
                 with self.subTest(request[:2]):
                     answer = at.ask(*request)
                     self.assertEqual(answer.body.get("code"), code, answer.text)

@@ -4,7 +4,7 @@
 import contextlib
 import shutil
 
-from teams import Holder, TeamsTest
+from teams import Principal, TeamsTest
 
 
 class EmptiedTest(TeamsTest):
@@ -18,7 +18,7 @@ class EmptiedTest(TeamsTest):
                 node.pause()
                 paused.callback(node.resume)
             self.cluster.restart(emptied)
-            anybody = Holder(self.cluster, "", emptied)
+            anybody = Principal(self.cluster, "", emptied)
             anybody.ok("GET", "/status")  # it has stopped waiting for a leader
             yield
             anybody.ok("GET", "/status")  # it has read what came before
@@ -28,9 +28,9 @@ class EmptiedTest(TeamsTest):
         emptied = self.cluster.followers[0]
         self.root.ok("POST", "/send", {"recipient": "orders", "payload": 1})
 
-        def take(holder, queue, **wish):
-            link = self.held(holder.at(emptied).link())
-            return link.begin("POST", f"/queue/{queue}/take", wish)
+        def take(principal, queue, **asked):
+            link = self.held(principal.at(emptied).link())
+            return link.begin("POST", f"/queue/{queue}/take", asked)
 
         with self.alone_and_empty(emptied):
             forbidden = [take(stranger, "orders") for _ in range(20)]

@@ -6,10 +6,10 @@ from urllib.parse import quote
 
 from cluster import await_that
 from links import Json
-from teams import Holder, TeamsTest
+from teams import Principal, TeamsTest
 
 
-def find(asker: Holder, msg_id: str) -> list[Json]:
+def find(asker: Principal, msg_id: str) -> list[Json]:
     messages: list[Json] = asker.ok("GET", "/find?id=" + quote(msg_id, safe=""))["messages"]
     return messages
 
@@ -25,7 +25,7 @@ class FindTest(TeamsTest):
         self.root.send("blue.b", msg_id, id_space="unknown")
         self.cluster.await_everywhere()
 
-        def places(asker: Holder, wanted: str = msg_id) -> list[tuple[str, str]]:
+        def places(asker: Principal, wanted: str = msg_id) -> list[tuple[str, str]]:
             return [(one.get("id_space", ""), one["recipient"]) for one in find(asker, wanted)]
 
         self.assertEqual(places(self.root.at_follower),
@@ -50,7 +50,7 @@ class FindTest(TeamsTest):
         self.root.ok("POST", "/queue/mail/job", {"id": "cancelled", "do": "cancel"})
         reader = self.cluster.token("reader", "read")
 
-        def states(asker: Holder) -> list[list[tuple[str, int, bool]]]:
+        def states(asker: Principal) -> list[list[tuple[str, int, bool]]]:
             found = asker.ok("GET", "/find?seqs=" + ",".join(map(str, seqs)))["messages"]
             return [[(job["state"], job["attempts"], job["retrying"]) for job in one["jobs"]]
                     for one in found]

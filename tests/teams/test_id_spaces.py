@@ -3,13 +3,13 @@
 
 from cluster import await_that
 from links import Json
-from teams import Holder, TeamsTest
+from teams import Principal, TeamsTest
 
 NAMES = ("red", "blue")
 
 
 class IdSpacesTest(TeamsTest):
-    teams: dict[str, Holder]
+    teams: dict[str, Principal]
 
     @classmethod
     def setUpClass(cls) -> None:

@@ -7,7 +7,7 @@ from typing import Any
 
 from cluster import await_that
 from links import Json
-from teams import DAY, Holder, TeamsTest
+from teams import DAY, Principal, TeamsTest
 from tour import Call, Target, calls, own_target, perform, routes
 
 # The other team's names begin with the first word, and all its content with the second.
@@ -42,8 +42,8 @@ class IsolationTest(TeamsTest):
         for state in ("leased", "dead", "ready"):
             other.send(QUEUE, f"hush-{state}", key=f"hush-key-{state}", **content)
         leased, dead = other.take(QUEUE, max=2, worker="hush-worker")
-        verdict = {"lease": dead["lease"], "do": "dead", "reason": "hush-reason"}
-        other.ok("POST", f"/queue/{QUEUE}/settle", {"results": [verdict]})
+        action = {"lease": dead["lease"], "do": "dead", "reason": "hush-reason"}
+        other.ok("POST", f"/queue/{QUEUE}/settle", {"results": [action]})
         other.send(QUEUE, "hush-blocked", key="hush-key-leased", **content)
         delayed = other.send(QUEUE, "hush-delayed", delay=DAY, **content)
         schedule = {"name": "yearly", "cron": "0 0 29 2 *", "message": content}
@@ -71,7 +71,7 @@ class IsolationTest(TeamsTest):
                              if MARKED.search(f"{one['recipient']} {one.get('id_space')}")]
         return steady(state)
 
-    def tour(self, team: Holder, name: str, space: str, may_name: tuple[str, ...]) -> set[str]:
+    def tour(self, team: Principal, name: str, space: str, may_name: tuple[str, ...]) -> set[str]:
         """Returns the routes that have answered 200 about the team's own things."""
         served = set()
         for route in routes(team):
@@ -140,7 +140,7 @@ class IsolationTest(TeamsTest):
         lookups = ("GET /trace", "GET /find", "GET /messages/{seq}/body", "GET /queue/{name}/job",
                    "POST /queue/{name}/job", "POST /queue/{name}/revive")
 
-        def answers(asker: Holder, to: Target) -> list[tuple[int, str]]:
+        def answers(asker: Principal, to: Target) -> list[tuple[int, str]]:
             by_id = Call("GET", f"/messages?msg_id={to.msg_id}&id_space={to.id_space}", None)
             asked = [by_id, *(call for route in lookups for call in calls(route, to))]
             return [(answer.status, re.sub(rf"{to.msg_id}|(?<=[ /]){to.seq}\b", "IT", answer.text))

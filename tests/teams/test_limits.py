@@ -8,7 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 from cluster import await_that
 from links import Answer, Link
-from teams import Holder, TeamsTest
+from teams import Principal, TeamsTest
 
 BRIDGE = {"engine": "test", "direction": "out"}
 SUBSCRIBERS_MAX, LONG_POLLS_MAX, BRIDGES_MAX = 400, 300, 100
@@ -42,8 +42,8 @@ class LimitsTest(TeamsTest):
         self.assertIn(f"limit {limit}", answer.reason)
         self.assertGreaterEqual(int(answer.headers["Retry-After"]), 1)
 
-    def await_granted(self, holder: Holder, path: str) -> None:
-        await_that(lambda: holder.once("GET", path).status == 200)
+    def await_granted(self, principal: Principal, path: str) -> None:
+        await_that(lambda: principal.once("GET", path).status == 200)
 
     def test_a_request_beyond_the_rate_gets_429_and_passes_after_retry_after(self) -> None:
         team, other = self.cluster.team("rate", limits={"rate": 5}), self.cluster.team("free")

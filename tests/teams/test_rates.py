@@ -16,7 +16,7 @@ import threading
 from concurrent.futures import ThreadPoolExecutor
 
 from cluster import PROGRAMS, SANITIZED, await_that
-from teams import Holder, TeamsTest
+from teams import Principal, TeamsTest
 from tour import calls, own_target, perform, routes
 
 FOR_BENCH = "send:dsmsg.bench,as:bench,observe"
@@ -24,9 +24,9 @@ LOW_PRIORITY = os.nice(0) + 15
 ROUNDS_MIN, ROUNDS_MAX = 3, 30
 
 
-def bench(holder: Holder, options: str) -> subprocess.Popen[str]:
-    cluster = holder.cluster
-    settings = {"DSMSG_TOKEN": holder.secret, "DSMSG_NODES": cluster.urls[cluster.leading],
+def bench(principal: Principal, options: str) -> subprocess.Popen[str]:
+    cluster = principal.cluster
+    settings = {"DSMSG_TOKEN": principal.secret, "DSMSG_NODES": cluster.urls[cluster.leading],
                 "XDG_CONFIG_HOME": cluster.folder}
     return subprocess.Popen(
         [PROGRAMS / "dsmsg", "bench", "--json", "--quiet", "--warmup", "0", *options.split()],
@@ -36,7 +36,7 @@ def bench(holder: Holder, options: str) -> subprocess.Popen[str]:
 class Noise:
     """Batches and WebSockets at the leader, and the tour at every node. None heeds a 429."""
 
-    def __init__(self, team: Holder) -> None:
+    def __init__(self, team: Principal) -> None:
         self.asked: set[str] = set()
         self.statuses: set[int] = set()
         self._routes = routes(team)
@@ -46,7 +46,7 @@ class Noise:
         self._benches = [bench(team, f"--transport {transport} --connections 4 --duration 600")
                          for transport in ("batch", "ws")]
 
-    def _tour(self, team: Holder, node: int) -> None:
+    def _tour(self, team: Principal, node: int) -> None:
         os.setpriority(os.PRIO_PROCESS, threading.get_native_id(), LOW_PRIORITY)
         target = own_target(team.cluster.root, f"noisy.{node}", "")
         first = node * len(self._routes) // 3
@@ -84,7 +84,7 @@ class Noise:
 
 
 class RatesTest(TeamsTest):
-    def rate_of(self, team: Holder) -> float:
+    def rate_of(self, team: Principal) -> float:
         self.root.send("drained", os.urandom(8).hex())  # behind all that is still in flight
         result = json.loads(bench(team, "--connections 8 --duration 0.5").communicate()[0])
         self.assertEqual(result["outcomes"]["acknowledged"], result["outcomes"]["started"])

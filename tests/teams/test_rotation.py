@@ -7,14 +7,14 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 
 from cluster import await_that
-from teams import DAY, Holder, TeamsTest
+from teams import DAY, Principal, TeamsTest
 
 
 class Writers:
     """One thread for each node. Each sends with the secret of the moment, and repeats nothing."""
 
-    def __init__(self, holder: Holder, recipient: str) -> None:
-        self.holder, self._recipient = holder, recipient
+    def __init__(self, principal: Principal, recipient: str) -> None:
+        self.principal, self._recipient = principal, recipient
         self.stored: list[list[str]] = [[], [], []]
         self.refused: list[str] = []
         self._stop = threading.Event()
@@ -23,9 +23,9 @@ class Writers:
 
     def _write(self, node: int) -> None:
         while not self._stop.is_set():
-            holder = self.holder
-            with contextlib.closing(holder.at(node).link()) as link:
-                while holder is self.holder and not self._stop.is_set():
+            principal = self.principal
+            with contextlib.closing(principal.at(node).link()) as link:
+                while principal is self.principal and not self._stop.is_set():
                     msg_id = f"{node}-{len(self.stored[node])}"
                     message = {"recipient": self._recipient, "msg_id": msg_id}
                     answer = link.ask("POST", "/send", message)
@@ -47,15 +47,15 @@ class Writers:
 
 
 class RotationTest(TeamsTest):
-    def rotate(self, name: str, **wish: object) -> Holder:
-        rotated = self.root.at_follower.ok("POST", f"/tokens/{name}/rotate", wish)
-        return Holder(self.cluster, rotated["token"])
+    def rotate(self, name: str, **asked: object) -> Principal:
+        rotated = self.root.at_follower.ok("POST", f"/tokens/{name}/rotate", asked)
+        return Principal(self.cluster, rotated["token"])
 
-    def statuses(self, *holders: Holder) -> list[set[int]]:
+    def statuses(self, *principals: Principal) -> list[set[int]]:
         """What the nodes answer to each. They are asked at once, because 401 takes a second."""
         self.cluster.await_everywhere()
-        links = [[self.held(holder.at(node).link()).begin("GET", "/whoami") for node in range(3)]
-                 for holder in holders]
+        links = [[self.held(principal.at(node).link()).begin("GET", "/whoami") for node in range(3)]
+                 for principal in principals]
         return [{link.answer().status for link in of_one} for of_one in links]
 
     def test_a_token_is_rotated_under_load_without_a_refused_write(self) -> None:
@@ -63,12 +63,12 @@ class RotationTest(TeamsTest):
         stream = self.stream(old.at_follower, "/events?recipient=load.a")
         with contextlib.closing(Writers(old, "load.a")) as writers:
             writers.await_more()
-            writers.holder = new = self.rotate("load")
+            writers.principal = new = self.rotate("load")
             writers.await_more()
-            writers.holder = old
+            writers.principal = old
             self.cluster.hand_over(self.cluster.followers[1])
             writers.await_more()
-            writers.holder = new
+            writers.principal = new
             writers.await_more()
         self.assertEqual(writers.refused, [])
         sent = sorted(sum(writers.stored, []))
@@ -78,7 +78,7 @@ class RotationTest(TeamsTest):
     def test_the_previous_secret_its_tickets_and_its_streams_end_with_the_overlap(self) -> None:
         old = self.cluster.team("ends")
         ticket = "?ticket=" + old.ok("POST", "/ticket")["ticket"]
-        browser = Holder(self.cluster, "").at_follower
+        browser = Principal(self.cluster, "").at_follower
         streams = [self.stream(old, "/events"), self.stream(old.at_follower, "/events"),
                    self.stream(browser, "/events" + ticket)]
         socket = self.held(browser.websocket("/ws" + ticket))
@@ -114,10 +114,10 @@ class RotationTest(TeamsTest):
 
     def test_a_repeated_rotation_changes_nothing_and_a_second_ends_the_oldest_secret(self) -> None:
         first = self.cluster.team("twice")
-        wish = {"token": "a secret that the client has chosen".replace(" ", "-")}
-        rotated = self.root.ok("POST", "/tokens/twice/rotate", wish)
-        self.assertEqual(self.root.at_follower.ok("POST", "/tokens/twice/rotate", wish), rotated)
-        second = Holder(self.cluster, wish["token"])
+        asked = {"token": "a secret that the client has chosen".replace(" ", "-")}
+        rotated = self.root.ok("POST", "/tokens/twice/rotate", asked)
+        self.assertEqual(self.root.at_follower.ok("POST", "/tokens/twice/rotate", asked), rotated)
+        second = Principal(self.cluster, asked["token"])
         self.assertEqual(self.statuses(first, second), [{200}, {200}])
         stream = self.stream(first.at_follower, "/events")
         third = self.rotate("twice")
@@ -139,8 +139,8 @@ class RotationTest(TeamsTest):
 
     def test_a_token_has_a_name_by_which_it_can_be_revoked(self) -> None:
         for name in ".", "..", "--admin-token-file":
-            wish = {"name": name, "allow": ["observe"]}
-            self.assert_status(self.root.ask("POST", "/tokens", wish), 400)
+            asked = {"name": name, "allow": ["observe"]}
+            self.assert_status(self.root.ask("POST", "/tokens", asked), 400)
 
     def test_only_an_administrator_changes_or_rotates_a_token(self) -> None:
         team = self.cluster.team("plain")
@@ -153,9 +153,9 @@ class RotationTest(TeamsTest):
     def test_a_change_keeps_the_secret_and_ends_streams_only_with_other_rights(self) -> None:
         team = self.cluster.team("edit", limits={"rate": 500, "queues": 3}, expires_in=DAY)
         stream = self.stream(team.at_follower, "/events")
-        wish = {"limits": {"queues": 0, "connections": 9}, "id_space": "edited", "expires_in": 0}
-        changed = self.cluster.change("edit", **wish)
-        self.assertEqual(self.cluster.change("edit", **wish), changed)
+        asked = {"limits": {"queues": 0, "connections": 9}, "id_space": "edited", "expires_in": 0}
+        changed = self.cluster.change("edit", **asked)
+        self.assertEqual(self.cluster.change("edit", **asked), changed)
         self.assertNotIn("token", changed)
         limits = {"rate": 500, "connections": 9, "subscriptions": None, "queues": None}
         for shown in (changed, team.at_follower.ok("GET", "/whoami")):

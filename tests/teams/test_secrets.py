@@ -14,8 +14,8 @@ class SecretsTest(TeamsTest):
     def test_a_secret_has_256_random_bits(self) -> None:
         ever_set = ever_clear = 0
         for number in range(40):
-            wish = {"name": f"random{number}", "allow": ["observe"]}
-            secret = self.cluster.root.ok("POST", "/tokens", wish)["token"]
+            asked = {"name": f"random{number}", "allow": ["observe"]}
+            secret = self.cluster.root.ok("POST", "/tokens", asked)["token"]
             bits = int.from_bytes(base64.urlsafe_b64decode(secret.removeprefix("dsmsg_") + "="))
             ever_set |= bits
             ever_clear |= ~bits

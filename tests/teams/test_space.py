@@ -6,7 +6,7 @@ import subprocess
 
 from cluster import await_that
 from links import Json
-from teams import Holder, TeamsTest
+from teams import Principal, TeamsTest
 
 RULES = "/cluster/retention"
 MEGABYTE = 1 << 20
@@ -17,14 +17,14 @@ class SpaceTest(TeamsTest):
         rules = self.root.ok("GET", RULES)["rules"]
         return next((rule for rule in rules if rule["recipient"] == recipient), {})
 
-    def await_forgotten(self, holder: Holder, msg_id: str) -> None:
-        await_that(lambda: holder.once("GET", f"/trace?msg_id={msg_id}").status == 404)
+    def await_forgotten(self, principal: Principal, msg_id: str) -> None:
+        await_that(lambda: principal.once("GET", f"/trace?msg_id={msg_id}").status == 404)
 
-    def work_off(self, holder: Holder, queue: str, count: int) -> None:
+    def work_off(self, principal: Principal, queue: str, count: int) -> None:
         while count > 0:
-            jobs = holder.take(queue, max=min(count, 100))
-            holder.ok("POST", f"/queue/{queue}/settle",
-                      {"results": [{"lease": job["lease"], "do": "done"} for job in jobs]})
+            jobs = principal.take(queue, max=min(count, 100))
+            principal.ok("POST", f"/queue/{queue}/settle",
+                         {"results": [{"lease": job["lease"], "do": "done"} for job in jobs]})
             count -= len(jobs)
 
     def test_an_id_is_forgotten_only_for_the_recipient_of_the_rule(self) -> None:

@@ -12,7 +12,7 @@ from collections.abc import Iterator
 from typing import Any, NamedTuple
 
 from links import Json
-from teams import DAY, Holder
+from teams import DAY, Principal
 
 _numbers = itertools.count()
 
@@ -33,9 +33,9 @@ class Call(NamedTuple):
     body: Json | None
 
 
-def routes(holder: Holder) -> list[str]:
+def routes(principal: Principal) -> list[str]:
     """As "GET /queue/{name}". Within a path, what removes comes last. tests/mqtt has /mqtt."""
-    paths = holder.ok("GET", "/openapi.json")["paths"]
+    paths = principal.ok("GET", "/openapi.json")["paths"]
     found = [f"{method.upper()} {path}" for path, methods in paths.items() if path != "/mqtt"
              for method in sorted(methods, key=lambda method: method == "delete")]
     return sorted(found, key=lambda route: route == "DELETE /bridges/{name}")  # after its loss
@@ -117,25 +117,25 @@ def calls(route: str, to: Target) -> Iterator[Call]:
             yield Call(method, f"{path}?{sample}".rstrip("?"), empty)
 
 
-def perform(holder: Holder, call: Call) -> tuple[int, str]:
+def perform(principal: Principal, call: Call) -> tuple[int, str]:
     """The status and all that was said. Of a stream that is what comes first.
 
-    A stream must have a message for the holder.
+    A stream must have a message for the principal.
     """
     if call.path == "/ws":
-        return _over_websocket(holder, call.body)
+        return _over_websocket(principal, call.body)
     if call.path == "/readyz/leader":  # A follower's 503 is final.
-        holder = holder.at(holder.cluster.leading)
+        principal = principal.at(principal.cluster.leading)
     if not call.path.startswith(("/events", "/observe?")):
-        answer = holder.ask(*call)
+        answer = principal.ask(*call)
         return answer.status, f"{answer.text} {answer.headers}"
-    with contextlib.closing(holder.link()) as link:
+    with contextlib.closing(principal.link()) as link:
         answer = link.ask(*call)
         return answer.status, str(link.event()) if answer.status == 200 else answer.text
 
 
-def _over_websocket(holder: Holder, frame: Json) -> tuple[int, str]:
-    with contextlib.closing(holder.websocket()) as socket:
+def _over_websocket(principal: Principal, frame: Json) -> tuple[int, str]:
+    with contextlib.closing(principal.websocket()) as socket:
         if socket.status != 101:
             return socket.status, ""
         frames = [socket.hello, socket.ask(**frame)]
@@ -144,9 +144,9 @@ def _over_websocket(holder: Holder, frame: Json) -> tuple[int, str]:
         return 200, str(frames)
 
 
-def own_target(holder: Holder, name: str, id_space: str) -> Target:
+def own_target(principal: Principal, name: str, id_space: str) -> Target:
     """A new job of that queue, and the lease of this or an earlier one."""
     msg_id = f"own-{next(_numbers)}"
-    seq = holder.send(name, msg_id)["seq"]
-    lease = holder.take(name)[0]["lease"]
+    seq = principal.send(name, msg_id)["seq"]
+    lease = principal.take(name)[0]["lease"]
     return Target(name, msg_id, seq, lease, id_space)

@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 import cluster
-from cluster import PATIENCE_SECONDS, Stuck, await_that
+from cluster import TIMEOUT_SECONDS, Stuck, await_that
 
 ADMIN = "the-administrator-of-the-upgrade-test"
 
@@ -37,7 +37,7 @@ def begin(
     """Sends a request such as "GET /status". A body that is not bytes goes as JSON."""
     content = body if body is None or isinstance(body, bytes) else json.dumps(body)
     usual = {"Authorization": f"Bearer {token}", "Content-Type": "application/json"}
-    link = HTTPConnection("127.0.0.1", port, timeout=PATIENCE_SECONDS)
+    link = HTTPConnection("127.0.0.1", port, timeout=TIMEOUT_SECONDS)
     method, path = request.split()
     link.request(method, path, content, usual | (headers or {}))
     return link
@@ -59,7 +59,7 @@ def ask(
     port: int, request: str, body: Any, token: str, headers: dict[str, str] | None = None
 ) -> Answer:
     """Repeats the request while it gets 503 or no answer, until the timeout."""
-    end = time.monotonic() + PATIENCE_SECONDS
+    end = time.monotonic() + TIMEOUT_SECONDS
     while True:
         answer = ask_once(port, request, body, token, headers)
         if answer.status not in (0, 503) or time.monotonic() > end:

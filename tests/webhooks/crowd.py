@@ -97,9 +97,9 @@ class CrowdTest(unittest.TestCase):
         self._random = random.Random(count)
         with ThreadPoolExecutor(16) as pool:
             list(pool.map(self._create, range(count)))
-        holder = self.cluster.token("deliverer", "deliver,consume:deliverer")
+        principal = self.cluster.token("deliverer", "deliver,consume:deliverer")
         lines = ('allow-networks = "127.0.0.1"', f'ca = "{pem}"')
-        self.deliverers = [Bridge(self, holder, "deliverer", None, *lines) for _ in range(2)]
+        self.deliverers = [Bridge(self, principal, "deliverer", None, *lines) for _ in range(2)]
         self.deliverers[0].start()
         await_that(lambda: self.cluster.root.ok("GET", "/bridges")["bridges"])
 

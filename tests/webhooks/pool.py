@@ -5,7 +5,7 @@ from typing import Any
 
 from cluster import await_that
 from links import Json
-from teams import Holder, TeamsTest
+from teams import Principal, TeamsTest
 
 POOL = "$endpoints"
 URL = "http://127.0.0.1:9/never-called"
@@ -14,7 +14,7 @@ URL = "http://127.0.0.1:9/never-called"
 class PoolTest(TeamsTest):
     """Each test has an endpoint `name`, which takes `name`/#. All requests go to a follower."""
 
-    deliverer: Holder
+    deliverer: Principal
 
     @classmethod
     def setUpClass(cls) -> None:

@@ -92,7 +92,7 @@ class _Handler(http.server.BaseHTTPRequestHandler):
 class Bridge:
     """Has the name of its queue. Without a `url` it serves the endpoints. `start` runs it."""
 
-    def __init__(self, test, holder, queue, url, *lines):
+    def __init__(self, test, principal, queue, url, *lines):
         folder = tempfile.TemporaryDirectory()
         test.addCleanup(folder.cleanup)
         self.folder = Path(folder.name)
@@ -101,8 +101,8 @@ class Bridge:
         self._file = self.folder / "bridge.toml"
         one = ['to = "webhook"', f'queue = "{queue}"', f'url = "{url}"', 'secret-file = "secret"']
         table = [f"[{queue}]", *(one if url else ['to = "endpoints"']), *lines]
-        self._file.write_text("\n".join([f'nodes = "{holder.cluster.addresses}"', *table]))
-        self._environment = {"DSMSG_TOKEN": holder.secret} if holder.secret else {}
+        self._file.write_text("\n".join([f'nodes = "{principal.cluster.addresses}"', *table]))
+        self._environment = {"DSMSG_TOKEN": principal.secret} if principal.secret else {}
         self.process = None
         test.addCleanup(self.kill)
 

@@ -9,7 +9,7 @@ import time
 from urllib.parse import parse_qsl
 
 from cluster import PROGRAMS
-from teams import Holder, TeamsTest
+from teams import Principal, TeamsTest
 
 SECRET = "whsec_" + base64.b64encode(b"the first secret of a hook").decode()
 OTHER_SECRET = "whsec_" + base64.b64encode(b"the second secret of a hook").decode()
@@ -113,7 +113,7 @@ class HookTest(TeamsTest):
     """`source` has no token, and asks a follower."""
 
     def setUp(self):
-        self.source = Holder(self.cluster, "").at_follower
+        self.source = Principal(self.cluster, "").at_follower
 
     def ids(self, recipient):
         return [one["msg_id"] for one in self.root.messages(recipient=recipient)]

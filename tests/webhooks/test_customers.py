@@ -8,9 +8,9 @@ from pool import POOL, PoolTest
 class Customers(PoolTest):
     def customer(self, **more):
         rights = f"endpoint:{self.name}*,subscribe:{self.name}/#"
-        holder = self.cluster.token(self.name, rights, **more).at_follower
-        self.assertEqual(holder.ok("POST", "/endpoints", self.settings())["owner"], self.name)
-        return holder
+        principal = self.cluster.token(self.name, rights, **more).at_follower
+        self.assertEqual(principal.ok("POST", "/endpoints", self.settings())["owner"], self.name)
+        return principal
 
     def test_a_customer_has_only_its_own(self):
         customer, own = self.customer(limits={"queues": 1}), "/endpoints/" + self.name

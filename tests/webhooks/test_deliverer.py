@@ -4,7 +4,7 @@
 import threading
 from typing import Any
 
-from cluster import PATIENCE_SECONDS, await_that
+from cluster import TIMEOUT_SECONDS, await_that
 from crowd import process_figure
 from links import Json
 from network import NameServer, Proxy
@@ -23,11 +23,11 @@ class DelivererTest(TeamsTest):
     def setUp(self) -> None:
         self.names = NameServer(self)
         self.name = self._testMethodName[:50]
-        self.holder = self.cluster.token(self.name, f"deliver,consume:{self.name}")
+        self.principal = self.cluster.token(self.name, f"deliver,consume:{self.name}")
 
     def deliverer(self, *lines: str) -> Bridge:
         servers = f'name-servers = "{self.names.address}"'
-        return Bridge(self, self.holder, self.name, None, servers, *lines)
+        return Bridge(self, self.principal, self.name, None, servers, *lines)
 
     def endpoint(self, name: str, url: str, **settings: Any) -> None:
         """Unless it has filters, it gets one event, with its name as topic and id."""
@@ -49,7 +49,7 @@ class DelivererTest(TeamsTest):
         gate = threading.Event()
         self.addCleanup(gate.set)
         return Receiver(
-            self, lambda one: (("first" in one.id or gate.wait(PATIENCE_SECONDS)) and 200, {})
+            self, lambda one: (("first" in one.id or gate.wait(TIMEOUT_SECONDS)) and 200, {})
         ), gate
 
     def test_a_request_has_topic_headers_and_both_secrets_of_a_rotation(self) -> None:
@@ -134,7 +134,7 @@ class DelivererTest(TeamsTest):
         stopping = self.deliverer().start()
         await_that(lambda: self.report()["reported"] > first)
         stopping.process.terminate()
-        self.assertEqual(stopping.process.wait(PATIENCE_SECONDS), 0)
+        self.assertEqual(stopping.process.wait(TIMEOUT_SECONDS), 0)
         self.assertTrue(self.report()["works"])
 
     def test_slow_names_take_no_threads_and_hold_up_no_other_endpoint(self) -> None:

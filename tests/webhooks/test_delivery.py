@@ -6,7 +6,7 @@ import itertools
 import threading
 import time
 
-from cluster import PATIENCE_SECONDS, await_that
+from cluster import TIMEOUT_SECONDS, await_that
 from ports import free_port
 from receiver import Bridge, Receiver, certify
 from sources import OTHER_SECRET, SECRET, standard_signature
@@ -108,11 +108,11 @@ class DeliveryTest(TeamsTest):
         self.assertEqual(elsewhere.received, [])
 
     def test_retry_after_holds_back_all_jobs(self):
-        for queue, wish in (
+        for queue, asked in (
             ("seconds", lambda: "2"),
             ("date", lambda: email.utils.formatdate(time.time() + 3, usegmt=True)),
         ):
-            answers = iter([(429, {"Retry-After": wish})])
+            answers = iter([(429, {"Retry-After": asked})])
 
             def answer(_):
                 status, headers = next(answers, (200, {}))
@@ -127,7 +127,7 @@ class DeliveryTest(TeamsTest):
 
     def test_a_silent_receiver_meets_the_deadline_and_holds_up_no_other_request(self):
         gate = self.gate()
-        receiver = Receiver(self, lambda _: (gate.wait(PATIENCE_SECONDS) and 200, {}))
+        receiver = Receiver(self, lambda _: (gate.wait(TIMEOUT_SECONDS) and 200, {}))
         self.root.send_many("silent", 20)
         self.bridge("silent", receiver.url, "timeout = 2", "at-once = 20", attempts=1).start()
         for job in self.dead("silent", 20).values():
@@ -157,7 +157,7 @@ class DeliveryTest(TeamsTest):
 
     def test_a_stop_awaits_answers_and_gives_other_jobs_back_without_an_attempt(self):
         gates = {"answered": self.gate(), "unanswered": self.gate()}
-        receiver = Receiver(self, lambda one: (gates[one.id].wait(PATIENCE_SECONDS) and 200, {}))
+        receiver = Receiver(self, lambda one: (gates[one.id].wait(TIMEOUT_SECONDS) and 200, {}))
         for job in gates:
             self.root.send("stopped", job)
         bridge = self.bridge("stopped", receiver.url, "timeout = 4", attempts=1, lease=3600).start()

@@ -285,11 +285,11 @@ class HooksTest(HookTest):
         )
         self.cluster.token("hook:taken", "read")
         self.assert_status(self.root.ask("DELETE", "/cluster/hooks/taken"), 404)
-        wish = {"name": "taken", "from": "github", "secret": "s"}
-        self.assert_status(self.root.ask("POST", "/cluster/hooks", wish), 409)
+        asked = {"name": "taken", "from": "github", "secret": "s"}
+        self.assert_status(self.root.ask("POST", "/cluster/hooks", asked), 409)
 
     def test_wrong_settings_are_refused_in_words(self):
-        for wish, words in (
+        for asked, words in (
             ({"from": "unknown"}, "github, stripe"),
             ({"secret": ""}, "give the secret"),
             ({"from": "stripe", "secret": "sk_live_1"}, "API key"),
@@ -303,7 +303,7 @@ class HooksTest(HookTest):
             ({"key_from": "customer"}, "body:PATH"),
         ):
             answer = self.root.at_follower.ask(
-                "POST", "/cluster/hooks", {"name": "wrong", "from": "github", "secret": "s"} | wish
+                "POST", "/cluster/hooks", {"name": "wrong", "from": "github", "secret": "s"} | asked
             )
             self.assert_status(answer, 400)
             self.assertIn(words, answer.reason)

@@ -6,7 +6,7 @@ import json
 import unittest
 
 from sources import HookTest, body_of, headers_of
-from teams import Holder, SharedCluster
+from teams import Principal, SharedCluster
 
 
 class Repetitions:
@@ -96,8 +96,8 @@ class ClosedTest(Repetitions, HookTest):
 
     def test_a_cloud_event_needs_only_the_right_to_send(self):
         event = {"ce-specversion": "1.0", "ce-id": "1", "ce-type": "paid"}
-        for holder, source in ((self.sender, "/a"), (self.sender, "/b"), (self.root, "/c")):
-            answer = holder.once(
+        for principal, source in ((self.sender, "/a"), (self.sender, "/b"), (self.root, "/c")):
+            answer = principal.once(
                 "POST", "/in/events", {"from": source}, headers=event | {"ce-source": source}
             )
             self.assert_status(answer, 200)
@@ -133,5 +133,6 @@ class NewClusterTest(unittest.TestCase):
         cluster.kill(2)
         cluster.find_leader()
         for node in (0, 1):
-            answer = Holder(cluster, "", node).once("POST", "/in/a", {}, headers={"X-Event": "e"})
+            source = Principal(cluster, "", node)
+            answer = source.once("POST", "/in/a", {}, headers={"X-Event": "e"})
             self.assertEqual(answer.status, 200, answer.text)

@@ -22,8 +22,8 @@ class LastingTest(unittest.TestCase):
         create_hook(self.root, "shop", "shopify")
         self.deliver(self.root, "first")
 
-    def deliver(self, holder, event):
-        await_that(lambda: deliver(holder, "shop", "shopify", event).status == 200)
+    def deliver(self, principal, event):
+        await_that(lambda: deliver(principal, "shop", "shopify", event).status == 200)
 
     def ids(self):
         return [one["msg_id"] for one in self.root.messages(recipient="shop")]
@@ -114,8 +114,8 @@ class LastingTest(unittest.TestCase):
 
     def test_the_limit_and_the_way_back(self):
         def create(number):
-            wish = {"name": f"h{number}", "from": "github", "secret": SECRET}
-            return link.ask("POST", "/cluster/hooks", wish).status
+            asked = {"name": f"h{number}", "from": "github", "secret": SECRET}
+            return link.ask("POST", "/cluster/hooks", asked).status
 
         with contextlib.closing(self.root.link()) as link:
             self.assertEqual([create(n) for n in range(HOOKS_MAX)], [200] * (HOOKS_MAX - 1) + [507])

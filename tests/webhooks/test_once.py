@@ -11,7 +11,7 @@ import os
 import random
 import unittest
 
-from cluster import PATIENCE_SECONDS, await_that
+from cluster import TIMEOUT_SECONDS, await_that
 from receiver import Bridge, Receiver
 from sources import SECRET, create_hook, headers_of, standard_signature
 from teams import SharedCluster
@@ -26,7 +26,7 @@ class OnceTest(unittest.TestCase):
         """In order, and each event again at once and at the end."""
         dice, events = random.Random(key), range(key, EVENTS, KEYS)
         links = [
-            http.client.HTTPConnection(url.removeprefix("http://"), timeout=PATIENCE_SECONDS)
+            http.client.HTTPConnection(url.removeprefix("http://"), timeout=TIMEOUT_SECONDS)
             for url in self.cluster.urls
         ]
 
@@ -41,8 +41,8 @@ class OnceTest(unittest.TestCase):
             self.assertIn(answer.status, (200, 503), text)
             return answer.status == 200
 
-        for turn, event in enumerate([*sorted([*events] * 2), *events]):
-            body = json.dumps({"id": f"evt_{event}", "customer": key, "pending": turn}).encode()
+        for sent, event in enumerate([*sorted([*events] * 2), *events]):
+            body = json.dumps({"id": f"evt_{event}", "customer": key, "pending": sent}).encode()
             await_that(lambda: is_taken(body))
         for link in links:
             link.close()

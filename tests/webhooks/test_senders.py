@@ -210,12 +210,12 @@ class SendersTest(HookTest):
         self.assertEqual(len(self.ids("plain")), 2)
 
     def test_wrong_settings_are_refused_in_words(self) -> None:
-        for wish, words in (
+        for more, words in (
             ({"from": "meta"}, "--verify-token"),
             ({"from": "zoom", "verify_token": "v"}, "leave it out"),
             ({"from": "discord"}, "64 hex digits"),
             ({"from": "sendgrid"}, "verification key"),
             ({"from": "gitlab", "key_from": "header:X-Gitlab-Token"}, "holds the secret"),
         ):
-            answer = self.root.ask("POST", "/cluster/hooks", {"name": "w", "secret": "abcd"} | wish)
+            answer = self.root.ask("POST", "/cluster/hooks", {"name": "w", "secret": "abcd"} | more)
             self.assertIn(words, answer.reason)

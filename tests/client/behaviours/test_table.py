@@ -126,8 +126,8 @@ class TestTable(unittest.TestCase):
     @classmethod
     def setUpClass(cls) -> None:
         # The relays lead to one node, so a busy machine must not cause an election.
-        patient = ("--election-timeout-min", "1500", "--election-timeout-max", "2500")
-        cluster = Cluster("--on-follower", "forward", *patient)
+        timeouts = ("--election-timeout-min", "1500", "--election-timeout-max", "2500")
+        cluster = Cluster("--on-follower", "forward", *timeouts)
         cls.addClassCleanup(cluster.stop)
         leader = cluster.urls[cluster.leader()]
         client = Client(leader)

@@ -47,9 +47,9 @@ def fails_alone(word: str, reason: str) -> Callable[[Scene], None]:
 
 
 def works_in_batches(scene: Scene) -> None:
-    def requests_with(verdict: str) -> list[int]:
-        requests = scene.relay.requests(f'/settle .*"{verdict}"')
-        return [request.count(f'"{verdict}"') for request in requests]
+    def requests_with(action: str) -> list[int]:
+        requests = scene.relay.requests(f'/settle .*"{action}"')
+        return [request.count(f'"{action}"') for request in requests]
 
     scene.relay.delay = 0.2
     scene.add(*["hold"] * 16)

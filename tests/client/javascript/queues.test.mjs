@@ -18,7 +18,7 @@ after(() => cluster.stop());
 
 const post = (queue, route, body) =>
     client.request("POST", `/queue/${encodeURIComponent(queue.name)}/${route}`, { body });
-const take = async (queue, wish) => (await post(queue, "take", { lease: hour, ...wish })).messages;
+const take = async (queue, asked) => (await post(queue, "take", { lease: hour, ...asked })).messages;
 const fill = (queue, payloads, more) =>
     client.sendMany(payloads.map((payload) => ({ payload, recipient: queue.name, ...more })));
 

@@ -101,8 +101,8 @@ test("a lease lasts as long as its job", async () => {
         "painting",
         async () => {
             ++calls;
-            const wish = { wait: 3, take_id: "other" };
-            const { messages } = await client.request("POST", "/queue/painting/take", { body: wish, wait: 3 });
+            const asked = { wait: 3, take_id: "other" };
+            const { messages } = await client.request("POST", "/queue/painting/take", { body: asked, wait: 3 });
             assert.deepEqual(messages, []);
             stop.abort();
         },

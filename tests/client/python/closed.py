@@ -9,7 +9,7 @@ import unittest
 from pathlib import Path
 from typing import Any
 
-from cluster import PATIENCE_SECONDS, PROGRAMS, Node
+from cluster import TIMEOUT_SECONDS, PROGRAMS, Node
 from dsmsg import Client, Refused
 
 
@@ -50,7 +50,7 @@ class ClosedTest(unittest.TestCase):
         done = subprocess.run(
             [PROGRAMS / "dsmsg", *line.split(), *more, *shown],
             cwd=self.folder, env=self.environment, input=given, capture_output=True, text=True,
-            timeout=PATIENCE_SECONDS, check=False,
+            timeout=TIMEOUT_SECONDS, check=False,
         )
         self.assertEqual(done.returncode, code, done.stderr)
         return done

@@ -8,7 +8,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from cluster import PATIENCE_SECONDS, Cluster, await_that
+from cluster import TIMEOUT_SECONDS, Cluster, await_that
 from dsmsg import Client
 from installed import Installed
 
@@ -43,7 +43,7 @@ class Site:
         """The exit code and the output of a command."""
         process = self.start(
             *arguments, options=options, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
-        output = process.communicate(timeout=PATIENCE_SECONDS)[0]
+        output = process.communicate(timeout=TIMEOUT_SECONDS)[0]
         return process.returncode, output
 
     def worker(self, *arguments, **options):

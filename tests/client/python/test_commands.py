@@ -11,7 +11,7 @@ import unittest
 from pathlib import Path
 from typing import Any
 
-from cluster import PATIENCE_SECONDS, PROGRAMS, Cluster, await_that
+from cluster import TIMEOUT_SECONDS, PROGRAMS, Cluster, await_that
 from dsmsg import Client
 
 # Writes the process id of its child to the file `child`, and waits.
@@ -59,7 +59,7 @@ class CommandTest(unittest.TestCase):
 
     def dsmsg(self, *words: str, given: bytes = b"", code: int = 0) -> bytes:
         process = self.start(*words)
-        output, errors = process.communicate(given, PATIENCE_SECONDS)
+        output, errors = process.communicate(given, TIMEOUT_SECONDS)
         self.assertEqual(process.returncode, code, errors[-2000:])
         return output
 
@@ -119,7 +119,7 @@ class Commands(CommandTest):
         worker.send_signal(signal.SIGSTOP)
         await_that(lambda: self.client.request("GET", f"/queue/{self.queue}")["dead"])
         worker.send_signal(signal.SIGCONT)
-        _, log = worker.communicate(timeout=PATIENCE_SECONDS)
+        _, log = worker.communicate(timeout=TIMEOUT_SECONDS)
         self.assertIn(b"the lease ended, so its command is ended", log)
         self.assertFalse(runs(child))
 
@@ -181,6 +181,6 @@ class Outage(CommandTest):
             self.cluster.kill(number)
         os.kill(child, signal.SIGTERM)
         worker.terminate()
-        _, log = worker.communicate(timeout=PATIENCE_SECONDS)
+        _, log = worker.communicate(timeout=TIMEOUT_SECONDS)
         self.assertIn(b"the result is not confirmed", log)
         self.assertEqual(worker.returncode, 3)

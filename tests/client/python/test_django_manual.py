@@ -6,7 +6,7 @@ import subprocess
 import tempfile
 from pathlib import Path
 
-from cluster import PATIENCE_SECONDS, PROGRAMS, await_that
+from cluster import TIMEOUT_SECONDS, PROGRAMS, await_that
 from django_site import SiteTest
 from installed import SOURCE
 
@@ -22,7 +22,7 @@ class TestManual(SiteTest):
 
         def run(script):
             ran = subprocess.run(["bash", "-ec", script], cwd=folder, env=environment, text=True,
-                                 capture_output=True, timeout=PATIENCE_SECONDS)
+                                 capture_output=True, timeout=TIMEOUT_SECONDS)
             self.assertEqual(ran.returncode, 0, ran.stderr)
             return ran.stdout
 

@@ -5,7 +5,7 @@ import os
 import signal
 import time
 
-from cluster import PATIENCE_SECONDS, await_that
+from cluster import TIMEOUT_SECONDS, await_that
 from django_site import SiteTest
 
 NEW_TASK = "from .tasks import task\n@task\ndef greet():\n    return {!r}\n"
@@ -37,7 +37,7 @@ class TestWorker(SiteTest):
         worker.terminate()
         await_that(lambda: "Stopping" in site.read())
         (site.folder / "open").touch()
-        self.assertEqual(worker.wait(PATIENCE_SECONDS), 0)
+        self.assertEqual(worker.wait(TIMEOUT_SECONDS), 0)
         self.assertEqual(site.result(running)["status"], "SUCCESSFUL")
         self.assertEqual(site.result(waiting), waiting)
 
@@ -51,7 +51,7 @@ class TestWorker(SiteTest):
         await_that(lambda: "Stopping" in site.read())
         for worker in (timed, hurried):
             worker.terminate()
-        self.assertEqual([worker.wait(PATIENCE_SECONDS) for worker in (timed, hurried)], [0, 0])
+        self.assertEqual([worker.wait(TIMEOUT_SECONDS) for worker in (timed, hurried)], [0, 0])
         self.assertEqual([site.result(one) for one in results], results)
 
     def test_an_async_task_is_cancelled(self):

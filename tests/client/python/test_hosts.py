@@ -7,7 +7,7 @@ from importlib.util import find_spec
 from textwrap import dedent
 from unittest import skipUnless
 
-from cluster import PATIENCE_SECONDS
+from cluster import TIMEOUT_SECONDS
 from ports import free_port
 from shared_node import SharedNodeTest
 
@@ -17,7 +17,7 @@ class TestHosts(SharedNodeTest):
         names = f"URL, NAME = {self.url!r}, {self.name!r}\n"
         line = [sys.executable, "-c", names + dedent(text)]
         return subprocess.run(
-            line, capture_output=True, text=True, timeout=PATIENCE_SECONDS, check=True
+            line, capture_output=True, text=True, timeout=TIMEOUT_SECONDS, check=True
         )
 
     def test_a_log_handler_may_send_while_the_client_warns(self) -> None:

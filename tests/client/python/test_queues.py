@@ -23,8 +23,8 @@ class TestQueues(ClusterTest):
     def post(self, route: str, **body: Any) -> Any:
         return self.client.request("POST", f"/queue/{quote(NAME, safe='')}/{route}", body)
 
-    def take(self, **wish: Any) -> list[Message]:
-        return [Message(**one) for one in self.post("take", lease=HOUR, **wish)["messages"]]
+    def take(self, **asked: Any) -> list[Message]:
+        return [Message(**one) for one in self.post("take", lease=HOUR, **asked)["messages"]]
 
     def bury(self, *reasons: str) -> None:
         self.client.send_many([Draft(reason, NAME) for reason in reasons])

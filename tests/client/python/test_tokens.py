@@ -33,14 +33,14 @@ class TestTokens(ClusterTest):
             Client(self.cluster.urls[self.follower], token=token).send(number, "orders")
 
     def test_a_sender_that_reads_gets_its_result_and_nothing_more(self):
-        def holder(*allow):
-            return Client(self.cluster.urls[self.follower], token=self.token(allow[-1], *allow))
+        def allow(*rights):
+            return Client(self.cluster.urls[self.follower], token=self.token(rights[-1], *rights))
 
-        shop = holder("send:sums", "read:sums")
+        shop = allow("send:sums", "read:sums")
         receipt = shop.send(1, "sums")
         self.root.work("sums", lambda job: Result(2), drain=True)
         self.assertEqual(shop.queue("sums").wait(receipt).result, 2)
-        for client, call in (shop, "rerun"), (holder("send:sums"), "job"), (holder("read"), "job"):
+        for client, call in (shop, "rerun"), (allow("send:sums"), "job"), (allow("read"), "job"):
             with self.assertRaisesRegex(Refused, "lacks the right"):
                 getattr(client.queue("sums"), call)(receipt)
 

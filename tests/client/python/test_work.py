@@ -106,8 +106,8 @@ class TestWork(ClusterTest):
         workers = []
 
         def handler(job):  # another worker gets nothing meanwhile
-            path, wish = "/queue/jobs/take", {"wait": 3}
-            taken.append(self.client.request("POST", path, wish)["messages"])
+            path, asked = "/queue/jobs/take", {"wait": 3}
+            taken.append(self.client.request("POST", path, asked)["messages"])
             workers.extend(self.client.request("GET", "/queue/jobs")["workers"])
 
         self.work(handler, lease=1)

@@ -17,14 +17,14 @@ _DEV_BUILD = Path(__file__).resolve().parents[3] / "build/dev/bin"
 PROGRAMS = Path(os.environ.get("DSMSG_PROGRAMS", _DEV_BUILD)).resolve()
 # The preset asan sets the variable. Bounds on memory and speed are not valid for its programs.
 SANITIZED = "ASAN_OPTIONS" in os.environ
-PATIENCE_SECONDS = 60
+TIMEOUT_SECONDS = 60
 
 
 class Stuck(AssertionError):
     """The nodes do not do what the test needs in order to go on."""
 
 
-def await_that(condition, complaint="", *, seconds=PATIENCE_SECONDS):
+def await_that(condition, complaint="", *, seconds=TIMEOUT_SECONDS):
     """What the condition returns, as soon as that is true. `complaint` is a text, or gives one."""
     began, pause = time.monotonic(), 0.002
     while not (found := condition()):
@@ -88,7 +88,7 @@ class Node:
         """Fails unless the node ends in good order."""
         if self.process:
             self.process.terminate()
-            code, self.process = self.process.wait(PATIENCE_SECONDS), None
+            code, self.process = self.process.wait(TIMEOUT_SECONDS), None
             if code != 0:
                 raise Stuck(f"{self.name} ended with {code}")
 
