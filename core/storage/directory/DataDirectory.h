@@ -39,7 +39,7 @@ public:
     static Result<std::unique_ptr<DataDirectory>> open(const QString& path, const std::string& nodeId);
     /// For tools: a directory that is there, whoever's it is and however damaged.
     static Result<std::unique_ptr<DataDirectory>> openExisting(const QString& path);
-    /// The same without its identity, which may be lost. Only the names of its files are valid.
+    /// Like openExisting(), but does not read the identity, which may be lost. Only the paths are valid.
     static Result<std::unique_ptr<DataDirectory>> openRemains(const QString& path);
     ~DataDirectory();
     DataDirectory(const DataDirectory&) = delete;
@@ -52,7 +52,7 @@ public:
     /// Where a restore makes its files, inside the directory.
     static constexpr QLatin1String partialName{"restore.partial"};
 
-    /// Other data directories of this node's id that have a log: beside this one, inside it, or around it.
+    /// Other data directories with this node's id and a log, among its siblings, children and parents.
     QStringList namesakesNearby() const;
 
     /// This node must never take part in forming a cluster: its directory was set aside once, or it was
@@ -95,11 +95,11 @@ public:
     {
         std::uint64_t log = 0;
         std::uint64_t state = 0;
-        std::uint64_t fileSystem = 0; ///< all files on it, whoever's they are
+        std::uint64_t fileSystem = 0; ///< all files on the file system, also those of other programs
     };
-    /// The room that the two databases take with their WALs and entry files, without holes. Any thread.
+    /// The disk space of the two databases with their WALs and entry files, without holes. Any thread.
     Usage usage() const;
-    /// What lies in the directory beside the databases in use.
+    /// The files in the directory that do not belong to the databases in use.
     struct Extras
     {
         std::uint64_t bytes = 0;

@@ -205,7 +205,7 @@ bool Descriptor::writeAll(std::string_view bytes, off_t at) const
 
 std::optional<FileSize> sizeOf(const QString& path)
 {
-    constexpr std::uint64_t blockBytes = 512; // of st_blocks
+    constexpr std::uint64_t blockBytes = 512; // the unit of st_blocks
     struct stat found = {};
     if (callsOf(path)->find(QFile::encodeName(path), found) != 0)
         return std::nullopt;

@@ -45,7 +45,7 @@ Result<QStringList> namesIn(const QString& directory, QLatin1String prefix = {},
 struct FileSize
 {
     std::uint64_t length = 0;
-    std::uint64_t room = 0; ///< on the disk, without holes
+    std::uint64_t room = 0; ///< allocated disk space, without holes
 };
 /// None: the file is missing, or the system cannot tell.
 std::optional<FileSize> sizeOf(const QString& path);
@@ -55,7 +55,7 @@ class Descriptor
 {
 public:
     Descriptor() = default;
-    /// `flags` as open(2) takes them. Not valid, and errno is set, when it failed.
+    /// `flags` as for open(2). On failure, valid() is false and errno is set.
     Descriptor(const QString& path, int flags);
     ~Descriptor();
     Descriptor(Descriptor&& other) noexcept;

@@ -39,7 +39,7 @@ public:
     bool boundsGrowth() const { return bytesLeft_.load(std::memory_order_relaxed) >= 0; }
     /// Takes `bytes` of what is left; false, and nothing is taken, when that is less.
     bool mayGrow(std::uint64_t bytes);
-    /// A file has become smaller.
+    /// Credits `bytes` to the limit on growth, after a file has shrunk.
     void giveBack(std::uint64_t bytes);
     /// What a file system with `bytes` of free space is to report.
     std::uint64_t freeBytes(std::uint64_t bytes) const;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Large entries lie in the files `entries-<number>`, each at the beginning of a block, with nothing around
-// them. The row of the log and the row of the state refer to the same bytes, so these are written once.
+// Large entries are stored in the files `entries-<number>`, each at the beginning of a block, without
+// framing. The row of the log and the row of the state refer to the same bytes, so these are written once.
 //
-// Such a row has the length of those bytes in the upper half of its column `crc`. Its blob has its other
-// bytes, then the position among them of those in the file (u32), and their place (u64); little-endian. The
-// checksum is that of the row with all its bytes.
+// In such a row, the upper half of the column `crc` is the length of the part in the file. The blob holds the
+// remaining bytes, the offset at which that part belongs (u32), and its FilePlace (u64); little-endian. The
+// checksum covers the whole content, including the part in the file.
 #pragma once
 
 #include <compare>
@@ -29,7 +29,7 @@ constexpr std::uint64_t wholeBlocks(std::uint64_t bytes)
     return (bytes + fileBlockBytes - 1) / fileBlockBytes * fileBlockBytes;
 }
 
-/// Places rise with every entry that is written.
+/// A position in the entry files. Each entry is written at a greater one than the entry before.
 struct FilePlace
 {
     std::uint32_t file = 0; ///< from 1 on
@@ -73,7 +73,7 @@ struct RowContent
 class EntryFiles
 {
 public:
-    /// Those beside a database.
+    /// The entry files in the directory of `database`.
     explicit EntryFiles(const QString& database);
 
     const QString& directory() const { return directory_; }

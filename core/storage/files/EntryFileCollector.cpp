@@ -37,7 +37,7 @@ Result<void> EntryFileCollector::look()
         changed_.insert(passed.begin(), passed.end());
         logsFrom_ = logsFrom;
     }
-    changed_.erase(changed_.upper_bound(logsFrom_.file), changed_.end()); // the log will pass them
+    changed_.erase(changed_.upper_bound(logsFrom_.file), changed_.end()); // the log still needs these
     for (int files = 0; files < filesPerLook && !changed_.empty(); ++files) {
         if (auto looked = lookAt(changed_.extract(changed_.begin()).value()); !looked)
             return looked;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Frees what neither the log nor the state needs of the entry files: a whole file, or holes in one.
+// Garbage collection of the entry files: deletes a file, or punches holes into it, where neither the log nor
+// the state refers to it.
 //
 // Garbage is found first, and freed after the next complete checkpoint of the state. Then no power cut brings
 // back a row that refers to it. And no reader has such a row, because a reader holds up the checkpoint.
@@ -14,7 +15,7 @@
 
 namespace dsmsg::storage {
 
-/// Between transactions of the state.
+/// Call it only between transactions of the state.
 class EntryFileCollector
 {
 public:
@@ -49,7 +50,7 @@ private:
     FilePlace logsFrom_; ///< at the last look
     std::set<std::uint32_t> changed_;
     std::deque<Garbage> garbage_;
-    WalUpkeep::Ticket checkpoint_ = 0; ///< that `garbage_` waits for
+    WalUpkeep::Ticket checkpoint_ = 0; ///< `garbage_` is freed after this checkpoint
 };
 
 } // namespace dsmsg::storage

@@ -8,8 +8,8 @@ namespace dsmsg::storage {
 /// Which entries go to the entry files.
 struct EntryFileSettings
 {
-    /// A file grows, and mostly costs a second sync, which takes longer than writing a smaller entry four
-    /// times.
+    /// Appending to a file usually costs a second sync. Below this size, that is slower than writing the
+    /// entry four times (two databases and their WALs).
     std::uint32_t entryBytesLeast = 64U << 10;
     std::uint32_t fileBytes = 32U << 20; ///< at this size, the next transaction begins a new file
 };

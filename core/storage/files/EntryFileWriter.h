@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Appends the large entries of the log to the entry files. They are synced before their rows are committed,
-// so a row never refers to what a power cut can take. A process never writes to a file of an earlier one.
-// What cannot go to a file for lack of space or of descriptors stays in the database.
+// so a row never refers to data that a power cut can lose. A process never writes to a file of an earlier
+// one. An entry that cannot go to a file for lack of space or of descriptors stays in the database.
 #pragma once
 
 #include "core/raft/Raft.h"
@@ -29,17 +29,17 @@ public:
     /// Whether this entry, alone in the next transaction, can get a seal (Seals.h).
     bool canSeal(const raft::Entry& entry) const;
 
-    // One transaction of the log, whose last entry is `last` at its beginning. After a failure, begin again.
+    // Begins a transaction of the log, whose last entry is now `last`. After a failure, call it again.
     void begin(LogIndex last);
     /// None: the entry stays in the database.
     Result<std::optional<FileExtent>> append(const raft::Entry& entry);
     void truncateAfter(LogIndex last);
-    /// After append() of an entry that it canSeal(). False: its row must be synced after all.
+    /// Call after append(), if canSeal() was true. False: no seal was written, so the row must be synced.
     bool seal(const raft::Entry& entry, Term nodeTerm);
     Result<void> sync();
     void committed(LogIndex base);
 
-    /// Lets the state free what lies before the entries of the log. The base must be durable.
+    /// Lets the state free the space before the log's first entry. The base must be durable.
     void release() { catalog_.logRestsAt(committed_); }
     /// Io: the file that is being written was deleted.
     Result<void> check() const;
@@ -51,11 +51,11 @@ private:
     EntryCatalog& catalog_;
     const EntryFileSettings settings_;
     bool isShortOfSpace_ = false;
-    Descriptor file_;      ///< that of `committed_`, once it has an entry
-    bool hasName_ = false; ///< its name is durable
+    Descriptor file_;      ///< the file of `committed_`, once it has an entry
+    bool hasName_ = false; ///< the directory entry of `file_` is synced
     FilePlace committed_;  ///< where the next transaction begins
     FilePlace next_;       ///< where the next entry goes
-    LogIndex kept_;        ///< the last entry from before the transaction that is left
+    LogIndex kept_;        ///< the last old entry that this transaction has not truncated
     LogIndex lastFiled_;   ///< the entry of the log that ends at `committed_`; 0: none
     std::vector<FiledEntry> added_;
 };

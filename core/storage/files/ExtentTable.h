@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The extents to which rows of the state refer, by their place. What is not listed here is freed, so a row
-// that went missing would cost messages. Therefore a second table has a checksum of each file's rows.
+// The extents to which rows of the state refer, by position. Unlisted extents are freed, so a missing row
+// would lose messages. Therefore a second table has a checksum of each file's rows.
 #pragma once
 
 #include <set>
@@ -20,7 +20,7 @@ public:
     Result<void> add(const FileExtent& extent);
     Result<void> remove(const FileExtent& extent);
 
-    /// Ascending. Corrupt: they do not have the checksum of that file.
+    /// The extents in `file`, ascending. Corrupt: they do not match the file's checksum.
     Result<std::vector<FileExtent>> of(std::uint32_t file);
     Result<std::uint64_t> bytesFrom(FilePlace place);
 

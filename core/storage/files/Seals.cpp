@@ -17,8 +17,7 @@ namespace {
 constexpr std::size_t sealBytes = 16;
 constexpr std::size_t sealedBytesMax = std::size_t{2} << 20;
 
-/// Reads the data of `entry`, which begins at `offset`. 1: its seal is right. 0: there is none. Else errno is
-/// set.
+/// Reads the data of `entry` from `offset`. Returns 1 for a valid seal, 0 for none; otherwise errno is set.
 int readSealed(const Descriptor& file, off_t offset, Term nodeTerm, raft::Entry& entry)
 {
     for (std::size_t room = fileBlockBytes; room <= sealedBytesMax; room += fileBlockBytes) {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A lone large entry is durable after the sync of its file, because a seal at the end of its last block
-// proves it. Its row in the log is committed without a second sync. If a power cut takes such rows, their
-// entries are found again: each lies directly behind the previous entry that has a file.
+// A seal saves a sync when a transaction has only one large entry. It is a trailer in the entry's last block,
+// which proves that the entry is complete. So only the file is synced, and not the row in the log. If a power
+// cut loses such rows, recovery finds each entry directly after the previous one in the file.
 //
 // A seal is the entry's index (u64), length (u32) and a checksum (u32); little-endian. The checksum also
 // covers the entry's term and the node's. A log is truncated only in a later term, so no truncated entry
@@ -14,9 +14,9 @@
 
 namespace dsmsg::storage {
 
-/// Whether its last block has room, and a second sync would be a noticeable part of its time.
+/// Whether the entry's last block has room for a seal, and the entry is so small that one sync matters.
 bool isSealable(const raft::Entry& entry);
-/// What follows the data of the entry, up to the end of the block.
+/// The padding and the seal that fill the entry's last block.
 std::string sealOf(const raft::Entry& entry, Term nodeTerm);
 
 struct SealedEntry
@@ -33,7 +33,7 @@ struct LogEnd
     Term nodeTerm;
 };
 
-/// The entries that continue the rows. `filed`: those of the rows that lie in files.
+/// Recovers the sealed entries after the log's last row. `filed`: the entries in files that have rows.
 Result<std::vector<SealedEntry>> sealedAfter(const LogEnd& end, std::span<const FiledEntry> filed,
                                              const EntryFiles& files);
 

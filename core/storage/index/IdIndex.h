@@ -30,7 +30,7 @@ public:
     /// Ids of messages up to here need not be added again after load().
     Seq throughSeq() const { return runs_.throughSeq(); }
 
-    /// Passes over the entries whose seqs are `forgotten`.
+    /// Ignores the entries whose seqs are `forgotten`.
     Result<std::vector<std::optional<Seq>>> find(std::span<const IndexKey> keys,
                                                  const messaging::SeqSet& forgotten = {});
     /// An id that find() did not find, with a seq greater than all before.

@@ -74,7 +74,7 @@ void Memtable::truncate(std::size_t size)
     rebuild(table_.size());
 }
 
-/// Keys are spread evenly, so their first bits put them nearly in order: a few are left in each bucket.
+/// A bucket sort: keys are uniform, so their first bits leave only a few in each bucket.
 std::vector<IndexEntry> Memtable::sorted() const
 {
     constexpr int bucketBits = 14;

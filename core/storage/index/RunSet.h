@@ -41,7 +41,7 @@ public:
     Result<void> step(std::uint64_t newRunId);
 
     std::uint64_t entries() const;
-    /// Begins to merge all runs into one. Only without other work, and right before a step().
+    /// Starts a merge of all runs into one, through `sieve`. Call it only when idle, right before step().
     void sift(std::uint64_t newRunId, Sieve sieve);
 
     /// Brackets every transaction that may call flush() or step().

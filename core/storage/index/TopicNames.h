@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The postings by which a filter with wildcards finds its batches. A recipient with levels has one for each
-// of its first parents, and one for its last level. A state has them from some seq on, because earlier
-// programs do not write them; before it, a filter reads every batch.
+// The postings by which a filter with wildcards finds its batches. A topic such as "a/b/c" has one for each
+// of its first parents ("a/", "a/b/"), and one for its last level. Earlier releases do not write them, so
+// they begin at some seq; before it, a filter reads every batch.
 #pragma once
 
 #include <optional>
@@ -13,19 +13,19 @@
 
 namespace dsmsg::storage {
 
-/// distinctNames(), and the names of the levels.
+/// distinctNames(), plus the parents and the last level of each topic.
 std::vector<NameHash> namesWithTopics(std::span<const std::string_view> senders,
                                       std::span<const std::string_view> recipients);
 
-/// What a batch must have to hold a match for a query.
+/// The names that a batch must have in the index to match a query.
 class SoughtNames
 {
 public:
-    /// The batch has all names of one of the lists.
+    /// A batch qualifies if it has all names of any one list.
     using Choices = std::vector<std::vector<NameHash>>;
 
     SoughtNames(const messaging::PageQuery& query, std::optional<Seq> topicsFrom);
-    /// For a row that begins at `first`.
+    /// The choices for a row that begins at `first`.
     const Choices& at(Seq first) const { return first >= topicsFrom_ ? withTopics_ : plain_; }
 
 private:
@@ -34,7 +34,7 @@ private:
     Seq topicsFrom_;
 };
 
-/// The first seq from which all batches have the names of levels; none: no batch is sure to have them.
+/// The seq from which all batches have topic postings; none: topics are not indexed yet.
 Result<std::optional<Seq>> readTopicsFrom(Database& database);
 /// Call it once, within a transaction.
 Result<void> writeTopicsFrom(Database& database, Seq from);

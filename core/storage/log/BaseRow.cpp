@@ -46,7 +46,7 @@ Result<raft::LogBase> BaseRow::load()
         return Error{Error::Kind::Corrupt,
                      database_.path().toStdString() + ": the row of the log's beginning is damaged"};
     auto configuration = raft::decodeConfiguration(viewOf(encoded));
-    if (!configuration) // with a good checksum, it is of a later release
+    if (!configuration) // the checksum is good, so a later release wrote it
         return Error{Error::Kind::Refused, configuration.error().text};
     base.configuration = std::move(*configuration);
     return base;

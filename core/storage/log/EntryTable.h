@@ -21,7 +21,7 @@ class EntryTable
 public:
     explicit EntryTable(Database& database);
 
-    /// With `extent`, the data of the entry lies there.
+    /// With an `extent`, the row refers to the data in an entry file instead of holding it.
     Result<void> insert(const raft::Entry& entry, const std::optional<FileExtent>& extent);
     Result<void> insertTermRun(const raft::TermRun& run);
     /// Removes the entries from `from` on.

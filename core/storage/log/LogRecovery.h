@@ -22,7 +22,7 @@ Result<void> migrateLog(Database& database, const Mark& mark);
 
 struct RecoveredLog : raft::Restored
 {
-    std::vector<FiledEntry> filed;   ///< those entries with a row that lie in files
+    std::vector<FiledEntry> filed;   ///< the entries that have a row, and their data in a file
     std::vector<SealedEntry> sealed; ///< the last entries, which have no row
 };
 

@@ -50,7 +50,7 @@ Result<MarkFile> openMark(const DataDirectory& directory)
     return MarkFile::open(directory.markFile());
 }
 
-/// Whether the write has members of a cluster that releases before 1.2 cannot be a part of.
+/// Whether the write holds a configuration at level 1.2 or later, which earlier releases cannot read.
 bool hasLaterMembers(const raft::Write& write)
 {
     const auto isLater = [](const raft::Configuration& members) {
@@ -304,8 +304,7 @@ Result<void> SqliteLogStore::maintain()
     return kept ? kept : fail(kept.error());
 }
 
-/// On a full disk the first checkpoint may have no room, and the entry files that wait for it are what frees
-/// room.
+/// On a full disk the first checkpoint may fail, while the entry files that could free space wait for it.
 void SqliteLogStore::setShortOfSpace(bool isShort)
 {
     files_.setShortOfSpace(isShort);

@@ -54,7 +54,7 @@ public:
     /// Io: the open files were deleted or replaced, so that further writes would be lost. Call it about once
     /// a second.
     virtual Result<void> checkFiles() = 0;
-    /// Compacted entries are left for maintain() to delete.
+    /// Whether compacted entries are left for maintain() to delete.
     virtual bool sweeping() const = 0;
     /// Free space inside the database, which new entries fill before the file grows.
     virtual std::uint64_t reusableBytes() = 0;

@@ -100,7 +100,7 @@ private:
     PostingReader postings_;
     CursorTable cursors_;
     PartTable parts_;
-    std::optional<Seq> topicsFrom_; ///< once it is known
+    std::optional<Seq> topicsFrom_; ///< cached once it is known
 };
 
 } // namespace dsmsg::storage

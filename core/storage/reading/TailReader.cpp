@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Each call takes the tail first, and then reads the store. The store may have got that tail meanwhile, so
-// the two can overlap, but there is no gap between them.
+// Each call takes the tail first, and then reads the store. The store may have committed that tail meanwhile,
+// so the two can overlap, but there is no gap between them.
 #include "core/storage/reading/TailReader.h"
 
 #include "core/storage/reading/SqliteMessageReader.h"
@@ -13,7 +13,7 @@ namespace {
 using messaging::StoredMessage;
 using messaging::TailEntry;
 
-/// One tail, and the reader of the store before it.
+/// Reads pages from one snapshot of the tail, and from the store for older messages.
 class TailPages
 {
 public:
@@ -37,7 +37,7 @@ public:
         return messages;
     }
 
-    /// Gives ascending messages the deliveries of the tail.
+    /// Fills in the delivery seqs that the tail has assigned to these ascending messages.
     void place(std::span<StoredMessage> messages) const
     {
         for (const TailEntry* entry : entries_) {
@@ -53,7 +53,7 @@ public:
         }
     }
 
-    /// `positionOf`: the member by which the query goes.
+    /// `positionOf`: the member by which the query is ordered.
     template <class Page, class Query, class Position>
     Result<Page> forwards(const Query& query, Position StoredMessage::*positionOf) const
     {
@@ -140,7 +140,7 @@ private:
         return page;
     }
 
-    /// `seq` lies after the store's.
+    /// `seq` must be after the store's last seq.
     void add(Seq seq, const messaging::PageQuery& query, Messages& messages) const
     {
         const auto entry = std::ranges::partition_point(

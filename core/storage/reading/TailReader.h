@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Reads the applied state whole: what the store has, and the tail after it (messaging/Tail.h).
+// Reads the whole applied state: the store, and the in-memory tail after it (messaging/Tail.h).
 #pragma once
 
 #include "core/messaging/Tail.h"

@@ -31,8 +31,8 @@ Result<raft::Configuration> newestConfiguration(const raft::Restored& log)
     return raft::decodeConfiguration(log.configurationEntries.back()->data);
 }
 
-/// The last cluster whose messages this log has taken. A recovery after which the node was never started
-/// leaves only its configuration at the end of the log, and is skipped.
+/// The last cluster that wrote messages to this log. A recovery after which the node was never started leaves
+/// only its configuration at the end of the log, and is skipped.
 ClusterId lastInUse(const raft::Restored& log, const raft::Configuration& newest)
 {
     const auto& entries = log.configurationEntries;
@@ -183,8 +183,8 @@ Result<std::vector<messaging::Token>> tokensAtEnd(LogStore& log, LogIndex last, 
     return tokens;
 }
 
-/// A new lock comes before the revocation of administrators, because the last one cannot be revoked. It comes
-/// after the other revocations, which make room for it.
+/// A new lock (RestoredTokens.h) is issued before administrators are revoked, because the last one cannot be.
+/// The other revocations come first, and make room for it.
 std::vector<messaging::Order> ordersFor(const RestoredTokens& chosen,
                                         const std::vector<messaging::Token>& found)
 {

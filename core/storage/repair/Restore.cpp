@@ -37,7 +37,7 @@ Result<void> fillState(StateStore& store, BackupReader& backup, const std::funct
             break;
         if (auto chosen = leaveOutTokens(**chunk, unwanted, tokens); !chosen)
             return chosen.error();
-        (*chunk)->withTopics = true; // the new cluster has no earlier version
+        (*chunk)->withTopics = true; // the new cluster has no node of an earlier release
         if (auto added = builder.add(**chunk); !added) {
             const bool ofTheDisk =
                 added.error().kind == Error::Kind::Io || added.error().kind == Error::Kind::DiskFull;

@@ -18,7 +18,7 @@ namespace dsmsg::storage {
 
 namespace {
 
-/// Null: it is missing, or no database. Refused: it is another version's.
+/// Null: the file is missing, or is not a database. Refused: another version wrote it.
 Result<std::unique_ptr<Database>> openRemains(const QString& path, std::span<const Migration> layout)
 {
     auto database = sizeOf(path) ? Database::open(path, {.sharing = Database::Sharing::ReadOnly})
@@ -105,7 +105,6 @@ std::vector<std::string> withoutSeqs(const raft::Entry& entry)
     return commands;
 }
 
-/// One salvage.
 class Salvager
 {
 public:
@@ -117,7 +116,7 @@ public:
     {
         if (state != nullptr)
             state_.emplace(*state);
-        // A whole log has all that the state had.
+        // A complete log can rebuild the state, so a damaged state is then ignored.
         const bool isDamaged = state_ && (!state_->lostSeqs().empty() || !state_->missing().empty());
         if (isDamaged && log != nullptr && log_.isWholeAfter({}) &&
             log_.last >= state_->applied().value_or(LogIndex(1)))

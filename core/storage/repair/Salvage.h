@@ -23,7 +23,7 @@ struct SalvageOrder
     std::string nodeId;
     std::string url; ///< normalised
     UnwantedTokens unwanted{};
-    std::function<bool()> stopped{}; ///< polled; true ends it with Busy
+    std::function<bool()> stopped{}; ///< polled; true aborts the salvage with Busy
 };
 
 struct SalvagedNode
@@ -31,7 +31,7 @@ struct SalvagedNode
     ClusterId cluster; ///< new
     messaging::AppliedState state;
     std::vector<messaging::SeqRange> lostSeqs; ///< their messages could not be read
-    std::vector<std::string> missing;          ///< a sentence each; empty: nothing is
+    std::vector<std::string> missing;          ///< one sentence for each loss
     RestoredTokens tokens;                     ///< only a lock, if they could not be read
 };
 

@@ -155,7 +155,7 @@ messaging::AppliedState SalvageState::endOf(const messaging::AppliedState& copie
 
 Result<void> SalvageState::copyTo(StateStore& store, const std::function<bool()>& stopped)
 {
-    // Only a state that forgets has gaps, and takes its order of delivery as it is given.
+    // Forgetting must be on for a state to accept gaps and a given order of delivery.
     messaging::ForgettingState forgetting = applied_ ? applied_->forgetting : messaging::ForgettingState();
     if (reorders_)
         forgetting.begin(SystemClock().wall());

@@ -29,7 +29,7 @@ public:
     const std::vector<messaging::SeqRange>& lostSeqs() const { return lostSeqs_; }
     const std::vector<std::string>& missing() const { return missing_; }
     bool hasTokens() const { return hasTokens_; }
-    /// Messages are delivered anew, in the order of their seqs.
+    /// Whether the copy gets a new order of delivery, by seq.
     bool reorders() const { return reorders_; }
 
     Result<void> copyTo(StateStore& store, const std::function<bool()>& stopped);
@@ -49,7 +49,7 @@ private:
     Seq lastSeq_;
     std::vector<messaging::SeqRange> lostSeqs_;
     std::vector<std::string> missing_;
-    messaging::StateChunk last_; ///< with the small tables
+    messaging::StateChunk last_; ///< the last chunk, which carries the small tables
     bool hasTokens_ = false;
     bool hasLeaves_ = false;
     bool reorders_ = false;

@@ -54,7 +54,7 @@ Result<raft::Configuration> makeFiles(const QString& path, const std::string& no
     return configuration;
 }
 
-/// Root gives the files to the directory's owner, as whom the node will run.
+/// Run as root, it gives the files to the directory's owner, as whom the node will run.
 Result<void> moveUp(const QString& partial, const QString& target)
 {
     auto names = namesIn(partial);

@@ -14,7 +14,7 @@
 
 namespace dsmsg::storage {
 
-/// The cluster that the data comes from, and how far its numbers stay valid.
+/// The cluster that the data comes from, and up to where its seqs stay valid.
 struct Former
 {
     ClusterId cluster;
@@ -25,9 +25,8 @@ struct Former
 raft::Configuration soleMember(ServerId server, const std::string& nodeId, const std::string& url,
                                const Former& former);
 
-/// Makes the data directory of such a voter, whose empty state `fill` fills. The directory may be missing,
-/// empty, a link or a mount point. Refused: it has other files than lost+found. After an error it is as it
-/// was.
+/// Creates the data directory of such a voter; `fill` writes its state. The directory may be missing, empty,
+/// a link or a mount point. Refused: it has files other than lost+found. An error leaves it unchanged.
 Result<raft::Configuration> makeSoleMember(const QString& dataDirectory, const std::string& nodeId,
                                            const std::string& url,
                                            const std::function<Result<Former>(StateStore&)>& fill);

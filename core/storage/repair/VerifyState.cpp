@@ -127,7 +127,7 @@ private:
                             " is not in the list of its entry file, so its messages would be freed");
     }
 
-    /// A message that is listed as forgotten and has no gap shows in verifyId().
+    /// Each gap must be listed as forgotten. verifyId() checks the reverse.
     void verifyForgotten(const messaging::SeqRange& gap)
     {
         if (!indexes_.forgotten().missing({&gap, 1}).empty())

@@ -24,7 +24,7 @@ public:
     {
         std::uint64_t position = 0; ///< the next chunk continues from here (messaging::StateChunk)
         LogIndex finishedAt; ///< not 0: complete and durable as the state at this index, for installStaged()
-        Seq through{};       ///< the messages that are staged
+        Seq through{};       ///< the last staged message
     };
 
     /// Goes on where an earlier run stopped, or begins. One that cannot be read is begun again.

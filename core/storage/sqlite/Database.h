@@ -84,7 +84,7 @@ public:
     };
     /// Zeros if SQLite cannot tell.
     Pages pages();
-    /// The bytes that are filled before the file takes more room.
+    /// The bytes that can be written without allocating more disk space.
     std::uint64_t reusableBytes() { return pages().reusableBytes; }
     /// Reads from the database file, bypassing the WAL. False: the range cannot be read.
     bool readFile(char* to, ByteRange range);
@@ -93,7 +93,7 @@ public:
     /// Copies the WAL into the database file, as far as readers allow, and syncs both; never waits for a
     /// reader. Any thread may call it while no other thread uses this connection.
     Result<Checkpoint> checkpoint();
-    /// Empties the WAL's file if it is longer than `bytes`, and if no reader is in the way. After a complete
+    /// Truncates the WAL if it is longer than `bytes` and no reader needs it. Call after a complete
     /// checkpoint.
     void cutWal(std::uint64_t bytes);
     /// Makes all commits durable without a checkpoint. False: that failed.

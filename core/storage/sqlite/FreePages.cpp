@@ -18,7 +18,7 @@ constexpr int looksBeforeRelease = 5;
 constexpr std::size_t trunksPerStep = 32; ///< a trunk lists up to 4 MiB
 constexpr std::size_t holesPerStep = 512;
 
-/// A page as the numbers that it holds.
+/// A page as an array of 32-bit words.
 class PageWords
 {
 public:
@@ -66,7 +66,7 @@ FreeList freeListOf(Database& database)
     return trunk == 0 ? list : FreeList();
 }
 
-/// The number of holes; none: the trunk is not sound, or the file system takes no hole.
+/// Returns the number of holes; none: the trunk page is invalid, or the file system refuses holes.
 std::optional<std::size_t> punchLeaves(Database& database, quint32 trunk, quint32 pages)
 {
     PageWords words;

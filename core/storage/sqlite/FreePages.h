@@ -26,7 +26,7 @@ public:
     void look(const Database::Pages& pages, Need need);
     /// Whether many pages have been free for a while. Pages that are reused within seconds are not released.
     bool areSpare() const;
-    /// Releases some of them. Only between a complete checkpoint and the next one.
+    /// Punches holes for some free pages. Call it only between a complete checkpoint and the next one.
     void release(Database& database);
 
 private:

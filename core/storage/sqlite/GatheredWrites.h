@@ -31,7 +31,8 @@ private:
 };
 
 /// The last pages of a checkpoint, if writing them failed. SQLite does not get that error: it counts them as
-/// copied, and reads them from the database file. All connections of the process to a database share one.
+/// copied, and reads them from the database file. All connections of the process to a database share one
+/// instance.
 class OwedPages
 {
 public:

@@ -35,7 +35,7 @@ void watchDescriptors(sqlite3_vfs& vfs)
 
 int controlHoles(sqlite3_file* file, int operation, void* argument)
 {
-    constexpr std::int64_t blockBytes = 512; // of st_blocks
+    constexpr std::int64_t blockBytes = 512; // the unit of st_blocks
     lastAsked = -1;
     sqlite3_int64 size = 0;
     if (file->pMethods->xFileSize(file, &size) != SQLITE_OK || lastAsked < 0)

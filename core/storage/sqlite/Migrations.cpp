@@ -128,8 +128,8 @@ Result<bool> marksTombstones(Database& database)
     return notYet ? Result<bool>(*notYet == 0) : notYet.error();
 }
 
-// The first steps are the layouts of the first release. Their text is compared with the tables that are found
-// (checkedVersion), down to its blanks.
+// The first steps are the layouts of the first release. Never reformat them: checkedVersion() compares their
+// text with the stored schema, including whitespace.
 
 std::span<const Migration> raftMigrations()
 {

@@ -18,7 +18,8 @@ struct Migration
 {
     int version = 0;   ///< ascending in the list, the first is 1
     QLatin1String sql; ///< statements, each ended by a semicolon; they must change the tables
-    /// As the last step, it waits for takeDeferredStep(). Until then the release before can open the file.
+    /// Only for the last step: it waits for takeDeferredStep(), so that the previous release can open the
+    /// file.
     bool isDeferred = false;
 };
 
@@ -29,8 +30,8 @@ Result<std::int64_t> checkedVersion(Database& database, std::span<const Migratio
 /// Applies every step after checkedVersion(), in one transaction.
 Result<void> migrate(Database& database, std::span<const Migration> migrations);
 
-/// Takes the deferred step, in the caller's transaction. The release before then refuses the file as a newer
-/// program's. It would otherwise take the fields that it does not know for damage.
+/// Applies the deferred step, in the caller's transaction. From then on the previous release refuses the file
+/// as too new, instead of mistaking unknown fields for damage.
 Result<void> takeDeferredStep(Database& database, std::span<const Migration> migrations);
 
 /// From markTombstones() on, a state gives its tombstones the Marks of their messages.

@@ -21,15 +21,15 @@ public:
 
     /// Notes an estimate of the bytes that the writer has added to the log.
     void grew(std::uint64_t bytes);
-    /// step() has something to do, now or soon.
+    /// Whether step() has work, now or soon.
     bool due() const { return pass_.valid() || wantsPass(); }
     /// Between transactions, about once a second.
     void lookAtFreePages();
     /// The log has outgrown its bound: step() before the next write.
     bool overdue() const;
 
-    /// Between transactions of the writer, with the last index that it has committed. Waits for the disk only
-    /// when it is overdue, or when little is left.
+    /// Call between transactions of the writer, with its last committed index. Blocks on the disk only when
+    /// overdue(), or when few frames are left to copy.
     Result<void> step(LogIndex committed);
     /// Checkpoints the whole log now, as far as readers allow.
     Result<void> finish(LogIndex committed);
@@ -43,7 +43,7 @@ public:
 
     /// Checkpoints are numbered as they begin.
     using Ticket = std::uint64_t;
-    /// Between transactions. step() then makes checkpoints until one has covered all that is committed now.
+    /// Call between transactions. step() then checkpoints until all commits so far are covered.
     Ticket askForCheckpoint() { return asked_ = begun_ + 1; }
     bool hasMade(Ticket ticket) const { return made_ >= ticket; }
 
@@ -57,7 +57,8 @@ private:
     Database* writer_;
     std::unique_ptr<Database> copier_; ///< belongs to the pass while there is one
     std::unique_ptr<FreePages> free_ = std::make_unique<FreePages>(); ///< same
-    std::optional<Database::Pages> look_;                             ///< waits for the end of the pass
+    /// Page counts that `free_` gets after the running pass.
+    std::optional<Database::Pages> look_;
     std::uint64_t enough_;
     /// With std::launch::deferred, a pass runs when its result is requested. That is also the fallback when
     /// no thread can be started.

@@ -115,7 +115,7 @@ Result<void> DeliveryWriter::forget(std::span<const SeqRange> ranges)
         return flushed;
     loaded_ = false;
     auto ahead = ranges.begin(); // the first range that no row so far has reached
-    std::uint64_t missing = 0;   // of those before it
+    std::uint64_t missing = 0;   // seqs in the ranges before `ahead` that are not found yet
     for (DeliverySeq at(1); missing > 0 || ahead != ranges.end();) {
         if (missing == 0) {
             const auto reaching = table_.firstReaching(ahead->first);

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Writes the order of delivery on the apply thread: at the end of the table, and where messages are
-// forgotten.
+// Writes the order of delivery, on the apply thread: appends new runs, and blanks out forgotten messages.
 #pragma once
 
 #include "core/storage/tables/DeliveryTable.h"
 
 namespace dsmsg::storage {
 
-/// add() and forget() inside a transaction.
+/// add() and forget() must run inside a transaction.
 class DeliveryWriter
 {
 public:

@@ -80,7 +80,7 @@ Result<void> MessageRemover::rewrite(const BatchRow& row, std::span<const messag
         return segments.error();
     if (sorted.removed.empty())
         return {};
-    // A row keeps the names of levels if it has them.
+    // A row that has topic postings keeps them.
     const auto before = decodeNames(viewOf(row.names));
     if (!before)
         return before.error();

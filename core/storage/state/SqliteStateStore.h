@@ -148,7 +148,7 @@ private:
     messaging::AppliedState applied_;
     Seq lastSeq_; ///< includes the messages of the running transaction
     bool indexesTopics_ = false;
-    bool indexedTopics_ = false; ///< before the running transaction
+    bool indexedTopics_ = false; ///< `indexesTopics_` before the running transaction
     bool inTransaction_ = false;
     std::optional<Error> failure_;
 };

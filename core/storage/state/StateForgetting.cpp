@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The state store's part in forgetting ids.
+// The functions of the state store that delete and list tombstones.
 #include "core/storage/state/SqliteStateStore.h"
 #include "core/storage/tables/BatchSegments.h"
 

@@ -66,7 +66,7 @@ bool StateIndexes::idsAreStale() const
     return forgotten().size() >= staleLeast && ids_.runs().entries() >= knownIds() / 2 * 3 + staleLeast;
 }
 
-/// A posting stays, once for its row, while the row has a kept message with that name.
+/// Keeps one posting for each row and name, as long as the row has a kept message with that name.
 Result<std::optional<IndexEntry>> StateIndexes::siftPosting(const IndexEntry& posting)
 {
     const auto found = batches_.namesContaining(posting.seq);

@@ -31,10 +31,10 @@ public:
     /// One bounded step of background work (merging small batches and id runs, checkpointing). True when more
     /// is waiting. Outside a transaction only. begin() takes such a step by itself when work has piled up.
     virtual Result<bool> maintain() = 0;
-    /// Gives back at once what it can of the entry files and the write-ahead log. Outside a transaction only.
+    /// Frees unused space in the entry files and the write-ahead log at once. Outside a transaction only.
     /// DiskFull: call it again after a pause in which running reads can end; then it needs no disk space.
     virtual Result<void> reclaim() = 0;
-    /// While the disk is below its reserve, free pages go back to it at once.
+    /// While the disk is below its reserve, free pages are returned to the file system at once.
     virtual void setShortOfSpace(bool isShort) = 0;
 
     /// Free space inside the database, which new messages fill before the file grows.

@@ -27,7 +27,7 @@ std::string TailNote::noteOf(const raft::Entry& entry) const
 
 void TailNote::write(const raft::Entry& applied) const
 {
-    // Past FileCalls, so that no injected fault is spent on a write whose failure is ignored.
+    // Bypasses FileCalls, so that no injected fault is spent on a write whose failure is ignored.
     const std::string note = noteOf(applied);
     std::ignore = ::pwrite(file_.get(), note.data(), note.size(), 0);
 }

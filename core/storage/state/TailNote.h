@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The file `tail` names the last entry that was applied in memory (messaging/Tail.h). So a node that was
-// killed has all that it has shown, also if no leader tells it what is committed. The note is not synced, and
-// a missing or damaged one only leaves that to a leader.
+// The file `tail` names the last entry that was applied in memory (messaging/Tail.h). So a killed node can
+// replay all that its clients have seen, even without a leader. The note is not synced: if it is missing or
+// damaged, the node waits for a leader's commit index.
 //
 // It holds the ServerId, the entry's index and term (u64 each), and a checksum (u32); little-endian.
 #pragma once

@@ -12,7 +12,7 @@ namespace dsmsg::storage {
 namespace {
 
 constexpr std::size_t restBytes = 80;
-constexpr std::size_t forgettingBytes = 24; ///< follow once the ForgettingState has begun
+constexpr std::size_t forgettingBytes = 24; ///< appended once forgetting has begun
 
 std::string encodeRest(const messaging::AppliedState& state)
 {

@@ -31,7 +31,7 @@ struct RawSegment
     std::string_view command;
     std::string_view whole; ///< with its head
 
-    /// 0: it is no gap.
+    /// The number of forgotten messages; 0: the segment is not a gap.
     std::uint64_t gap() const { return command.empty() ? term.value : 0; }
     std::size_t skippedCount() const { return skipped.size() / sizeof(std::uint32_t); }
     std::uint32_t skippedAt(std::size_t n) const

@@ -24,7 +24,7 @@ struct BatchRow
     std::uint64_t count = 0;
     QByteArray names;                   ///< encodeNames()
     QByteArray segments;                ///< see BatchSegments.h
-    std::optional<FileExtent> extent{}; ///< of those bytes that lie in an entry file
+    std::optional<FileExtent> extent{}; ///< the part of `segments` that is in an entry file
 
     Seq endSeq() const { return firstSeq + count; } ///< one past the last
     bool anyKept() const;
@@ -47,7 +47,8 @@ public:
     explicit BatchTable(Database& database);
 
     Result<void> insert(const BatchRow& row);
-    /// The same for a row of which `segments` is only the beginning. `filed` follows, and lies at `place`.
+    /// Inserts a row whose content begins with `segments` and continues with `filed`, which is stored at
+    /// `place`.
     Result<void> insert(const BatchRow& row, std::string_view filed, FilePlace place, std::string_view tail);
     /// Gives the row that begins where this one does other contents.
     Result<void> replace(const BatchRow& row);
@@ -56,7 +57,7 @@ public:
 
     /// The row that contains `seq`, its CRC checked; none when `seq` is not given out yet.
     Result<std::optional<BatchRow>> containing(Seq seq);
-    /// The same for a seq that has been assigned. Corrupt: it has no row.
+    /// The row of a seq that has been assigned. Corrupt: there is none.
     Result<BatchRow> required(Seq seq);
     Result<std::optional<BatchBounds>> boundsContaining(Seq seq);
     /// One past the last seq of the last row; 1 when there is none.

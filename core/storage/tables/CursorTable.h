@@ -30,7 +30,7 @@ public:
     Result<std::size_t> count();
     /// At most `limit`, the one with the least seq first.
     Result<std::vector<messaging::InboxCursor>> furthestBehind(std::size_t limit);
-    /// The first `limit` of those that forEach() visits; `limit` is positive.
+    /// The first `limit` cursors in the order of forEach(); `limit` is positive.
     Result<std::vector<messaging::InboxCursor>> page(const std::optional<std::string>& after,
                                                      std::size_t limit);
     /// Ascending by recipient, those after `recipient`, or all, until `visit` returns false.

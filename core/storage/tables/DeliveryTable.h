@@ -62,9 +62,10 @@ public:
     Result<std::optional<DeliveryRow>> containing(DeliverySeq delivery);
     /// Rows without a gap, from the one that contains `delivery` on, until `visit` returns false.
     Result<void> forEach(DeliverySeq delivery, const std::function<bool(const DeliveryRow&)>& visit);
-    /// Of the ascending `seqs`, which lie near each other and are not forgotten.
+    /// The delivery seqs of `seqs`, which ascend, are close together, and are not forgotten.
     Result<std::vector<DeliveryPlace>> places(std::span<const Seq> seqs);
-    /// A place before which no seq from `seq` on was delivered, at most a row early; none when none was.
+    /// A lower bound, at most one row early, on the delivery of any seq from `seq` on; none: none was
+    /// delivered.
     Result<std::optional<DeliverySeq>> firstReaching(Seq seq);
     /// As messaging::Store::deliveredAfter().
     Result<std::vector<messaging::DeliveryRun>> runsAfter(DeliverySeq after, std::size_t runsMax);

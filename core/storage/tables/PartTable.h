@@ -20,7 +20,7 @@ public:
     Result<void> set(const messaging::StatePart& part);
     /// Ascending by key. Corrupt: a CRC is wrong.
     Result<std::vector<messaging::StatePart>> all();
-    /// Those whose keys lie from `first` to `last`.
+    /// The parts with keys from `first` to `last`.
     Result<std::vector<messaging::StatePart>> between(const std::string& first, const std::string& last);
 
 private:

@@ -32,7 +32,7 @@ Result<std::vector<messaging::Token>> TokenTable::after(const std::string& last,
         return there.error();
     if (!*there)
         return std::vector<messaging::Token>();
-    // A condition would hide a row whose name is damaged.
+    // The first page has no WHERE clause, which would hide a row whose name is damaged.
     Statement& rows = last.empty() ? first_ : after_;
     const auto read = [&]() -> Result<messaging::Token> {
         const QByteArray name = rows.bytes(0);
