@@ -22,7 +22,7 @@ public:
     std::uint64_t floor(FeedOrder order) const { return progress_[static_cast<std::size_t>(order)].floor; }
     /// As front::firstKeptAfter, for a client that cannot read the audit.
     std::uint64_t firstKeptPastAudit(FeedOrder order, std::uint64_t position);
-    /// Follows the removals from now on. Until then it reads nothing by itself.
+    /// Starts a timer that advances the floor as messages are removed.
     void follow();
 
     Result<messaging::Page> page(const messaging::PageQuery& query) override
@@ -67,7 +67,7 @@ private:
     }
 
     void step();
-    /// Reads up to `limit` messages from where `progress` is. True: there is more to read.
+    /// Reads up to `limit` messages from `progress` on. True: there is more to read.
     bool advance(FeedOrder order, Progress& progress, std::uint32_t limit);
 
     template <class Page, class Position>
@@ -76,7 +76,7 @@ private:
 
     const std::unique_ptr<messaging::MessageReader> reader_;
     std::array<Progress, 2> progress_; ///< by FeedOrder
-    std::uint64_t removedSeen_ = 0;    ///< messages, when the last scan ended
+    std::uint64_t removedSeen_ = 0;    ///< the count of removed messages when the last scan ended
     QTimer timer_;
 };
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Ends a client's pending work when it leaves or its token is no longer valid: a request is cancelled, and a
-// connection that receives messages as they come is closed.
+// streaming connection is closed.
 #pragma once
 
 #include <atomic>
@@ -19,7 +19,7 @@ class Cancellations
 public:
     /// The cancellation flag of an open connection. Without a principal, only left() sets it.
     replica::Cancellation watch(ConnectionId connection, const PrincipalPtr& principal = {});
-    /// revoke() closes the connection, as long as `stream` lives.
+    /// Makes revoke() close the connection, as long as `stream` lives.
     void guard(const Connection& connection, PrincipalPtr principal, std::weak_ptr<const void> stream);
 
     void left(ConnectionId connection);

@@ -88,20 +88,19 @@ public:
     std::uint64_t account() const { return account_ ? account_->number : 0; }
     /// Whether this client's requests for the leader are forwarded. Otherwise they fail with NotLeader.
     bool isForwarded() const;
-    /// This client in a protocol that cannot follow a redirect.
+    /// A copy of this client whose requests are always forwarded, for protocols without redirects.
     Client forwarded() const;
     /// Becomes true when the connection has closed.
     replica::Cancellation cancellation() const;
 
-    /// The check that each call makes, and that of the token's connections and rate. A protocol makes it once
-    /// for each request, before it reads the arguments. `wording`: for the audit of refusals, also of later
-    /// calls.
+    /// Checks the client's right, and its token's limits on connections and rate. A protocol calls it once
+    /// for each request, before it parses the arguments. `wording` names the request if a refusal is audited.
     std::optional<Failure> admit(const Wording& wording, const Operation& operation,
                                  std::string_view name = {});
-    /// As admit(), before openSession(). Replacing the token's own session is no further connection. The
-    /// rate may be overdrawn, so that a busy publisher does not keep the token's other clients out.
+    /// As admit(), before openSession(). Replacing the token's own session does not count as a connection.
+    /// The rate may be overdrawn, so that a busy publisher does not keep the token's other clients out.
     std::optional<Failure> admitSession(const Wording& wording, const std::string& clientId);
-    /// Checks the rate for a further request within an admitted one, as a frame of a WebSocket is.
+    /// Checks the rate for a request nested in an admitted one, such as a WebSocket frame.
     std::optional<Failure> pace() const;
     /// See Principal::limit().
     template <class Query>
@@ -114,7 +113,7 @@ public:
 
     enum class Decision : std::uint8_t
     {
-        Taken, ///< or the outcome is unknown
+        Taken, ///< accepted, or the outcome is unknown
         Refused
     };
 
@@ -149,14 +148,14 @@ public:
 
     /// The token of a hook, with which to check a signature.
     Outcome<messaging::TokenPtr> hook(const std::string& name) const;
-    /// This client, after it has shown the signature of that hook's source.
+    /// This client with the hook's token. Call it after the source's signature was verified.
     Client signedFor(const messaging::TokenPtr& hook) const;
 
     /// Calls `then` when this node has applied all that the cluster has acknowledged so far. It tells the
     /// client nothing, and so needs no right.
     void catchUp(Then<Done> then) const;
     /// Calls `then` when this node's state is as fresh as `barrier` demands. `positionOf`: the cluster that
-    /// gave out the position from which the client goes on.
+    /// issued the position from which the client resumes.
     void read(replica::ReadBarrier barrier, const std::optional<ClusterId>& positionOf,
               Then<Done> then) const;
     /// Leaves out the messages that the client may not read.
@@ -170,7 +169,7 @@ public:
     void awaitMessage(std::vector<FeedWish> feeds, Milliseconds timeout, Then<LongPolls::Wakeup> then) const;
     /// `sink` must live as long as the subscription, and is not called within this call.
     Outcome<std::shared_ptr<Subscription>> subscribe(FeedWish wish, FeedSink& sink) const;
-    /// False once its token has changed or ended.
+    /// False once the client's token has changed, expired or been revoked.
     bool isStillValid() const;
     /// As long as `stream` lives, the connection is closed when the client's token is no longer valid.
     void guard(std::weak_ptr<const void> stream) const;
@@ -180,10 +179,10 @@ public:
     /// Cancelled when the client leaves, unless the request has a cancellation of its own.
     void take(replica::TakeJobs request, Then<replica::TakenJobs> then) const;
     void settle(replica::SettleJobs request, Then<replica::SettledJobs> then) const;
-    /// `positionOf`: the cluster that showed the message; none: this one.
+    /// `positionOf`: the cluster that issued the acknowledged seq; none: this one.
     void acknowledge(replica::AckInbox request, const std::optional<ClusterId>& positionOf,
                      Then<Seq> then) const;
-    /// `passwords`: one for each user, to be hashed; empty: it gets no new one.
+    /// `passwords`: one for each user, to be hashed; an empty one leaves the password unchanged.
     void changeUsers(replica::ChangeUsers request, std::vector<std::string> passwords,
                      Then<replica::ChangeUsers::Count> then) const;
     /// Any other replica::LeaderRequest.
@@ -212,7 +211,7 @@ public:
         });
     }
     void describeNode(Then<NodeInfo> then) const;
-    /// Public. Fails with the reason why this node is not ready.
+    /// Needs no token. Fails with the reason why this node is not ready.
     void checkReady(Readiness wanted, Then<Done> then) const;
     /// The queues with the oldest jobs. Fails unless this node leads.
     void countQueues(std::size_t limit, Then<replica::QueueReport> then) const;

@@ -29,7 +29,7 @@ struct Intent
 };
 
 // clang-format off
-/// A request without a line of its own is for administrators.
+/// A request without its own overload needs an administrator.
 Intent intentOf(const auto&) { return {operations::administerCluster}; }
 template <replica::ChangesQueues Request>
 Intent intentOf(const Request& request) { return {operations::manage, request.queue, Subject::Queue}; }
@@ -157,7 +157,7 @@ void Client::toLeader(replica::LeaderRequest request, Then<replica::LeaderAnswer
     if (!failure && principal_->token() &&
         (std::holds_alternative<replica::AckInbox>(request) ||
          std::holds_alternative<replica::SetInbox>(request))) {
-        // Moving the cursor of an inbox with a filter passes over messages to other names.
+        // Moving the cursor of an inbox with a filter skips messages to other recipients.
         const auto filter = front_.reader_->inboxFilter(std::string(intent.name));
         failure = !filter ? failureOf(filter.error()) : *filter ? admitFilter(**filter, true) : std::nullopt;
     }

@@ -10,7 +10,7 @@
 
 namespace dsmsg::front {
 
-/// Given out by Front::connected(), and never reused. 0: the client is connected to another node.
+/// Assigned by Front::connected(), and never reused. 0: the client is connected to another node.
 using ConnectionId = std::uint64_t;
 
 /// The owner of connections. It ignores an id that it no longer has.
@@ -39,7 +39,7 @@ struct Connection
     ConnectionId id = 0;
     Constant<std::string> forwardedFor{}; ///< the client's address, as a trusted proxy has told it
     bool isPooled = false;                ///< a proxy sends the requests of other clients over it, too
-    /// The common name of an MQTT client's verified certificate; empty: none. A foreign page has none.
+    /// The common name of an MQTT client's verified certificate; empty: none. A cross-origin page has none.
     Constant<std::string> certifiedName{};
     /// An MQTT WebSocket from an origin that may not use this node. Only a password or token may admit it.
     bool isForeignPage = false;

@@ -19,7 +19,7 @@ using dsmsg::Code;
 struct Failure
 {
     Code code = Code::Invalid;
-    std::string text;                  ///< what happened and what to do; of NotLeader, the leader's URL
+    std::string text;                  ///< what happened and what to do; for NotLeader, the leader's URL
     std::chrono::seconds retryAfter{}; ///< 0: soon
     bool endsConnection = false;
 };

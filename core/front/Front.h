@@ -18,7 +18,7 @@
 
 namespace dsmsg::front {
 
-/// A client that shows a user name and a password, while it waits for the decision.
+/// A pending login with a user name and a password.
 struct Login
 {
     Connection connection;
@@ -46,15 +46,15 @@ public:
     /// Must be constructed in a thread with an event loop.
     explicit Front(Parts parts);
 
-    /// Of all protocols together, for the shares of tokens.
+    /// Sets the limit for all protocols together, from which each token's share is computed.
     void setConnectionsMax(std::size_t max) { accounts_.setConnectionsMax(max); }
     ConnectionId connected() { return ++lastConnection_; }
     /// Cancels everything that the client waits for.
     void disconnected(ConnectionId connection);
 
     Client authenticate(const Connection& connection, const Proof& proof);
-    /// Whether the decision on this client may change in a moment. Then its protocol calls awaitDecision()
-    /// before any operation that is not public.
+    /// Whether this client's authentication may change in a moment (access/Lobby.h). If so, its protocol
+    /// calls awaitDecision() before any operation that is not public.
     bool isUndecided(const Client& client) const { return lobby_.delays(*client.principal_); }
     /// `bytes`: the memory that `then` holds.
     void awaitDecision(const Client& client, Proof proof, std::size_t bytes, Then<Client> then);
@@ -82,7 +82,7 @@ private:
     friend class Client;
 
     void logInAsUser(const std::shared_ptr<Login>& login);
-    /// Null `user`: the login is wrong.
+    /// A null `user` means that authentication failed.
     void endLogin(const std::shared_ptr<Login>& login, const messaging::TokenPtr& user);
     Client bound(const Connection& connection, PrincipalPtr principal, const std::string& clientId);
     void tokensChanged();
@@ -110,7 +110,7 @@ private:
     Cancellations cancellations_;
     Sessions sessions_{gateway_, requests_, feed_, clock_};
     ConnectionId lastConnection_ = 0;
-    QTimer expiry_; ///< of tokens
+    QTimer expiry_; ///< checks for expired tokens
 };
 
 } // namespace dsmsg::front

@@ -16,8 +16,8 @@ constexpr std::size_t cursorsPerStep = 1000;
 constexpr std::uint32_t passedPerStep = 1000;
 constexpr std::size_t passedBytesPerStep = 256 * 1024;
 
-// Few inboxes are first counted one by one, because the index of recipients skips the messages of others.
-// That is slow for many inboxes or many messages to all, so the pass takes over after `walkingMax`.
+// With few inboxes, each is counted by the index of recipients, which skips other messages. That is slow for
+// many inboxes or many broadcasts, so one pass over all messages takes over after `walkingMax`.
 constexpr std::size_t walkedInboxesMax = 100;
 constexpr std::uint32_t walkedPerStep = 64;
 constexpr auto walkingMax = InboxCensus::countingMax / 3;
@@ -54,7 +54,7 @@ Result<void> InboxCensus::readCursors(Round& round, Time now)
     const auto state = reader_.applied();
     if (!state || !cursors)
         return state ? cursors.error() : state.error();
-    if (state->lastSeq < last_) { // the node has begun anew with another state
+    if (state->lastSeq < last_) { // the node's state was replaced
         inboxes_.clear();
         last_ = Seq();
         counted_ = false;

@@ -2,8 +2,9 @@
 //
 // Counts the waiting messages of all inboxes, so that they can be sorted by their lag. The work is done in
 // rounds of small steps. A round reads all cursors, and then counts for all inboxes in one pass over the
-// messages. A count is kept while its cursor stands and none of its messages is removed, so the pass begins
-// where the first count ends. A round that runs out of time gives upper bounds, and the next one continues.
+// messages. A count is kept while its cursor is unchanged and none of its messages is removed, so the pass
+// begins where the first count ends. A round that runs out of time gives upper bounds, and the next one
+// continues.
 #pragma once
 
 #include <chrono>
@@ -42,8 +43,8 @@ struct InboxSelection
 
 struct InboxListing
 {
-    std::uint64_t count = 0;    ///< of the holder's inboxes with a cursor
-    std::uint64_t matching = 0; ///< of those, with the searched text
+    std::uint64_t count = 0;    ///< inboxes with a cursor that the token may list
+    std::uint64_t matching = 0; ///< those among them that match the search
     bool more = false;          ///< further matches follow `inboxes`
     bool counted = false;       ///< false: the lags are upper bounds
     Seq lastSeq;                ///< the lags count the messages up to this one
@@ -70,7 +71,7 @@ public:
     bool hasEnded(std::uint64_t round) const { return ended_ >= round; }
     /// Continues the running round, or begins one, for a few milliseconds. An error abandons the round.
     Result<void> step(Time now);
-    /// From the last round that has ended.
+    /// Lists the result of the last finished round.
     InboxListing list(const InboxSelection& selection) const;
 
 private:
@@ -87,12 +88,12 @@ private:
         Count count;
         std::optional<messaging::TopicFilter> filter{};
     };
-    /// One pass over all messages. A message to all is counted once, for the stretch that holds it.
+    /// One pass over all messages. A broadcast is counted once, in the range of seqs (stretch) that holds it.
     struct Pass
     {
         Seq through;
         std::vector<Seq> stretches;       ///< the ends of the counts, ascending; each begins a stretch
-        std::vector<std::uint64_t> toAll; ///< for each stretch
+        std::vector<std::uint64_t> toAll; ///< the number of broadcasts in each stretch
     };
     struct Round
     {

@@ -9,7 +9,7 @@ namespace dsmsg::front {
 
 namespace {
 
-constexpr std::size_t candidatesMax = 100; ///< of those whose cursors are the furthest behind
+constexpr std::size_t candidatesMax = 100; ///< the inboxes with the lowest cursors
 constexpr std::size_t inboxesKnownMax = 1000;
 
 } // namespace

@@ -18,7 +18,7 @@ struct InboxLagSummary
 {
     std::uint64_t count = 0;      ///< of inboxes with a cursor
     std::vector<InboxLag> behind; ///< the inboxes with the most waiting messages, descending
-    std::uint64_t greatest = 0;   ///< of their lags
+    std::uint64_t greatest = 0;   ///< the greatest lag
 };
 
 /// Lives in the HTTP thread.
@@ -33,7 +33,7 @@ public:
 
     /// Reads at most `budget` messages to count them; 2000 take a few milliseconds.
     Result<std::uint64_t> waiting(const messaging::InboxCursor& inbox, std::uint32_t budget = countedAtOnce);
-    /// Names at most `limit`, and looks only at the inboxes with the lowest cursors, so that it is quick.
+    /// Lists at most `limit` inboxes. For speed, it examines only those with the lowest cursors.
     Result<InboxLagSummary> summary(std::size_t limit);
     /// For the lags of all inboxes.
     InboxCensus& census() { return census_; }

@@ -26,7 +26,7 @@ struct Limits
     Milliseconds feedTurnMax =
         std::chrono::milliseconds(4); ///< serving subscribers before others have a turn
 
-    /// Requests for the leader without an answer: of one kind and name, and in all.
+    /// The limits on pending requests for the leader: for one kind and name, and in total.
     std::size_t leaderRequestsPerNameMax() const { return pendingQueriesMax + waitersMax; }
     std::size_t leaderRequestsMax() const { return 5 * leaderRequestsPerNameMax(); }
 };

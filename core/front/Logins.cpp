@@ -10,7 +10,7 @@ namespace {
 
 constexpr std::chrono::seconds wrongLoginDelay{1};
 
-/// The user that the client is without a password; null: none. A foreign page in a browser gets none, because
+/// The user that a client without a password logs in as; null: none. A cross-origin page gets none, because
 /// it would use the network and the certificate of its visitor.
 messaging::TokenPtr userWithoutPassword(const messaging::Access& access, const Connection& connection,
                                         const Login& login)
@@ -88,7 +88,7 @@ void Front::logInAsUser(const std::shared_ptr<Login>& login)
                      });
 }
 
-/// A wrong login is tried once more after a second, because the user may be newer than this node's state.
+/// A failed login is retried once after a second, because the user may be newer than this node's state.
 void Front::endLogin(const std::shared_ptr<Login>& login, const messaging::TokenPtr& user)
 {
     if (!user && !std::exchange(login->hasWaited, true))

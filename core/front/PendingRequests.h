@@ -62,8 +62,9 @@ private:
     std::size_t reads_ = 0;
     std::size_t observations_ = 0;
     std::size_t forLeader_ = 0;
-    std::size_t bytesForLeader_ = 0;                                    ///< of the messages in them
-    std::map<std::pair<std::size_t, std::string>, std::size_t> byName_; ///< their number, by kind and name
+    /// The size of the messages in pending requests for the leader.
+    std::size_t bytesForLeader_ = 0;
+    std::map<std::pair<std::size_t, std::string>, std::size_t> byName_; ///< pending, by kind and name
     const std::shared_ptr<const bool> alive_ = std::make_shared<const bool>(true);
 };
 

@@ -146,7 +146,7 @@ void SubmissionQueue::flush()
 {
     const std::size_t count = collected_.size();
     gateway_.submit(std::exchange(collected_, {}));
-    collected_.reserve(count); // the next turn is likely to be like this one
+    collected_.reserve(count); // the next batch is likely to be as large
 }
 
 void SubmissionQueue::receive(const std::vector<replica::Outcome>& outcomes)

@@ -77,7 +77,7 @@ private:
     {
         std::size_t messages = 0;
         std::size_t bytes = 0;
-        std::size_t inFlight = 0; ///< the cost of those that are not held back
+        std::size_t inFlight = 0; ///< the cost of its messages that are not held back
         std::deque<replica::Submission> held;
     };
 

@@ -13,7 +13,7 @@ namespace dsmsg::http {
 
 namespace {
 
-/// zlib's stream, which has to be given back.
+/// Owns a zlib stream.
 struct Inflater
 {
     z_stream stream{};

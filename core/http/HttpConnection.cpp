@@ -289,7 +289,7 @@ void HttpConnection::disconnected()
 {
     if (state_ == State::Closed)
         return;
-    // Bytes that a client sent before it left are still processed, also if reading was paused.
+    // Bytes that a client sent before it left are still processed, even if reading was paused.
     const bool drains = streams() && (held_ || resumePosted_);
     state_ = State::Closed;
     while (drains && readSome()) {

@@ -59,9 +59,9 @@ public:
     /// When the last bytes were read, on the node's boot-time clock: those that completed the request that
     /// requested() hands over.
     Instant arrived() const { return arrived_; }
-    /// The request that requested() hands over asks for an upgrade to a WebSocket.
+    /// Whether the request passed to requested() asks for an upgrade to a WebSocket.
     bool asksForWebSocket() const { return framer_.asksForWebSocket(); }
-    /// See RequestFramer; of the request that requested() hands over.
+    /// See RequestFramer. Refers to the request passed to requested().
     std::size_t credential() const { return framer_.credential(); }
     /// Reads what is there; to be called once after construction.
     void start();
@@ -79,7 +79,7 @@ public:
     void endRequests(const Response& refusal);
     /// Answers all requests that are left.
     void refuseAll(const Response& refusal);
-    /// A request has been read, or a part of one, and the client does not have the answer yet.
+    /// Whether a request was read, at least in part, whose answer the client does not have yet.
     bool owesAnswer() const;
     /// Closes now, whatever is pending.
     void abort() override;
@@ -94,15 +94,14 @@ public:
     bool refused() const { return refused_; }
     /// The bytes of complete answers that the client has not read.
     std::size_t heldBytes() const { return heldBytes_ + unsent(); }
-    /// The client speaks TLS.
+    /// Whether the client uses TLS.
     bool secure() const { return origin_.secure; }
-    /// The client is another node, as its certificate proves.
+    /// Whether the client's certificate proves that it is another node.
     bool isNode() const { return origin_.isNode; }
     bool isAtMqttPort() const { return origin_.isAtMqttPort; }
     const Constant<std::string>& certifiedName() const { return origin_.certifiedName; }
     const QHostAddress& address() const { return origin_.address; }
     std::string_view protocol() const { return stream_ ? stream_->protocol() : "http"; }
-    /// The connection streams messages as they come.
     bool streams() const { return state_ == State::Streaming; }
 
 private:
@@ -111,8 +110,8 @@ private:
     {
         Framing framing;
         std::optional<std::string> answer;      ///< complete bytes, waiting for the answers before it
-        std::string body;                       ///< of a long answer: what follows
-        std::shared_ptr<ResponseStream> stream; ///< same, of a stream
+        std::string body;                       ///< the body of a long answer, written after `answer`
+        std::shared_ptr<ResponseStream> stream; ///< set if a stream follows `answer`
         std::size_t cost = 0;                   ///< see FairAdmission; 0 once it is answered
         Now since{};                            ///< when it was admitted
         front::FairAdmission::Party party{};
@@ -170,7 +169,7 @@ private:
     const HttpLimits& limits_;
     ConnectionOwner& owner_;
     const Clock& clock_;
-    front::FairAdmission::Party party_; ///< of the request that is being admitted
+    front::FairAdmission::Party party_; ///< the party whose request is being admitted
     Instant arrived_;
     InputBuffer input_;
     RequestFramer framer_;

@@ -32,7 +32,7 @@ void HttpConnection::answer(std::uint64_t number, Response response)
         if (state_ == State::Open)
             state_ = State::Finishing;
     }
-    // Nothing was read behind the request for an upgrade, so this answers it.
+    // Reading pauses after an upgrade request, so the last exchange is that request.
     if (upgrading_ && !response.webSocket && number - firstNumber_ == exchanges_.size() - 1) {
         upgrading_ = false;
         resumeLater();

@@ -28,7 +28,7 @@ std::string_view hostOf(std::string_view origin)
     return origin.substr(0, origin.find(':'));
 }
 
-/// A page from one of this machine's addresses. Which they are may change while the node runs.
+/// Whether `host` is an address of this machine. These may change while the node runs.
 bool isOwnAddress(std::string_view host)
 {
     const QHostAddress address(QString::fromLatin1(host.data(), static_cast<qsizetype>(host.size())));
@@ -37,7 +37,7 @@ bool isOwnAddress(std::string_view host)
 
 bool isLocalName(std::string_view host)
 {
-    constexpr std::string_view local = "localhost"; // and what is below it (RFC 6761 section 6.3)
+    constexpr std::string_view local = "localhost"; // and its subdomains (RFC 6761 section 6.3)
     return host.size() >= local.size() && sameIgnoringCase(host.substr(host.size() - local.size()), local) &&
            (host.size() == local.size() || host[host.size() - local.size() - 1] == '.');
 }

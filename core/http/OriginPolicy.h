@@ -27,7 +27,7 @@ public:
     OriginPolicy(std::vector<std::string> named, std::vector<std::string> ownHosts);
 
     bool allows(std::string_view origin) const;
-    /// 403 for a request of a page that may not use the node of `cluster`. None: it may, or it is no page.
+    /// 403 if the request's origin may not use the node of `cluster`. None: it may, or no web page sent it.
     std::optional<Refusal> refusal(const Request& request, const ClusterId& cluster) const;
     /// The value of Access-Control-Allow-Origin; empty: no such header.
     std::string_view answerTo(std::string_view origin) const;

@@ -189,7 +189,7 @@ using Responder = QHttpServerResponder&&;
 struct Match
 {
     Request request;
-    const RoutePattern* pattern = nullptr; ///< null: none has the path
+    const RoutePattern* pattern = nullptr; ///< null: no route has the path
     bool otherMethod = false;
 };
 

@@ -30,7 +30,7 @@ struct RoutePattern
 class QtRouter
 {
 public:
-    /// The first pattern that matches counts.
+    /// The first matching pattern wins.
     explicit QtRouter(const std::vector<RoutePattern>& patterns);
     ~QtRouter();
 

@@ -27,7 +27,7 @@ public:
 
     /// The last value of that name; none when it is not there.
     std::optional<std::string_view> find(std::string_view name) const;
-    /// As find(), as a copy.
+    /// Like find(), but returns a copy.
     std::optional<std::string> findText(std::string_view name) const
     {
         const auto text = find(name);

@@ -55,7 +55,7 @@ public:
     bool isHead() const { return isHead_; }
     /// The client is a browser's EventSource, or asks as one does (WHATWG HTML, 9.2.2).
     bool isEventSource() const { return acceptsEvents_ && asksAnew_; }
-    /// What follows on the connection may be a WebSocket's.
+    /// Whether the request asks for an upgrade, so that the next bytes may be WebSocket frames.
     bool asksForWebSocket() const { return upgrades_ && toWebSocket_ && !http10_; }
 
 private:

@@ -36,7 +36,7 @@ struct Response
     std::string resumeFrom = {};  ///< of a stream that is refused for now: the id at which it would begin
     bool hiddenFromPages = false; ///< the requesting page's origin is not allowed
     bool endsConnection = false;
-    bool offersBasic = false; ///< of a 401. A browser would ask its user for a password
+    bool offersBasic = false; ///< for a 401; a browser would then prompt for a password
     bool minimal = false;     ///< the client prefers a minimal answer (RFC 7240)
     std::string_view contentType = "application/json"; ///< a literal
     /// The content type of a body that a client sent, used instead of the one above. A browser must not take

@@ -20,10 +20,10 @@ public:
     virtual void write(std::string_view bytes) = 0;
     /// Bytes that the client has not taken.
     virtual std::size_t unsent() const = 0;
-    /// Reads nothing from the client for a moment, so that one that ignores its rate costs little. The moment
-    /// grows with the number of messages that were `refused`.
+    /// Pauses reading, so that a client that ignores its rate limit costs little. The pause grows with the
+    /// number of `refused` messages.
     virtual void rest(std::size_t refused) = 0;
-    /// Reads nothing from the client while it is held.
+    /// Pauses or resumes reading from the client.
     virtual void hold(bool held) = 0;
     /// Closes when everything is sent.
     virtual void finish() = 0;

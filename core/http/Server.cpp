@@ -24,7 +24,7 @@ std::chrono::milliseconds sweepInterval(const HttpLimits& limits)
 
 constexpr std::string_view mqttPath = "/mqtt";
 
-/// Brokers differ in their path, so clients come with any. On the main port, the other routes keep theirs.
+/// MQTT brokers differ in their WebSocket path, so any is accepted, except that of a route on the main port.
 bool asksForMqtt(const HttpConnection& connection, const Request& request)
 {
     if (!request.asksForWebSocket || request.method != Method::Get)
@@ -83,7 +83,7 @@ void Server::finishRequests(Milliseconds longest, std::function<void()> done)
         connection->beginStop();
     const auto began = std::chrono::steady_clock::now();
     finisher_.callOnTimeout([this, began, longest, done = std::move(done), wasOver = false]() mutable {
-        if (wasOver) { // the last answers have left meanwhile
+        if (wasOver) { // the last answers were sent meanwhile
             finisher_.stop();
             return done();
         }
@@ -98,7 +98,7 @@ void Server::finishRequests(Milliseconds longest, std::function<void()> done)
                  : "this node stops; ask another node"});
         for (HttpConnection* connection : allConnections())
             isLate ? connection->refuseAll(refusal) : connection->endRequests(refusal);
-        // The messages of WebSockets are not among the exchanges.
+        // owesAnswer() does not cover messages sent over WebSockets, so check the submissions, too.
         wasOver = isLate || (front_.submissions().waiting() == 0 &&
                              std::ranges::none_of(allConnections(), &HttpConnection::owesAnswer));
     });
@@ -167,20 +167,20 @@ void Server::requested(HttpConnection& connection, std::uint64_t number, std::st
     passToApplication(connection, to, *request);
 }
 
-/// `request` is a copy, because the router gives its own to the next request with the same head.
+/// `request` is a copy, because the router reuses its object for the next request with the same head.
 void Server::upgradeToMqtt(const HttpConnection& connection, ReplyTo to, Request request)
 {
     ++counters_.requests;
     takeLetThrough(request);
-    // Where CONNECT needs a password, a foreign page can do no more than any program.
-    // Libraries such as Paho give the dialled address as their origin. Unlike browsers, they name no agent.
+    // Where CONNECT needs a password, a cross-origin page can do no more than any program. Libraries such as
+    // Paho give the dialled address as their origin. Unlike browsers, they send no User-Agent.
     const bool isProgram = request.header("user-agent").empty() &&
                            request.header("origin").ends_with("://" + std::string(request.header("host")));
     const auto stranger = isProgram ? std::nullopt : origins_.refusal(request, front_.feed().cluster());
     if (stranger && front_.authenticator().isOpen())
         return refusePage(to, *stranger);
     request.isForeignPage = stranger.has_value();
-    if (!stranger) // a browser shows its certificate for any page
+    if (!stranger) // a browser presents its certificate for any page
         request.certifiedName = connection.certifiedName();
     request.path = request.rawPath = mqttPath;
     request.pathFlaw.clear();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The HTTP wire of a node: takes sockets from the acceptor, reads requests, has Qt route them, gives them to
-// the application and writes its answers. Everything here lives in the HTTP thread and never blocks.
+// The HTTP server of a node: takes sockets from the acceptor, reads requests, has Qt route them, gives them
+// to the application and writes its answers. Everything here lives in the HTTP thread and never blocks.
 #pragma once
 
 #include <QObject>
@@ -24,7 +24,6 @@ class QTcpSocket;
 
 namespace dsmsg::http {
 
-/// Handles the requests.
 class Application
 {
 public:
@@ -34,8 +33,7 @@ public:
     virtual std::uint64_t requested(const Request& request, ReplyTo to) = 0;
     /// Whether the body of this request is kept byte for byte; else it is text, and converted to UTF-8.
     virtual bool takesAnyBody(const Request& request) const = 0;
-    /// Whether the request counts only with a signature. A foreign page has none, so its origin does not
-    /// matter.
+    /// Whether the request needs a signature. A web page cannot forge one, so the origin is not checked.
     virtual bool needsSignature(const Request& request) const = 0;
     /// The answer to a request that has waited too long for its admission.
     virtual Response overloaded() const = 0;
@@ -48,8 +46,7 @@ struct ServerSettings
     std::vector<std::string> allowedOrigins; ///< see OriginPolicy
     std::vector<std::string> ownHosts;       ///< same
     net::Acceptor::Destination peers;        ///< takes the links of other nodes
-    /// The URL by which other nodes know this one. Empty: clients are told of the leader, whatever they know
-    /// this node by.
+    /// The URL by which other nodes know this one. Empty: Request::seesPeers does not depend on Host.
     std::string advertiseUrl{};
     TrustedProxies proxies{};
     int socketThreads = 0; ///< 0: the HTTP thread reads and writes the sockets
@@ -65,8 +62,9 @@ public:
 
     /// Takes a connected socket that was moved to this thread; it may hold bytes already.
     void adopt(QTcpSocket* socket);
-    /// For a stop: answers the requests that have come, and takes no more. A long poll gets 503, and so does
-    /// a request without an answer after `longest`. Calls `done` once, if the event loop goes on.
+    /// Drains the server: answers the requests received so far, and accepts no more. A long poll gets 503,
+    /// and so does a request without an answer after `longest`. Calls `done` once, if the event loop keeps
+    /// running.
     void finishRequests(Milliseconds longest, std::function<void()> done);
     /// Closes every connection at once; pending answers are dropped.
     void closeAll();
@@ -107,7 +105,7 @@ private:
     QtRouter router_;
     net::SocketThreads& sockets_;
     std::unordered_map<front::ConnectionId, HttpConnection*> connections_; ///< children of this object
-    /// By the hash of a valid credential. A request is admitted before it is parsed.
+    /// Account numbers by the hash of a valid credential, because a request is admitted before it is parsed.
     std::unordered_map<std::size_t, std::uint64_t> accounts_;
     HttpCounters counters_;
     std::string date_; ///< the Date header's value, refreshed by sweep()

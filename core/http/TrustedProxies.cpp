@@ -7,7 +7,7 @@ namespace dsmsg::http {
 
 namespace {
 
-/// A socket for both protocols shows an address of IPv4 as one of IPv6.
+/// A dual-stack socket reports an IPv4 address as an IPv4-mapped IPv6 address.
 QHostAddress unmapped(const QHostAddress& address)
 {
     bool isV4 = false;

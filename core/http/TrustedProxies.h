@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The proxies that are believed when they name a client's address in X-Forwarded-For or a PROXY header.
+// The proxies that are trusted when they name a client's address in X-Forwarded-For or a PROXY header.
 #pragma once
 
 #include <QHostAddress>
@@ -19,7 +19,7 @@ public:
 
     bool empty() const { return networks_.empty(); }
     bool contains(const QHostAddress& address) const;
-    /// The client of a request that came from one of them; empty: the proxy has not named it.
+    /// The client's address in a request from a trusted proxy; empty: the proxy has not named it.
     std::string clientOf(const Request& request) const;
 
 private:

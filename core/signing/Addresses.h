@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The address of a request, for the kinds that sign it. A source may sign another spelling than it sends.
+// The URL of a request, for sources that sign it. A source may sign a different spelling than it sends.
 #pragma once
 
 #include "core/signing/Kind.h"
@@ -23,12 +23,12 @@ struct Address
     std::string_view query; ///< without ?
 };
 
-/// Percent-encodes what cannot stand in a query.
+/// Percent-encodes the characters that a query may not contain.
 std::string asQuery(std::string_view text);
 /// Percent-decodes only these characters.
 std::string unescaped(std::string_view text, std::string_view characters);
 
-/// All that {url} may stand for, without duplicates. `publicUrl` may be empty.
+/// All spellings of the URL that the source may have signed, without duplicates. `publicUrl` may be empty.
 std::vector<std::string> spellingsOf(const Kind& kind, const Parts& request, std::string_view publicUrl);
 
 } // namespace dsmsg::signing

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The hashes, signatures and encodings of webhooks. OpenSSL, because Qt 6.4 hashes several times more slowly,
-// and clients need no token to have a body hashed.
+// The hashes, signatures and encodings of webhooks. Uses OpenSSL, because Qt 6.4 hashes several times more
+// slowly, and clients need no token to have a body hashed.
 #pragma once
 
 #include "core/signing/Kind.h"

@@ -16,7 +16,7 @@ namespace dsmsg::signing {
 enum class Proof : std::uint8_t
 {
     Hmac,
-    Plain, ///< the request shows the secret itself
+    Plain, ///< the request carries the secret itself
     Ed25519,
     Ecdsa
 };
@@ -57,19 +57,19 @@ struct Kind
     std::string_view hash = "sha256";
     std::string_view hashSettings{}; ///< a header that may ask for SHA-256 instead
     Digits keyDigits = Digits::Text;
-    std::string_view keyMark{};   ///< begins a secret; optional before an encoded one
-    std::string_view keyAdvice{}; ///< for a malformed secret
+    std::string_view keyMark{};   ///< the prefix of a secret; optional before an encoded one
+    std::string_view keyAdvice{}; ///< the hint shown for a malformed secret
 
     std::string_view signature{};  ///< places; empty: the hook names a header, and the hash
     std::string_view separators{}; ///< between several signatures
-    std::string_view mark{};       ///< before each signature
+    std::string_view mark{};       ///< the prefix of each signature
     Digits digits = Digits::Hex;
     std::string_view signs = "{body}"; ///< a pattern
     std::string_view unescapes{};      ///< characters that are percent-decoded in {url}
     std::string_view bodyHash{};       ///< the parameter with the SHA-256 of a body that is no {form}
 
     std::string_view time{};     ///< the places of {time}
-    std::string_view timeMark{}; ///< or what precedes it among the signatures
+    std::string_view timeMark{}; ///< or the prefix of {time} in the list of signatures
     std::uint32_t ticksPerSecond = 1;
     std::chrono::seconds tolerance{300}; ///< between {time} and the node's clock
 
@@ -78,7 +78,7 @@ struct Kind
     std::string_view counter{};    ///< precedes a number in the body that changes in a redelivery
     std::string_view keeps{};      ///< a header that only looks like a credential
 
-    std::span<const Reply> replies{}; ///< the first that fits counts; none: a Reply as it is constructed
+    std::span<const Reply> replies{}; ///< the first match wins; without one, the default Reply
     int refusal = 403;
 
     bool hasPublicKey() const { return proof == Proof::Ed25519 || proof == Proof::Ecdsa; }
@@ -90,12 +90,12 @@ struct Kind
 std::span<const Kind> kinds();
 /// Null: there is none.
 const Kind* kindNamed(std::string_view name);
-/// The names of all kinds, between commas.
+/// The names of all kinds, separated by commas.
 std::string kindsInWords();
 
 /// The key that a secret of this kind encodes; empty: the secret is malformed.
 std::string keyOf(const Kind& kind, std::string_view secret);
-/// Why this is no secret of that kind; empty: it is one.
+/// Why `secret` is invalid for that kind; empty: it is valid.
 std::string flawOfSecret(const Kind& kind, std::string_view secret);
 
 } // namespace dsmsg::signing

@@ -24,7 +24,8 @@ inline constexpr std::array meta{
 inline constexpr std::array zoom{
     Reply{SignedCheck, "json:event", "endpoint.url_validation",
           R"({"plainToken":{json:payload.plainToken},"encryptedToken":{hmac:json:payload.plainToken}})"}};
-// Type 1 is an event among webhook events, but the PING among interactions. Those are deferred to a worker.
+// Type 1 is a normal event for Discord's webhooks, but PING for its interactions. Other interactions get a
+// deferred response, which a worker completes.
 inline constexpr std::array discord{
     Reply{.place = "json:event.type", .body = "", .status = 204},
     Reply{.to = SignedCheck, .place = "json:type", .value = "0", .body = "", .status = 204},
@@ -113,7 +114,7 @@ inline constexpr std::array rows{
          .composedId = "{header:x-wc-webhook-delivery-id}-{digest}", .replies = woocommerce},
 };
 
-/// A header that begins with the first text may come with the second one instead.
+/// Aliases of header prefixes: a header with the first prefix may arrive with the second one.
 inline constexpr std::array<std::pair<std::string_view, std::string_view>, 2> aliases{{
     {"webhook-", "svix-"}, {"x-shopify-", "shopify-"}}};
 // clang-format on
@@ -127,7 +128,7 @@ inline constexpr auto joinedNames = [] {
     }
     return text;
 }();
-/// The names of the rows, between bars.
+/// The names of all kinds, separated by "|".
 inline constexpr std::string_view names{&joinedNames[1]};
 
 } // namespace dsmsg::signing::table

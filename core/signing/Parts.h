@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Finds texts in a request. A place is one of these, and "places" are several between bars:
+// Extracts values from a request. A "place" has one of these forms; "places" are several, separated by "|":
 //
 //   header:NAME   query:NAME
 //   json:PATH     a string or number in a JSON body, as in json:data.id
@@ -17,7 +17,7 @@ namespace dsmsg::signing {
 
 using Fields = std::vector<std::pair<std::string, std::string>>;
 
-/// The header of a message that keeps a signed query.
+/// The message header in which a signed query is stored.
 inline constexpr std::string_view keptQueryHeader = "dsmsg-query";
 
 /// A view of a request that comes in or goes out.
@@ -36,7 +36,7 @@ struct Parts
     std::string_view path{};
 
     bool hasForm() const;
-    /// Also finds it under its alias.
+    /// Also finds the header under its alias.
     std::string_view header(std::string_view lowerName) const;
     /// The text is empty if there is none.
     Found at(std::string_view place) const;
@@ -45,7 +45,7 @@ struct Parts
 
 /// The header that `place` names, in lower case; empty: it names something else.
 std::string headerOf(std::string_view place);
-/// Another name of that header, or its own.
+/// The alias of that header, or its own name if it has none.
 std::string aliasOf(std::string_view lowerName);
 /// The names and values of a form, decoded, in their order.
 Fields formFieldsOf(std::string_view form);

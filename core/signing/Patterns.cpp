@@ -41,9 +41,9 @@ struct Filler
     std::string_view url{};
     std::string_view key{};
     bool writesJson = false;
-    bool hasGap = false; ///< a name stood for no text
+    bool hasGap = false; ///< a placeholder had no value
 
-    /// Never that of a text that begins like a signed one, or the answer would be a valid signature.
+    /// Refuses a challenge that begins like a signed text, because its HMAC would be a valid signature.
     std::string challengeHmac(const std::string& text) const
     {
         if (key.empty() || text.starts_with(kind.signs.substr(0, kind.signs.find('{'))))

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Fills the patterns of a Kind from a request. In a pattern, these stand for texts:
+// Fills the patterns of a Kind from a request. In a pattern, these placeholders are replaced:
 //
 //   {body} {time} {url}
 //   {PLACES}       the first text at these places
@@ -16,7 +16,7 @@ namespace dsmsg::signing {
 
 /// The text that a signature covers.
 std::string signedText(const Kind& kind, const Parts& request, std::string_view time, std::string_view url);
-/// The hash of the request's HMAC.
+/// The hash algorithm of the request's HMAC.
 std::string_view hashFor(const Kind& kind, const Parts& request);
 
 /// An id that stays the same in a redelivery; empty: there is none.

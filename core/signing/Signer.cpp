@@ -34,7 +34,8 @@ void put(Outgoing& request, std::string_view places, const std::string& text)
     }
 }
 
-/// The source's own id stays, because handlers find repeats by it. A signed id is the same under its alias.
+/// The source's own id stays, because handlers detect duplicates by it. A signed id is the same under its
+/// alias.
 void putId(const Kind& kind, Outgoing& request)
 {
     if (headerOf(kind.id).empty())

@@ -19,7 +19,7 @@ struct Outgoing
     std::string id; ///< fit for a header; used as it is
     std::string contentType;
     std::string body;
-    /// Those that are passed on, with names in lower case. A kept query is the header dsmsg-query.
+    /// The headers to forward, with names in lower case. A kept query is the header dsmsg-query.
     std::vector<std::pair<std::string, std::string>> headers;
 };
 
@@ -29,7 +29,7 @@ struct Outgoing
 Result<void> sign(std::string_view kind, std::span<const std::string> secrets, UnixTime now,
                   Outgoing& request);
 
-/// Why one cannot sign as that kind with that secret; empty: one can.
+/// Why `secret` cannot sign for that kind; empty: it can.
 std::string flawOfSigner(std::string_view kind, std::string_view secret);
 
 } // namespace dsmsg::signing

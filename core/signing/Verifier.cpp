@@ -39,7 +39,7 @@ public:
         }
     }
 
-    /// Empty: none of the secrets fits.
+    /// The key whose signature matches; empty: none of the secrets has one.
     std::string signingKey(std::span<const std::string_view> secrets, std::string_view publicUrl) const
     {
         if (signatures_.empty())
@@ -72,7 +72,7 @@ public:
             .append("; give the source its secret, and let proxies pass the header on");
     }
 
-    /// Of a request with a matching signature.
+    /// Why a request with a matching signature is still refused; empty: it is accepted.
     std::string flaw(UnixTime now) const
     {
         if (!kind_.bodyHash.empty() && !hasSignedBody())

@@ -71,7 +71,7 @@ public:
     /// None while the proven time is unknown.
     std::optional<Note> note(Instant now) const;
     std::optional<Doubt> doubt() const;
-    /// A time source keeps this machine's clock, and the other clocks agree with it.
+    /// Whether a time source synchronises this machine's clock, and the other clocks agree with it.
     bool confirmed() const { return confirmed_; }
 
 private:
@@ -79,7 +79,7 @@ private:
 
     std::optional<Duration> anchor_; ///< proven time minus boot-time clock
     Instant updatedAt_;
-    Instant assumedUntil_ = Instant::min(); ///< the clocks are trusted when they fall behind
+    Instant assumedUntil_ = Instant::min(); ///< until then, clocks that fall behind are trusted
     Duration ahead_{};   ///< the clocks minus proven time
     Duration doubted_{}; ///< running time for which the clocks have been ahead
     bool counted_ = false;

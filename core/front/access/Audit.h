@@ -23,7 +23,7 @@ public:
     /// too large or no JSON object.
     static std::string bodyOf(std::string_view arguments);
     void record(const AuditEntry& entry);
-    /// As record(), at the pace of a RefusalPacer.
+    /// As record(), but rate-limited by a RefusalPacer.
     void recordRefusal(AuditEntry entry);
 
 private:

@@ -29,9 +29,9 @@ public:
     /// An empty secret is not set.
     struct Secrets
     {
-        std::string cluster;    ///< which nodes share
+        std::string cluster;    ///< the secret that the nodes share
         std::string adminToken; ///< of this node alone; has all rights. If set, the node is not open
-        std::string oldCluster{}; ///< which some nodes still have
+        std::string oldCluster{}; ///< the previous secret, during a rotation
     };
 
     /// All arguments but the secrets outlive this object.
@@ -52,17 +52,17 @@ public:
     bool isValid(const Principal& principal) const;
     /// Why a request that has waited must now be refused; none: it may be answered.
     std::optional<Failure> dismissal(const Principal& principal) const;
-    /// The client showed a token or a ticket, and it is wrong.
+    /// Whether the client presented an invalid token or ticket.
     static bool wasRejected(const Principal& principal);
 
-    /// Every client may do everything.
+    /// Whether every client may do everything.
     bool isOpen() const { return access_->open() && !own_; }
     const messaging::Access& access() const { return *access_; }
     std::uint64_t rejected() const { return rejected_; } ///< wrong credentials, since start
 
 private:
     messaging::Credential credentialOf(const Proof& proof) const;
-    /// Null: the tokens of the cluster decide.
+    /// The principal if it does not depend on the cluster's tokens; otherwise null.
     PrincipalPtr withoutTokens(const messaging::Credential& credential, bool open) const;
     PrincipalPtr withToken(const messaging::Credential& credential);
     PrincipalPtr withTicket(std::string_view ticket);
@@ -75,7 +75,7 @@ private:
     const Clock& clock_;
     const std::string nodeToken_;
     const std::string oldNodeToken_;
-    const std::shared_ptr<const messaging::Token> own_; ///< of this node alone
+    const std::shared_ptr<const messaging::Token> own_; ///< the token of Secrets::adminToken
     const PrincipalPtr anonymous_;
     const PrincipalPtr node_;
     const PrincipalPtr vouched_;

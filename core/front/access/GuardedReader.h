@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The messages as the holder of a token may see them. Request handlers get no other reader, so none of them
-// can forget to check rights.
+// The messages as a principal may see them. Request handlers get no other reader, so none of them can forget
+// to check rights.
 #pragma once
 
 #include <memory>
@@ -14,7 +14,7 @@ namespace dsmsg::front {
 class GuardedReader final : public messaging::MessageReader
 {
 public:
-    /// Without a holder all messages are visible. `reader` outlives this.
+    /// Without a token all messages are visible. `reader` outlives this.
     GuardedReader(messaging::MessageReader& reader, std::shared_ptr<const messaging::Token> holder)
         : reader_(reader)
         , holder_(std::move(holder))

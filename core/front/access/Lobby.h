@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Delays clients until this node knows more of the tokens (replica/TokenWatch.h). In its first moment all
+// Delays clients until this node knows more of the tokens (replica/TokenWatch.h). Right after a start all
 // clients wait, so that a restart costs them no refusal. A client with a wrong token waits for a second: the
 // token may be newer than this node's state, and guessing tokens becomes slow.
 #pragma once
@@ -33,14 +33,14 @@ public:
         Connection connection;
         Proof proof;
         PrincipalPtr principal; ///< as it is known so far
-        std::size_t bytes = 0;  ///< that `then` holds
+        std::size_t bytes = 0;  ///< the memory that `then` holds
         Then<PrincipalPtr> then;
     };
 
     bool delays(const Principal& principal) const;
     /// Calls `then` with the principal as known at the end of the wait, or at once when the lobby is full.
     void hold(Waiter waiter);
-    /// After Authenticator::changed().
+    /// Call after Authenticator::changed().
     void tokensChanged();
     void left(ConnectionId connection);
 

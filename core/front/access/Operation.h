@@ -17,7 +17,7 @@ enum class Right : std::uint8_t
     Secret,    ///< the node checks the cluster's secret inside the request
     Signature, ///< the protocol checks the signature of a hook's source
     Token,     ///< any valid token, or a node
-    Observe,   ///< also a node
+    Observe,   ///< other nodes have this right, too
     Read,      ///< to read or consume some recipient; the reader leaves out the others
     List,      ///< to observe, or to consume some name; the list leaves out the others
     Consume,
@@ -33,7 +33,7 @@ enum class Effect : std::uint8_t
     Reads,
     Flows,   ///< sends, hands out or acknowledges messages; not audited, as they are their own record
     Changes, ///< audited, unless the cluster is open: its clients have no names
-    Closes,  ///< may end an open cluster, so it is always audited
+    Closes,  ///< may make an open cluster require tokens, so it is always audited
 };
 
 struct Operation
@@ -50,7 +50,8 @@ struct Operation
     {
         return right == Right::Nothing || right == Right::Secret || right == Right::Signature;
     }
-    /// The leader shows or changes a queue, an inbox or a bridge, and hands out nothing.
+    /// Whether the operation inspects or changes a queue, inbox or bridge at the leader, and moves no
+    /// messages.
     constexpr bool looksAfterName() const
     {
         return byLeader && effect != Effect::Flows && (right == Right::Consume || right == Right::Follow);
@@ -100,7 +101,7 @@ inline constexpr Operation listFaults{.right = Right::Administer, .effect = Effe
 inline constexpr Operation changeFaults{.right = Right::Administer, .needsFaults = true};
 } // namespace operations
 
-// The operation of each request that a node answers itself. A request without a line cannot be made.
+// The operation of each request that a node answers itself. One without an overload does not compile.
 constexpr const Operation& operationOf(const node::JsonVoteRequest&) { return operations::callAsPeer; }
 constexpr const Operation& operationOf(const node::JsonAppendRequest&) { return operations::callAsPeer; }
 constexpr const Operation& operationOf(const node::FindId&) { return operations::identify; } // gives only a seq
@@ -114,7 +115,7 @@ constexpr const Operation& operationOf(const replica::SyncTime&) { return operat
 constexpr const Operation& operationOf(const replica::CorrectTime&) { return operations::observeNode; }
 constexpr const Operation& operationOf(const node::TraceQuery&) { return operations::observeCluster; }
 constexpr const Operation& operationOf(const replica::FindRetained&) { return operations::read; } // gives only seqs
-constexpr const Operation& operationOf(const replica::FindMessages&) { return operations::read; } // as far as its holder may
+constexpr const Operation& operationOf(const replica::FindMessages&) { return operations::read; } // filtered by the token
 constexpr const Operation& operationOf(const replica::FindSessions&) { return operations::listSessions; }
 constexpr const Operation& operationOf(const replica::GetBridges&) { return operations::observeCluster; }
 constexpr const Operation& operationOf(const node::GetRetention&) { return operations::showRetention; }

@@ -12,7 +12,7 @@ namespace dsmsg::front {
 
 namespace {
 
-// For one user.
+// Limits on wrong passwords, for each user.
 constexpr std::chrono::seconds guessPeriod{60};
 constexpr std::ptrdiff_t guessesPerAddress = 10;
 constexpr std::size_t guessesMax = 100;
@@ -91,7 +91,7 @@ void Passwords::checked(const std::string& user, const std::string& digest, bool
     const std::vector<Then<bool>> waiting = std::exchange(guess->waiting, {});
     if (isRight) {
         guesses.erase(guess);
-        if (right_.size() > messaging::usersMax) // some of them were removed
+        if (right_.size() > messaging::usersMax) // so it still has deleted users
             right_.clear();
         right_[user] = digest;
     }

@@ -32,7 +32,7 @@ private:
         std::string digest;
         std::string address;
         Instant at;
-        std::vector<Then<bool>> waiting{}; ///< empty: it was wrong
+        std::vector<Then<bool>> waiting{}; ///< empty: checked, and the password was wrong
     };
 
     void checked(const std::string& user, const std::string& digest, bool isRight);
@@ -42,7 +42,7 @@ private:
     const std::string salt_;
     std::map<std::string, std::string> right_;        ///< digests, by user
     std::map<std::string, std::list<Guess>> guesses_; ///< by user
-    std::size_t heldBytes_ = 0;                       ///< by the checks that wait
+    std::size_t heldBytes_ = 0;                       ///< the memory of the pending checks
     Instant swept_;
     QThreadPool threads_;
 };

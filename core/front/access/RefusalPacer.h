@@ -21,7 +21,7 @@ struct AuditEntry
     std::string did;           ///< "POST /faults"
     std::string body;          ///< JSON
     int status = 0;            ///< the protocol's number for the outcome
-    std::string reason{};      ///< of a refusal, if it repeats nothing but names
+    std::string reason{};      ///< why it was refused, if the text quotes only names
     std::uint64_t skipped = 0; ///< earlier refusals of the principal that have no entry
 };
 
@@ -37,7 +37,7 @@ public:
 private:
     struct Pace
     {
-        Instant paidUntil{}; ///< each entry moves it on by the interval
+        Instant paidUntil{}; ///< each recorded entry adds one interval
         std::optional<AuditEntry> unrecorded;
     };
 

@@ -40,9 +40,9 @@ struct FeedWish
     std::optional<std::string> recipient{};           ///< exact match
     std::optional<UnixTime> from{};                   ///< corrected time, inclusive
     std::optional<UnixTime> to{};                     ///< same, exclusive
-    std::optional<ClusterId> cluster{};               ///< the cluster that gave out `after`; none: unknown
+    std::optional<ClusterId> cluster{};               ///< the cluster that issued `after`; none: unknown
     bool hearsOfEnd = false;                          ///< the subscriber understands FeedSink::beyondEnd()
-    std::shared_ptr<const messaging::Token> holder{}; ///< as messaging::PageQuery has it
+    std::shared_ptr<const messaging::Token> holder{}; ///< see messaging::PageQuery
     std::vector<messaging::TopicFilter> filters{};    ///< same
 };
 
@@ -53,7 +53,8 @@ public:
     virtual ~FeedSink() = default;
     /// Whether it takes one more message now. Who answered false is not asked again before Feed::resume().
     virtual bool ready() const = 0;
-    /// It would discard every message for now. So none is read for it, and its position follows the end.
+    /// Whether the sink would discard every message now. Then the feed reads none for it, and skips to the
+    /// end.
     virtual bool isIdle() const { return false; }
     /// The next message that matches. `item` is valid during the call.
     virtual void deliver(const FeedItem& item) = 0;
@@ -93,13 +94,13 @@ public:
     {
         return node::readRefusal(gateway_.membership().kind, wish.cluster);
     }
-    /// The cluster that gave out the positions of the messages.
+    /// The cluster that issued the positions of the messages.
     ClusterId cluster() const { return gateway_.membership().cluster; }
     /// The position at which a subscription to new messages begins. Known while there is a subscriber.
     std::uint64_t end(FeedOrder order) const { return line(order).end; }
     /// Where a subscriber stands: everything that matches up to here was delivered. 0 for an unknown id.
     std::uint64_t position(Id id) const;
-    /// Set when the requested position was of another cluster: position() began where this cluster goes on.
+    /// Set if the requested position came from another cluster, and was mapped to one of this cluster.
     std::optional<Renumbered> renumbered(Id id) const;
     std::size_t subscriberCount() const { return subscribers_.size(); }
     std::uint64_t refused() const { return refused_; } ///< since start, at the bound

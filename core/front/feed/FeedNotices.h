@@ -14,8 +14,7 @@
 
 namespace dsmsg::front {
 
-/// Messages that were removed, by a rule of retention or their ttl. Positions are those of the reader's
-/// order.
+/// A range of messages that retention or their ttl has removed. Positions are in the reader's FeedOrder.
 struct Gap
 {
     std::uint64_t after = 0;     ///< the last position before the first of them
@@ -23,7 +22,7 @@ struct Gap
     std::uint64_t removed = 0;   ///< how many
     bool filtered = false;       ///< the reader has a filter; how many of them matched is unknown
 
-    /// One notice for both; `later` comes after this.
+    /// Merges `later`, which follows this gap, into it.
     void append(const Gap& later)
     {
         firstKept = later.firstKept;
@@ -32,7 +31,7 @@ struct Gap
     bool operator==(const Gap&) const = default;
 };
 
-/// The reader's position is of another cluster, whose numbers this one gives out anew.
+/// The reader's position comes from another cluster, whose numbers this cluster reuses.
 struct Renumbered
 {
     ClusterId former;
@@ -49,7 +48,7 @@ struct BeyondEnd
     bool operator==(const BeyondEnd&) const = default;
 };
 
-/// Maps `position`, which the cluster `of` gave out, to the one at which a reader of `cluster` resumes. None:
+/// Maps `position`, which the cluster `of` issued, to the one at which a reader of `cluster` resumes. None:
 /// it is the same cluster, there is no position yet, or `cluster` is not known.
 std::optional<Renumbered> renumber(const std::optional<ClusterId>& of, const ClusterId& cluster,
                                    FeedOrder order, std::optional<std::uint64_t>& position);
@@ -63,14 +62,14 @@ class GapFinder
 {
 public:
     void meet(std::uint64_t position);
-    /// The gaps up to the last message that was met, for a reader that goes on from `after`.
+    /// The gaps up to the last message seen, for a reader that resumes from `after`.
     std::optional<Gap> since(std::uint64_t after) const;
 
 private:
     std::uint64_t first_ = 0;
     std::uint64_t last_ = 0;
     std::uint64_t met_ = 0;
-    Gap within_; ///< after `first_`
+    Gap within_; ///< the gaps after `first_`
 };
 
 } // namespace dsmsg::front

@@ -41,18 +41,18 @@ using Usage = std::array<std::atomic<std::size_t>, resourceCount>;
 struct Account
 {
     std::uint64_t number = 0;  ///< never 0, and never reused
-    messaging::TokenPtr token; ///< as it is now
+    messaging::TokenPtr token; ///< the current version
     Usage held{};
     std::shared_ptr<Usage> ofAll;
 
-    double balance = 0; ///< of its rate; negative after a large batch
+    double balance = 0; ///< the credit left of its rate limit; negative after a large batch
     Instant refilled{};
     bool prepaid = false; ///< the last request has paid for its first message
 };
 /// Null: the client has no token, and no limits.
 using AccountPtr = std::shared_ptr<Account>;
 
-/// One of a resource, until it is released or destroyed.
+/// Holds one unit of a resource, until it is released or destroyed.
 class Claim
 {
 public:
@@ -97,7 +97,7 @@ public:
 
     /// Fails with OverLimit at the token's own limit, or with Unavailable when it has used up its share.
     Outcome<ClaimPtr> claim(const AccountPtr& account, Resource resource, Bound bound = Bound::Holds) const;
-    /// Counts the connection for this account, and no longer for another.
+    /// Moves the connection to this account from any other.
     std::optional<Failure> connect(const AccountPtr& account, std::uint64_t connection,
                                    Bound bound = Bound::Holds);
     void disconnect(std::uint64_t connection) { connections_.erase(connection); }

@@ -32,7 +32,7 @@ private:
     messaging::MessageReader& reader_;
     const Clock& clock_;
 
-    /// What is known since `since`.
+    /// The counts that are cached since `since`.
     struct Tally
     {
         Instant since{};

@@ -20,7 +20,7 @@ namespace dsmsg::front {
 class Admittee : public QObject
 {
 public:
-    /// Called when it is the connection's turn. It may call FairAdmission::begin() again.
+    /// Called when the connection is next in line. It may call FairAdmission::begin() again.
     virtual void enter() = 0;
 };
 
@@ -43,7 +43,7 @@ public:
     /// while writes are overloaded.
     static std::size_t costOf(std::size_t bodyBytes) { return bodyBytes == 0 ? 0 : 1 + bodyBytes / 1024; }
 
-    /// False: the request must wait. The connection's enter() is called when it is its turn.
+    /// False: the request must wait. The connection's enter() is called when it is next in line.
     bool begin(Party from, std::size_t cost, Admittee& connection);
     /// A request that was admitted at `since` is answered.
     void end(Party from, std::size_t cost, std::chrono::steady_clock::time_point since);
@@ -63,7 +63,7 @@ private:
 
     FairWindow window_;
     std::map<Party, Share> shares_;                  ///< parties with requests in flight
-    std::map<std::uint64_t, std::size_t> addresses_; ///< their number, by account
+    std::map<std::uint64_t, std::size_t> addresses_; ///< the number of active addresses, by account
     std::size_t waiting_ = 0;                        ///< parties with waiting requests
     bool callPosted_ = false;
     bool calls_ = false; ///< set during enter(), so that the connection does not queue again

@@ -14,7 +14,7 @@ class FairWindow
 public:
     using Time = WindowEstimate::Time;
 
-    /// `least`: for all parties together, when each has more to send.
+    /// `least`: the smallest window for all parties together, when each has more to send.
     explicit FairWindow(std::size_t least)
         : estimate_(least)
     {

@@ -57,7 +57,7 @@ private:
     std::size_t holds_;
     // The measurements of the current window.
     Time begun_{};
-    std::size_t answered_ = 0; ///< costs
+    std::size_t answered_ = 0; ///< the total cost of the answered requests
     bool crowded_ = false;
     Seconds quickest_ = never;
     Seconds way_ = never; ///< the latency without queueing

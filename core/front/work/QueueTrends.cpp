@@ -55,7 +55,7 @@ std::vector<QueueTrend> QueueTrends::note(std::span<const replica::QueueSummary>
             (done > 0 && failed == 0) || queue.ready + queue.blocked + queue.leased + queue.delayed == 0;
         past.failures = isOver ? 0 : increase(done, past.failures + failed);
         past.totals = queue.totals;
-        // At the first look, successes may be outweighing those failures.
+        // In a queue's first sample, unseen successes may outweigh those failures.
         const bool isCertain = known || queue.totals.done == 0;
         trends.push_back({growthOf(past.depths, queue, now), isCertain ? past.failures : 0});
         kept.emplace(queue.queue, std::move(past));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What only several looks at a queue can show: that its backlog grows, and that its jobs fail. No clock.
+// Detects from successive samples of a queue that its backlog grows, or that its jobs fail. Reads no clock.
 #pragma once
 
 #include <deque>

@@ -35,7 +35,7 @@ void WorkSurvey::start()
     timer_.start(firstLook); // in a rolling update, this node may lead in a moment
 }
 
-/// Without a new entry, no job has come, and no node has been elected.
+/// An idle cluster is not polled: a new job and an election both add a log entry.
 void WorkSurvey::lookIfDue()
 {
     timer_.setInterval(surveyInterval);
@@ -96,11 +96,10 @@ void WorkSurvey::look(Whose whose)
     });
 }
 
-/// An election begins the idle time of every queue anew. That is no sign of a worker, unless a job is
-/// touched.
+/// Carries idle times across elections, which reset them. A reset counts only if a job was touched, too.
 void WorkSurvey::followIdle(QueueSurvey& survey)
 {
-    constexpr std::chrono::seconds delayMax{1}; // of a report
+    constexpr std::chrono::seconds delayMax{1}; // the longest delay of a report
     const Instant now = clock_.now();
     const auto state = reader_.applied();
     std::map<std::string, Idle> found;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Gathers the facts by which a node judges the work (api/concerns). It looks with the node's own authority,
-// and shows only names and counts. The leader looks at its queues every few seconds, because some troubles
-// show only over time; the pause grows with the time that a look takes. Followers look, too, through the
-// leader and more rarely, so that the one that is elected knows those troubles from the start.
+// Collects the figures of queues and inboxes for api/concerns. It needs no token, and exposes only names and
+// counts. The leader polls its queues every few seconds, because some problems show only over time; the
+// interval grows with the cost of a poll. Followers poll the leader, less often, so that a new leader knows
+// those problems at once.
 #pragma once
 
 #include <QTimer>
@@ -18,11 +18,11 @@ namespace dsmsg::front {
 
 struct QueueSurvey
 {
-    bool leads = false;    ///< false: the queues are another node's matter
-    std::string problem{}; ///< why the leader could not see them, or not all; empty: it could
+    bool leads = false;                          ///< false: another node reports on the queues
+    std::string problem{};                       ///< why some or all queues could not be read; else empty
     std::vector<replica::QueueSummary> queues{}; ///< those with open or dead jobs, and disabled endpoints
-    std::vector<QueueTrend> trends{};            ///< one for each
-    std::set<std::string> unattended{};          ///< they have ready jobs, and no worker asks
+    std::vector<QueueTrend> trends{};            ///< one for each of `queues`
+    std::set<std::string> unattended{};          ///< queues with ready jobs and no worker
 };
 
 struct SurveyedInbox
@@ -42,17 +42,17 @@ public:
     WorkSurvey(PendingRequests& requests, messaging::MessageReader& reader, InboxLags& lags,
                const Clock& clock);
 
-    /// Begins the regular looks.
+    /// Starts the periodic polls.
     void start();
-    /// The answer is valid during the call. It includes all that is applied, unless a look is expensive.
+    /// The answer is valid during the call. It includes all that is applied, unless a poll is expensive.
     void queues(std::function<void(const QueueSurvey&)> then);
-    /// Those in which at least `least` messages wait.
+    /// The inboxes in which at least `least` messages wait.
     Result<std::vector<SurveyedInbox>> inboxes(std::uint64_t least);
     Result<bool> hasSent(const std::string& sender, Seq after);
 
 private:
     LogIndex applied() const;
-    /// A queue with ready jobs, at which no worker waits or works.
+    /// A queue with ready jobs, but no waiting worker and no lease.
     struct Idle
     {
         Instant since;     ///< when a worker last asked any leader
@@ -81,13 +81,13 @@ private:
     std::vector<std::function<void(const QueueSurvey&)>> waiting_;
     std::map<std::string, Idle> idle_;
     bool isLooking_ = false;
-    bool isFollowing_ = false;           ///< a look through the leader is in flight
-    bool leaderIsBusy_ = true;           ///< the last such look found queues, or failed
+    bool isFollowing_ = false;           ///< a poll of the leader is in flight
+    bool leaderIsBusy_ = true;           ///< the last such poll found queues, or failed
     Instant followsAt_ = Instant::min(); ///< the earliest time for the next one
     Instant followedAt_;                 ///< when the last one began
     LogIndex followed_;                  ///< the applied index then
-    LogIndex applied_;             ///< when the last look began
-    std::optional<Instant> began_; ///< the last look
+    LogIndex applied_;                   ///< the applied index when the last poll began
+    std::optional<Instant> began_;       ///< the start of the last poll
     Duration took_{};
     QTimer timer_;
 };

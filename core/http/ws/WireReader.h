@@ -59,14 +59,14 @@ public:
     {
     }
 
-    /// Takes from `bytes` as far as the next piece reaches. None: more is needed, or there is a violation(),
-    /// after which nothing can be understood.
+    /// Consumes `bytes` up to the end of the next piece. None: more bytes are needed, or there is a
+    /// violation(), which ends the parsing for good.
     std::optional<Piece> next(std::string_view& bytes);
     const std::optional<Violation>& violation() const { return violation_; }
     /// A frame or a message has begun and is not complete.
     bool inPiece() const { return headSize_ != 0 || gathering_; }
-    /// What has come of an incomplete message, for a protocol that ignores the borders of messages. The piece
-    /// of that message then has only the rest.
+    /// Takes the bytes received so far of an incomplete message, for a protocol that ignores message
+    /// boundaries. The piece of that message then has only the rest.
     std::string takeBegun() { return gathering_ ? std::exchange(message_, {}) : std::string(); }
 
 private:
