@@ -123,7 +123,7 @@ Result<QList<QSslCertificate>> readAuthorities(const QString& path)
 
 QString withoutTokens(QString text)
 {
-    // The least length keeps file names from matching.
+    // The minimum length keeps file names from matching.
     static const QRegularExpression secret(QStringLiteral("dsmsg_[A-Za-z0-9_-]{40,}"));
     return text.replace(secret, QStringLiteral("dsmsg_..."));
 }

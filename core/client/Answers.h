@@ -29,7 +29,7 @@ Result<InboxPage> readInbox(const QByteArray& body);
 Result<quint64> readCursor(const QByteArray& body);
 /// The data of one event of GET /events.
 Result<Message> readStreamed(const QByteArray& data, Order order);
-/// The data of an event `gap`, `renumbered` or `beyond_end` of GET /events; none of any other event.
+/// Parses an event `gap`, `renumbered` or `beyond_end` of GET /events; none for any other event.
 std::optional<SubscriptionNotice> readNotice(const QByteArray& type, const QByteArray& data);
 /// GET /status, status 200.
 Result<NodeStatus> readStatus(const QByteArray& body);

@@ -29,7 +29,7 @@ public:
     Call::Verdict judge(const HttpReply& reply);
     /// The node refused the request as a whole. No message was stored, and each may succeed if sent alone.
     bool refusedWhole() const { return refusedWhole_; }
-    /// Whether the message at that place has a result that no repetition changes.
+    /// Whether the message at that index has a final result, which no retry would change.
     bool isSettled(std::size_t place) const { return settled_[place]; }
 
 private:

@@ -37,7 +37,7 @@ bool isContentType(const QByteArray& text)
            std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~'; });
 }
 
-/// The blanks around the last member's value are part of the body.
+/// The whitespace around the last member's value is part of the body.
 QByteArray withItsBlanks(const QByteArray& object, std::string_view value)
 {
     const qsizetype begin = value.data() - object.constData();

@@ -88,7 +88,7 @@ void Call::attempt()
 
 void Call::replied(HttpReply reply)
 {
-    if (!done_) // given up
+    if (!done_) // giveUp() has ended the call
         return;
     if (reply.status == 0 && !endpoints_.all().contains(asked_))
         reply.problem +=

@@ -100,7 +100,7 @@ private:
     QUrl asked_; ///< the node of the attempt under way
     int attempts_ = 0;
     int hops_ = 0;                  ///< redirects since the last failure
-    qsizetype passedOn_ = 0;        ///< configured nodes that redirected to an unknown address, since then
+    qsizetype passedOn_ = 0;        ///< configured nodes among them that named an unknown leader
     Milliseconds aliveWithin_;      ///< timeout of the liveness probe; doubles after each silent node
     qsizetype unanswered_ = 0;      ///< nodes that gave no answer since the last wait
     qsizetype distrusted_ = 0;      ///< nodes in a row whose certificate is not accepted

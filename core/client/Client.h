@@ -44,13 +44,12 @@ public:
         Call::Observer observer;    ///< hears of every attempt; may be empty
         SendWindow window;
         ClockMeter::Settings clock;
-        EventConnection::Settings stream; ///< of subscriptions; its proxy is `proxy`, its access `access`
+        EventConnection::Settings stream; ///< for subscriptions; uses `proxy` and `access`
         Access access;                    ///< for every request; see readTokenFile() and readAuthorities()
         /// A batch that has to be split stops at the first message with a temporary failure; the later parts
         /// are Rejected. If false, they are sent and overtake that message.
         bool keepsOrder = false;
-        /// Reads are answered only by a node that has all that the cluster had acknowledged. Nodes before 1.1
-        /// ignore it.
+        /// Reads are answered only by a node that has every acknowledged write. Nodes before 1.1 ignore it.
         bool freshReads = false;
     };
 

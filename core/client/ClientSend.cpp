@@ -63,7 +63,7 @@ SendResult rejection(const QString& msgId, const QString& reason, Milliseconds w
     return result;
 }
 
-/// A payload is pasted into the request, so one that is no JSON value could change its other members.
+/// A payload is pasted into the request, so one that is not valid JSON could change its other members.
 bool isMalformed(const Draft& draft)
 {
     return draft.contentType.isEmpty() && !draft.payload.isEmpty() && !isJsonValue(draft.payload);
@@ -138,7 +138,7 @@ void Client::sendBatch(QList<Draft> drafts, std::function<void(QList<SendResult>
                        [receiver = std::move(receiver)](const SendResult& result) { receiver({result}); });
     if (std::ranges::any_of(
             drafts, [](const Draft& draft) { return !draft.contentType.isEmpty() || isMalformed(draft); }))
-        return sendHalves(drafts, std::move(receiver)); // until each is alone
+        return sendHalves(drafts, std::move(receiver)); // down to single messages
     QByteArrayList bodies;
     const auto each = std::make_shared<std::vector<SendJudge>>(std::size_t(drafts.size()));
     std::vector<Call::Judge> judges;

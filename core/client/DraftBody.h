@@ -11,7 +11,7 @@ namespace dsmsg::client {
 
 /// `clock`: the offset of the clock that `now` and the draft's time come from; none: unknown.
 QByteArray draftBody(const Draft& draft, UnixTime now, const std::optional<ClockOffset>& clock);
-/// The members of that object except `msg_id`, each behind a comma.
+/// The members of that object except `msg_id`, each preceded by a comma.
 QByteArray draftMembers(const Draft& draft, UnixTime now, const std::optional<ClockOffset>& clock);
 
 /// Whether the draft has a field that only queues use. POST /in does not take those.

@@ -81,7 +81,8 @@ void EndpointAdmin::secret(const Receiver& receiver) const
 
 void EndpointAdmin::rotate(QJsonObject options, const Receiver& receiver) const
 {
-    // If the node made the secret, a repeated request would rotate twice, and end the secret that is in use.
+    // The client generates the secret. If the node did, a retry would rotate twice, and invalidate the secret
+    // in use.
     if (options.value(u"secret").isUndefined() || options.value(u"secret").isNull())
         options.insert(u"secret", newSigningSecret());
     askForObject(*client_, Route("rotateEndpoint").request(name_, {}, objectBody(options)), receiver);

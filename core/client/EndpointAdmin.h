@@ -33,7 +33,7 @@ public:
     void status(const Receiver& receiver) const;
     /// Changes the settings that are named. `paused` false also enables a disabled endpoint.
     void configure(const QJsonObject& settings, const Receiver& receiver) const;
-    /// Drops the events that wait, too.
+    /// Also drops the pending events.
     void remove(const Receiver& receiver) const;
 
     void secret(const Receiver& receiver) const;

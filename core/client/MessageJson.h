@@ -15,7 +15,7 @@ bool readMessage(const JsonObject& object, Message& message);
 /// Scans an array of messages.
 bool readMessages(JsonScanner& scanner, Order order, QList<Message>& messages);
 
-/// None: it is no array of numbers.
+/// None: `list` is not an array of numbers.
 std::optional<QList<double>> numbersOf(const JsonValue& list);
 /// The member `job` of a message. None: it is no object, or has a member that is unknown or of another type.
 std::optional<JobOptions> jobOptionsOf(const JsonValue& value);

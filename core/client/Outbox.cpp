@@ -106,7 +106,7 @@ void Outbox::startNext()
         later(std::move(closed));
 }
 
-/// A shared request ends when one of its sends has a result, or no more time. The others go into the next.
+/// A shared request ends when one of its sends has a result or times out. The others join the next request.
 void Outbox::start(const Group& group)
 {
     std::vector<Call::Judge> judges;

@@ -49,7 +49,7 @@ private:
     bool givenUp_ = false;
     std::vector<std::function<void()>> closed_;
     QTimer turn_;    ///< delays sends until all receivers of a batch have run, as they may send too
-    QTimer timeout_; ///< after close()
+    QTimer timeout_; ///< runs after close()
 };
 
 } // namespace dsmsg::client

@@ -226,7 +226,7 @@ void QueueAdmin::setSchedule(const Schedule& schedule, Receiver<Schedule> receiv
     if (schedule.skipsMissed)
         body += R"(,"missed":"skip")";
     Draft message = inJson(schedule.message);
-    if (message.recipient == queue_) // release 1.0 takes none
+    if (message.recipient == queue_) // release 1.0 refuses a recipient here
         message.recipient.clear();
     body += ",\"message\":{" + draftMembers(message, {}, std::nullopt).mid(1) + "}}";
     askLeader(*client_, Route("setSchedule").request(queue_, {}, body), readOneSchedule, std::move(receiver));

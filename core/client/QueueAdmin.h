@@ -31,7 +31,7 @@ public:
 
     void jobs(const JobsQuery& query, Receiver<JobPage> receiver) const;
     void job(const JobId& id, Receiver<JobStatus> receiver) const;
-    /// As job(), when the job has ended or the time is over. JobStatus::hasEnded() tells which.
+    /// As job(), when the job has ended or the timeout has passed. JobStatus::hasEnded() tells which.
     void wait(const JobId& id, Milliseconds timeout, Receiver<JobStatus> receiver) const;
     /// As cancel(). A leased job is cancelled when its worker has stopped, unless it succeeds.
     void cancelRunning(const JobId& id, Receiver<JobStatus> receiver) const;

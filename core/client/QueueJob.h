@@ -66,7 +66,7 @@ struct QueueOutcome
     };
     State state = State::Done;
     QString reason{}; ///< set when the state differs from the requested one
-    QStringList notStored{}; ///< follow-up messages, by their ids, which earlier messages have
+    QStringList notStored{}; ///< ids of follow-up messages that were already in use
 };
 
 } // namespace dsmsg::client

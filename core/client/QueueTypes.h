@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 //
 // The requests and answers of QueueAdmin, as plain values. Durations are seconds, and times are seconds since
-// the Unix epoch. Each `json` is the value as the node wrote it, and is ignored in a request.
+// the Unix epoch. Each member `json` is the value as the node wrote it, and is ignored in a request.
 #pragma once
 
 #include <array>
@@ -11,7 +11,7 @@
 
 namespace dsmsg::client {
 
-/// In a request, an unset member leaves the setting as it is. In an answer, it is unknown to the node.
+/// In a request, an unset member leaves the setting as it is. In an answer, the node lacks that setting.
 struct QueueSettings
 {
     std::optional<double> lease{};
@@ -52,8 +52,8 @@ struct QueueStatus
     bool paused = false;
     std::optional<double> oldestAge; ///< since the oldest ready, blocked or leased job became due
     std::optional<Totals> totals;    ///< none: the node is of a version without them
-    QueueSettings settings;          ///< of status() only
-    QByteArray json;                 ///< of status(): has the workers and the busiest keys, too
+    QueueSettings settings;          ///< set only by status()
+    QByteArray json;                 ///< from status(), it also has the workers and the busiest keys
 };
 
 struct QueuesQuery
@@ -159,7 +159,7 @@ struct Schedule
     std::optional<double> next{}; ///< in answers: the next tick
     std::optional<double> last{}; ///< in answers: the last tick
     QByteArray json{};
-    std::optional<double> every{}; ///< between two ticks, with an empty `cron`
+    std::optional<double> every{}; ///< the interval between ticks, if `cron` is empty
     bool skipsOverlap = false;     ///< a tick sends nothing while the job of an earlier one is open
 };
 

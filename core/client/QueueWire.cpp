@@ -91,7 +91,7 @@ bool readCounted(const JsonObject& object, JobsAnswer::Counted& counted)
     return !counted.lease.isEmpty();
 }
 
-/// Keeps the id of an element of `sent` if it was taken.
+/// Reads an element of `sent`. Sets `takenId` if another message already has its id.
 bool readSent(const JsonObject& object, QString& takenId)
 {
     takenId = isTrue(object["id_taken"]) ? textOf(object["msg_id"]) : QString();

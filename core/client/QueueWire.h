@@ -12,7 +12,7 @@ namespace dsmsg::client {
 
 inline constexpr std::size_t resultsPerRequest = 500;
 inline constexpr qsizetype bytesPerRequest =
-    qsizetype{180} * 1024; ///< of results and messages, before the last of them
+    qsizetype{180} * 1024; ///< a request takes no further result once it is this large
 
 struct JobsAnswer
 {
@@ -32,7 +32,7 @@ struct JobsAnswer
     std::vector<Taken> taken;
     std::vector<Counted> results; ///< in the order of the request
     QStringList takenIds;         ///< of follow-up messages that were not stored
-    bool isClusterCurrent = false; ///< with `taken`: all nodes know checks, progress and results
+    bool isClusterCurrent = false; ///< with `taken`: all nodes support checks, progress and results
 };
 
 /// Reads the body of a 200 of either route, or of a 409 of /settle. Corrupt: the body is malformed.
@@ -46,7 +46,7 @@ QByteArray takeMembers(const QueueQuery& query, int max, const QString& takeId);
 QByteArray resultBody(const QString& lease, const QueueResult& result, const QByteArray& progress = {});
 QByteArray extensionBody(const QString& lease, const QByteArray& progress = {});
 QByteArray checkBody(const QString& lease);
-/// Why no node takes this as the result or the progress of a job; empty: it is sound.
+/// Why a node would refuse `json` as the result or the progress of a job; empty: it is valid.
 QString flawOfValue(const char* name, const QByteArray& json, qsizetype bytesMax);
 
 /// Prepares the follow-up messages of the message with the id `cause`. Each gets the form that /settle takes

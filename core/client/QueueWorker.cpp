@@ -97,7 +97,7 @@ void QueueWorker::settle(const QString& lease, QueueResult result, Told told)
         result.result.isEmpty() ? QString() : flawOfValue("result", result.result, resultBytesMax);
     if (!flaw.isEmpty())
         result = {QueueResult::Do::Retry, flaw};
-    // The program's own reason tells more, but a job that is to go back loses no attempt.
+    // A job that is being returned must not lose an attempt, so that overrides the program's failure.
     if (held.ending && result.what != QueueResult::Do::Done &&
         held.ending->first.what == QueueResult::Do::Return)
         result = held.ending->first;
@@ -377,7 +377,7 @@ void QueueWorker::handOut(const JobsAnswer& answer)
         const auto [entry, isNew] = leases_.try_emplace(taken.job.lease);
         if (!isNew)
             continue;
-        // Several queues with filters may have the same message, and each sends its own successors.
+        // Several queues with filters may have the same message, and each sends its own follow-up messages.
         const Message& message = taken.job.message;
         const QString place = message.recipient == query_.queue ? QString() : query_.queue + u':';
         entry->second = {place + message.uniqueId(), clock_.elapsed(), taken.expiresIn.count(),

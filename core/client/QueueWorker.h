@@ -68,20 +68,20 @@ public:
     /// Messages whose results the cluster does not have go to other workers when their leases expire.
     ~QueueWorker() override;
 
-    /// Reports the result of a message; a second result is ignored. `told` may be empty. A receiver that
-    /// throws before this call has reported Retry.
+    /// Reports the result of a message; a second result is ignored. `told` may be empty. If the receiver
+    /// throws before this call, the result is Retry.
     void settle(const QString& lease, QueueResult result, Told told = {});
-    /// Shows one JSON value of up to 4 KiB with the job. Any other value is logged and left out.
+    /// Sets the job's progress: one JSON value of up to 4 KiB. Any other value is logged and ignored.
     void reportProgress(const QString& lease, const QByteArray& json);
     /// Takes no more messages, and returns those that the program has not seen. The observer gets Stopped
     /// when all others are settled. In an outage the last results are given up as Lost after a few seconds.
     void stop();
-    /// After the timeout the observer hears LeaseLost for each message that the program holds. Unless it is
+    /// After the timeout the observer gets LeaseLost for each message that the program holds. Unless it is
     /// done within a second, it goes back to the queue.
     void stop(Milliseconds timeout);
     /// Replaces QueueQuery::atOnce for the takes that begin from now on. With 0 none begins.
     void setAtOnce(int atOnce);
-    /// Messages that the program has and has not settled.
+    /// The number of messages that the program has received and not yet settled.
     int held() const { return held_; }
 
 private:
@@ -95,8 +95,8 @@ private:
         bool settled = false; ///< the program is done with it
         bool lost = false;
         qint64 asked = 0;      ///< ms of clock_: when the cluster was last asked about it
-        QByteArray progress{}; ///< that the cluster does not have
-        /// Of work that is to end: how the job is settled unless it is done, and when at the latest.
+        QByteArray progress{}; ///< not yet reported to the cluster
+        /// Set once the work must stop: the result to report unless the job succeeds, and the deadline.
         std::optional<std::pair<QueueResult, qint64>> ending{};
     };
     struct Untold
@@ -120,8 +120,8 @@ private:
     };
 
     // --- the jobs that the program holds (QueueWorkerLeases.cpp) ---
-    /// When the cluster is to be asked about a lease, in ms of clock_. It is extended if `share` of it has
-    /// passed.
+    /// The time of the next check or extension of a lease, in ms of clock_. An extension is due after
+    /// 1/`share` of its length.
     qint64 nextQuestion(const Lease& lease, int share) const;
     /// Adds the extensions and checks that are due.
     void addQuestions(Settling& request, QByteArray& results);
@@ -172,7 +172,7 @@ private:
     bool live_ = false;
     bool isClusterCurrent_ = false; ///< see JobsAnswer
     QTimer turn_;      ///< starts the next request after the program's callbacks have run
-    QTimer extension_; ///< of leases
+    QTimer extension_; ///< fires when a lease needs attention
     QObject calls_;    ///< parent of the calls in flight; the last member, so that they are destroyed first
 };
 

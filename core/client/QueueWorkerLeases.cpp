@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 //
-// The jobs that the program of a QueueWorker holds: their leases, their progress, and the end of work that is
-// to stop.
+// Looks after the jobs that a QueueWorker has handed out: extends their leases, reports their progress, and
+// ends those that are cancelled or overdue.
 #include <algorithm>
 #include <utility>
 
@@ -12,7 +12,7 @@ namespace dsmsg::client {
 
 namespace {
 
-constexpr qint64 checkMs = 1000;   ///< between two questions whether a job is cancelled
+constexpr qint64 checkMs = 1000;   ///< between two checks for cancellation
 constexpr qint64 progressMs = 100; ///< between two reports of a job's progress
 constexpr qsizetype progressBytesMax = 4096;
 constexpr Milliseconds stopGrace{10'000};   ///< after a job is cancelled or over its max_time
@@ -56,7 +56,7 @@ void QueueWorker::addQuestions(Settling& request, QByteArray& results)
 {
     const qint64 now = clock_.elapsed();
     const auto isHeld = [](const Lease& lease) { return !lease.settled && !lease.lost; };
-    // When one check is due, all go along, so that they share one request each time.
+    // When one check is due, all jobs are checked, so that they share one request.
     const bool checks = isClusterCurrent_ && std::ranges::any_of(leases_, [&](const auto& named) {
                             return isHeld(named.second) && now >= named.second.asked + checkMs;
                         });
@@ -125,7 +125,7 @@ void QueueWorker::endWork(const QString& lease, QueueResult unlessDone, Millisec
     QTimer::singleShot(grace + Milliseconds(1), Qt::PreciseTimer, this, &QueueWorker::settleOverdue);
 }
 
-/// Frees the places of jobs whose work does not end.
+/// Settles the jobs that have outlasted their grace period, which frees their slots.
 void QueueWorker::settleOverdue()
 {
     for (const auto& [name, lease] : leases_) {

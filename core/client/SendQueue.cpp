@@ -46,7 +46,7 @@ SendQueue::Group SendQueue::next()
     return group;
 }
 
-/// Moves the further sends of the group's lane into it.
+/// Adds the other waiting sends of the same lane to `group`.
 void SendQueue::gather(Group& group, std::size_t from)
 {
     qsizetype bytes = group.front()->shared.size();

@@ -60,7 +60,7 @@ public:
     bool offer(std::shared_ptr<Sending> sending);
     /// The next request that may be sent; empty: none.
     Group next();
-    /// The request of `group` has ended. Those of its sends in `again` are the next of their lane.
+    /// Ends the request of `group`. The sends in `again` go back to the front of their lane.
     void finished(const Group& group, const Group& again);
     Group takeWaiting();
 
@@ -72,7 +72,7 @@ private:
 
     SendWindow window_;
     int inFlight_ = 0;         ///< requests
-    qsizetype travelling_ = 0; ///< sends in them
+    qsizetype travelling_ = 0; ///< the sends in those requests
     std::set<Ack> busyLanes_;
     qint64 waitingBytes_ = 0;
     std::deque<std::shared_ptr<Sending>> waiting_;

@@ -37,7 +37,7 @@ struct SubscribeQuery
     QString sender;               ///< exact; empty: any
     QString recipient;            ///< exact; empty: any
     QString clusterId{}; ///< Subscription::clusterId() when `after` was its position(); empty: not known
-    QString filter{};    ///< as MessagesQuery has it
+    QString filter{};    ///< see MessagesQuery
 };
 
 /// What became of the connection of a subscription.

@@ -90,7 +90,7 @@ QString Message::payloadText() const
     return isText ? textOf(value) : QString::fromUtf8(payload);
 }
 
-/// A signature of the sender covers the blanks around a JSON body, too. Only `json` has them.
+/// A sender's signature also covers the whitespace around a JSON body, which only `json` preserves.
 Body Message::body() const
 {
     Body body = bodyOf(payload);

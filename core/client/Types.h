@@ -46,7 +46,7 @@ using Headers = QList<std::pair<QString, QString>>;
 /// Priorities go from -priorityMax to priorityMax. Nodes clamp others to that range.
 constexpr int priorityMax = 9;
 
-/// What queues do with one job. A setting that is unset is that of the queue. Durations are seconds.
+/// The options of one job. An unset one defaults to the queue's setting. Durations are seconds.
 struct JobOptions
 {
     QString unique{};     ///< while a job of this name is open, the message is not stored; empty: none
@@ -79,7 +79,7 @@ struct Draft
     std::optional<double> at{};    ///< when a queue may hand it out: seconds since the Unix epoch
     Headers headers{};
     std::optional<int> priority{}; ///< -9 to 9: a queue hands out higher ones first; none: 0
-    QString group{};               ///< within one priority, the groups of a queue take turns; empty: none
+    QString group{};               ///< a queue serves groups of equal priority round-robin; empty: none
     QString idSpace{};             ///< of `msgId`; only administrators may name another; empty: the token's
     JobOptions job{};
 };
@@ -181,7 +181,7 @@ struct Message
     QByteArray payload;     ///< the JSON value as it was sent
     double correctedTs = 0; ///< seconds since the Unix epoch
     QByteArray json;        ///< the whole message as the node wrote it
-    QString key{};          ///< that it was sent with; empty: none
+    QString key{};          ///< as in Draft; empty: none
     Headers headers{};      ///< the texts of a repeated name follow each other, where it first appeared
     int priority = 0;
     QString group{};   ///< empty: none

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 //
-// Jobs that a worker has taken in advance. Quick handlers would otherwise spend their time waiting for the cluster.
-// Such jobs are given back soon if no handler begins them, so their leases need no extension.
+// Jobs that a worker has prefetched. Quick handlers would otherwise spend their time waiting for the cluster. Such jobs
+// are given back soon if no handler begins them, so their leases need no extension.
 import { now, startTimer, stopTimer } from "./time.js";
 
 const quickMs = 2;

@@ -3,7 +3,7 @@
 // Gathers a worker's results, or its extensions of leases, into requests of which one is in flight at a time.
 import { endOfTurn } from "./time.js";
 
-const resultsMax = 1000; // and as many messages to send
+const resultsMax = 1000; // also the limit on follow-up messages
 const charactersMax = 1 << 20;
 const reportedMax = (256 << 10) / 3; // characters of results and progress; each has up to three bytes
 

@@ -104,7 +104,7 @@ export class Cluster {
         }
     }
 
-    /** For a mistake in the program, which every call repeats. */
+    /** Reports a programming mistake once, although every call repeats it. */
     reportOnce(sentence) {
         if (this.#reported.has(sentence) || this.#reported.size >= reportedMax) return;
         this.#reported.add(sentence);
@@ -175,7 +175,7 @@ export class Cluster {
         return answer;
     }
 
-    /** The time doubles whenever the node seemed to hang, so that a request gets through a slow line at last. */
+    /** The timeout doubles whenever the node seemed to hang, so that a request eventually gets through a slow link. */
     #hangMs(node, { timeout = 30, urgency = timeout, trouble }) {
         if (this.#nodes.length === 1) return Infinity;
         return Math.min(hangMsMax, (urgency * 1000) / 3) * 2 ** (trouble.hangs.get(node) ?? 0);
@@ -217,7 +217,7 @@ function readToken(given) {
     return token;
 }
 
-/** The program's function must not outlast the request. */
+/** Calls the program's token function, within the request's deadline. */
 async function tokenFrom(given, end, cancel) {
     const over = new AbortController();
     const late = pause(end - now(), cancel, over.signal).then(() => {

@@ -48,7 +48,7 @@ export function isDraft(value) {
 export class Encoded {
     #draft;
     #json;
-    /** For a question, whose address is known only later. @type {string | undefined} */
+    /** Set for a question, whose reply address is known only later. @type {string | undefined} */
     sender;
 
     /** @param {any} given @param {import("./cluster.js").Cluster} cluster */

@@ -72,7 +72,7 @@ function resembles(name, meant) {
     return swapped || restAfter(1, 1) || restAfter(1, 0) || restAfter(0, 1);
 }
 
-/** What the options of other job queues are called here. */
+/** Maps option names of other job queues to those of dsmsg. */
 const namesHere = new Map(Object.entries({
     attempts: "job.attempts", backoff: "job.backoff", concurrency: "jobs", deduplication: "job.unique",
     expireInSeconds: "job.max_time", jobId: "msg_id", max_time: "job.max_time", retryLimit: "job.attempts",

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 //
-// The cluster stores an id once. So a message has one before it is sent, and keeps it however often that is repeated.
+// Generates ids. The cluster deduplicates by id, so a message gets one before it is sent, and keeps it in retries.
 /* global btoa */
 const digits = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, "0"));
 const pool = new Uint8Array(4096); // a call of getRandomValues() costs more than its bytes

@@ -8,7 +8,7 @@ export type DraftHeaders =
     | ReadonlyMap<string, string | readonly string[]>
     | Iterable<readonly string[]>;
 
-/** What queues do with one job. A setting that is left out is that of the queue. Durations are seconds. */
+/** The options of one job. An omitted one defaults to the queue's setting. Durations are seconds. */
 export interface JobOptions {
     /** While a job of this name is open, the message is not stored. */
     unique?: string | number;
@@ -41,7 +41,7 @@ export interface Draft<T = unknown> {
     at?: number | Date;
     /** From -9 to 9, by default 0. Workers get higher ones first. */
     priority?: number;
-    /** Within one priority, the groups of a queue take turns. */
+    /** Within one priority, a queue serves its groups round-robin. */
     group?: string;
     headers?: DraftHeaders;
     /** The payload is stored as bytes of this type, a string as UTF-8. */
@@ -109,7 +109,7 @@ export function bodyOf(message: { payload: unknown }): { data: Uint8Array; conte
 export interface LeasedMessage<T = any> extends Message<T> {
     attempt: number;
     signal: AbortSignal;
-    /** Shows up to 4 KiB of JSON with the job. Does not wait for the cluster. */
+    /** Sets the job's progress, up to 4 KiB of JSON. Does not wait for the cluster. */
     reportProgress(value: unknown): void;
 }
 
@@ -135,7 +135,7 @@ export interface WorkOptions {
 export interface ClientOptions {
     /** A function is called for each request, so that the token can be rotated. */
     token?: string | (() => string | Promise<string>);
-    /** A file with the authority of https nodes, in Node only. */
+    /** A file with the CA certificate of https nodes, in Node only. */
     ca?: string;
     /** Gets warnings to log. */
     onProblem?: (sentence: string) => void;
@@ -152,14 +152,14 @@ export interface Job extends Omit<Message, "cluster_id" | "attempt" | "signal"> 
     /** Why the last attempt failed. */
     reason: string | null;
     due: number | null;
-    /** Of a leased job, like `since` and `expires`. */
+    /** Set for a leased job, like `since` and `expires`. */
     worker?: string;
     since?: number;
     expires?: number;
     died?: number;
     /** It is leased, and its worker is to stop. */
     cancelling?: boolean;
-    /** Of a done job, if its handler has returned a Result. */
+    /** Set for a done job whose handler returned a Result. */
     result?: any;
     progress?: any;
     /** The attempts that have ended. Empty if the first one succeeded and reported nothing. */
@@ -175,7 +175,7 @@ export interface Attempt {
     reason: string | null;
 }
 
-/** Durations are seconds, and a limit of 0 is none. */
+/** Durations are seconds. A limit of 0 means unlimited. */
 export interface QueueSettings {
     lease: number;
     attempts: number;
@@ -290,24 +290,24 @@ export interface EndpointSettings extends Omit<QueueSettings, "lease" | "max_tim
     /** Its events are the messages whose recipients match one of them. */
     filters: string[];
     description: string;
-    /** Of every request. They replace all earlier ones. */
+    /** Added to every request. Setting them replaces all earlier ones. */
     headers: Record<string, string>;
     /** The headers of a message that are passed on, such as "ce-*". */
     pass_headers: string[];
-    /** The kind of hook whose signature it gets; by default "standard". */
+    /** The signature scheme, named as the kinds of hooks are; by default "standard". */
     sign: string;
     secret: string;
-    /** It is disabled when it has failed for so long. 0: never. */
+    /** The endpoint is disabled after failing for this long. 0: never. */
     disable_after: number;
 }
 
 /** Times are seconds since 1970. */
 export interface EndpointDetails extends Omit<EndpointSettings, "headers" | "secret"> {
     name: string;
-    /** For Client.queue(). */
+    /** The name of the endpoint's queue, for Client.queue(). */
     queue: string;
     header_names: string[];
-    /** The reason. */
+    /** Why the endpoint is disabled; null if it is not. */
     disabled: string | null;
     /** The name of a token. */
     owner: string | null;
@@ -317,7 +317,7 @@ export interface EndpointDetails extends Omit<EndpointSettings, "headers" | "sec
 
 export interface EndpointStatus extends EndpointDetails, QueueNumbers {
     state: "active" | "failing" | "paused" | "disabled";
-    /** In a row. */
+    /** The number of consecutive failures. */
     failures: number;
     failing_since: number | null;
     last_attempt: number | null;
@@ -351,7 +351,7 @@ export interface Endpoint {
     pause(): Promise<void>;
     /** Also enables a disabled endpoint. */
     resume(): Promise<void>;
-    /** Drops the events that wait, too. */
+    /** Also drops the pending events. */
     remove(): Promise<void>;
     secret(): Promise<string>;
     /** Returns the new secret. The previous one signs too for `overlap` seconds, by default a day. */
@@ -441,7 +441,7 @@ declare class Failure extends Error {
 /** The cluster refused the request, and would refuse it again. */
 export class Refused extends Failure {}
 
-/** There was no certain answer in time. */
+/** The request timed out without a definite answer. */
 export class Unavailable extends Failure {}
 
 /** The job that the program has waited for is dead or cancelled. */
@@ -464,7 +464,7 @@ export class Postpone extends Error {
     after: number;
 }
 
-/** Returned by a handler: the job is done, and keeps this value, up to 64 KiB, for those who ask. */
+/** Returned by a handler: the job is done, and stores this value, up to 64 KiB, as its result. */
 export class Result<T = unknown> {
     constructor(value: T);
     value: T;

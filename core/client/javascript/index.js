@@ -113,7 +113,7 @@ export class Client {
     }
 
     async stop(options) {
-        // As a listener, it gets an event or the name of a signal.
+        // Used as a listener, stop() gets an event or the name of a signal instead of options.
         if (kindOf(options) === "Object") checkOptions(options, ["timeout"], this.#cluster);
         const timeout = options?.timeout;
         checkTimeout(timeout);

@@ -7,14 +7,14 @@ import { Serialized } from "./cluster.js";
 import { now, startTimer, stopTimer } from "./time.js";
 import { actionJson, valueJson } from "./wire.js";
 
-const checkMs = 1000; // between two questions whether the jobs are cancelled
+const checkMs = 1000; // between two checks for cancellation
 const progressMs = 100; // between two reports of a job's progress
 const progressBytesMax = 4096;
 const stopGraceMs = 10_000; // after a job is cancelled or over its max_time
 const deadlineGraceMs = 1000; // after the timeout of stop()
 
 export class Leases {
-    /** All nodes know checks, progress, results, and jobs that are taken in advance. */
+    /** Whether all nodes support checks, progress, results and prefetching. */
     isClusterCurrent = false;
     #cluster;
     #path;

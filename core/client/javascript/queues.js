@@ -155,7 +155,7 @@ export async function* listQueues(cluster, { search = "", sort = "name", ...unkn
         yield* queues;
         if (!more) return;
         count += queues.length;
-        // A name keeps its place when queues come and go; an offset does not.
+        // Paging by name is stable when queues come and go; paging by offset is not.
         place = sort === "name" ? { after: queues.at(-1).queue } : { offset: count };
     }
 }

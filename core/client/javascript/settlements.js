@@ -18,7 +18,7 @@ const resultBytesMax = 65_536;
  *     the last three are JSON texts
  */
 
-/** A wrong handler is refused before it costs the jobs their attempts. */
+/** Rejects an invalid handler before it costs the jobs their attempts. */
 export function checkHandler(handler) {
     if (typeof handler !== "function") throw new TypeError("the handler must be a function; options come after it");
     if (String(handler[Symbol.toStringTag]).endsWith("GeneratorFunction"))
@@ -47,7 +47,7 @@ export async function success(cluster, job, returned) {
                 cluster.report(`message ${job.msg_id} is done, and nothing is sent: return a payload with a recipient`);
             else warnIfDropped(cluster, job, value);
         }
-        // Several queues with filters may have the same message, and each sends its own successors.
+        // Several queues with filters may have the same message, and each sends its own follow-up messages.
         const cause = (job.queue === job.recipient ? "" : `${job.queue}:`) + uniqueId(job);
         for (const { index, to, message } of found) message.msg_id ??= await successorId(cause, to, index + 1);
         return { do: "done", send: found.map(({ message }) => message.json), result };
@@ -56,14 +56,19 @@ export async function success(cluster, job, returned) {
     }
 }
 
-/** For a value that is probably meant as a result. @param {Cluster} cluster @param {any} job @param {any} value */
+/**
+ * Warns of a discarded return value that was probably meant as a result.
+ * @param {Cluster} cluster
+ * @param {any} job
+ * @param {any} value
+ */
 function warnIfDropped(cluster, job, value) {
     if (["string", "number", "bigint"].includes(typeof value) || isBytes(value) || value?.constructor?.name === "Object")
         cluster.reportOnce(`queue ${job.queue}: the handler returns a value of type ${typeof value}, which is neither `
             + "kept nor sent; return new Result(value) to keep it");
 }
 
-/** Also in the place of its reason, where a number or a Date has become text. @param {Retry} retry */
+/** Whether a Retry has a delay, even one passed as its reason by mistake. @param {Retry} retry */
 function seemsToNameAPause({ message, after }) {
     return (after ?? pauseOf(message)) !== undefined || message === String(new Date(message));
 }
@@ -89,7 +94,7 @@ export function failure(cluster, job, error) {
         }
         if (error instanceof Postpone) {
             const after = pauseOf(error.after);
-            // Without a pause the job would go round for ever.
+            // Without a delay the job would be redelivered in an endless loop.
             if (after === undefined) return failure(cluster, job, new TypeError("Postpone takes a reason, and seconds or a Date"));
             Object.assign(settlement, { do: "return", after: after || pauseSecondsMin });
         }

@@ -146,7 +146,7 @@ export class Worker {
         this.#clusterId = { text: answer?.cluster_id ?? this.#clusterId.text, failures: this.#cluster.failures };
     }
 
-    /** One slot works on these messages, and then on those that were taken in advance. */
+    /** One slot works on these messages, and then on prefetched ones. */
     async #fill(messages) {
         ++this.#running;
         while (messages.length > 0) {

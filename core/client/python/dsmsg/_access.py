@@ -25,7 +25,7 @@ class Access:
         self.trust()  # a wrong file fails here, too
 
     def trust(self) -> ssl.SSLContext:
-        """Each process has its own. A context has a lock, which may be held during a fork."""
+        """One context for each process, because its lock may be held during a fork."""
         if (pid := os.getpid()) not in self._trusts:
             context = ssl.create_default_context(cadata=self._authority)
             context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN  # `ca` may be an intermediate

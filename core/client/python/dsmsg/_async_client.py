@@ -26,7 +26,7 @@ Self = TypeVar("Self", bound="AsyncClient")
 
 
 class AsyncClient(BaseClient):
-    """The methods of Client, for any event loop. Those that send are no `async def`, because they
+    """The methods of Client, for any event loop. Those that send are not `async def`, because they
     encode their payload when they are called."""
 
     async def __aenter__(self: Self) -> Self:
@@ -115,7 +115,7 @@ class AsyncClient(BaseClient):
 
     async def close(self, *, timeout: Seconds | None = None) -> None:
         self._session.stop(timeout)
-        await asyncio.sleep(0)  # sends that were made into tasks begin
+        await asyncio.sleep(0)  # lets sends that were wrapped in tasks start
         await self._session.close().result()
 
 

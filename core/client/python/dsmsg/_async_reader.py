@@ -14,7 +14,7 @@ from ._session import Session
 
 class Reader(AsyncGenerator[Message, None]):
     def __init__(self, session: Session, source: Subscription | str):
-        """A text as `source` names an inbox."""
+        """A string as `source` is the name of an inbox."""
         self._session = session
         self._source = source
         self._page: deque[Message] = deque()

@@ -198,7 +198,7 @@ class Operation(Generic[T]):
         raise NotImplementedError
 
     def resumed(self) -> None:
-        """Runs in the caller's thread when that has the reply."""
+        """Runs in the caller's thread, once that thread has the reply."""
 
     def wait(self) -> T:
         thread = background()

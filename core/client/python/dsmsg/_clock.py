@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
-"""The clock of all timeouts. Tests of applications freeze time.monotonic(), and a client that went
-by that would never extend a lease or repeat a request."""
+"""The clock of all timeouts. Tests of applications freeze time.monotonic(), and a client that used
+it would never extend a lease or repeat a request."""
 
 import time
 from collections.abc import Callable

@@ -55,7 +55,7 @@ class Node:
         self._warning = "", -math.inf  # the last one, and its time
 
     def warn(self, text: str) -> None:
-        """In an outage every request of the client fails for the same reason, again and again."""
+        """Suppresses repeats: in an outage every request fails for the same reason."""
         if text != self._warning[0] or monotonic() > self._warning[1] + WARNING_PAUSE:
             self._warning = text, monotonic()
             logger.warning("%s", text)
@@ -159,7 +159,7 @@ class Cluster:
     async def _exchange(
         self, node: Node, request: tuple[str, str, bytes], token: str, attempts: Attempts
     ) -> Response:
-        # Nodes take 5 s, and a slow line 100 kB a second.
+        # A node may take 5 s, and a slow link carries 100 kB a second.
         seconds = min(10 + len(request[2]) / 100_000, attempts.left())
         minimal = request[1].partition("?")[0].endswith(self.access.minimal_routes)
         exchange = spawn(node.requests.exchange(*request, token, minimal=minimal))

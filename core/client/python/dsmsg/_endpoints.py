@@ -87,7 +87,7 @@ class Endpoint:
         self.configure(paused=False)
 
     def remove(self) -> None:
-        """Drops the events that wait, too."""
+        """Also drops the pending events."""
         self._ask("DELETE")
 
     def secret(self) -> str:

@@ -35,7 +35,7 @@ class Refused(Error):
 
 
 class Unavailable(Error):
-    """There was no certain answer in time."""
+    """The request timed out without a definite answer."""
 
 
 class JobFailed(Error):

@@ -14,7 +14,7 @@ Headers: TypeAlias = Mapping[str, str | Sequence[str] | None] | Iterable[tuple[s
 
 
 class JobOptions(TypedDict, total=False):
-    """What queues do with one job. A setting that is left out is that of the queue."""
+    """The options of one job. An omitted one defaults to the queue's setting."""
 
     unique: Id  #: while a job of this name is open, the message is not stored
     replace: bool  #: with `unique`: the message is stored, and cancels the waiting job of its name
@@ -71,7 +71,7 @@ class Draft:
 
 @dataclass(frozen=True)
 class Result:
-    """Returned by a handler: the job is done, and keeps this value for those who ask."""
+    """Returned by a handler: the job is done, and stores this value as its result."""
 
     value: Any  #: as a payload, up to 64 KiB
 
@@ -120,7 +120,7 @@ class Message(SimpleNamespace):
         return f"@{space}/{self.msg_id}" if space else self.msg_id
 
     def report_progress(self, value: Any) -> None:
-        """For a handler: shows up to 4 KiB of JSON with its job. Does not wait for the cluster."""
+        """Sets the job's progress, up to 4 KiB of JSON. Does not wait for the cluster."""
         if not hasattr(self, "_report"):
             raise RuntimeError("only the message that a handler was called with has a progress")
         self._report(value)

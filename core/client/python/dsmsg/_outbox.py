@@ -83,7 +83,7 @@ class Parcel(Operation[list[Receipt]]):
             self.company.leave(self)
 
     def set_sender(self, sender: str) -> None:
-        """For messages that were encoded without one."""
+        """Adds the sender to messages that were encoded without one."""
         member = f'{{"sender": {to_json(sender)}, '.encode()
         self._texts = [member + text[1:] for text in self._texts]
 
@@ -141,9 +141,9 @@ class Parcel(Operation[list[Receipt]]):
 
 
 class Company:
-    """The calls that one request has completed. Many callers send again as soon as they resume.
-    The next request leaves when all have resumed; else they would split into two groups that take
-    turns, at half the batch size."""
+    """The calls that one request has completed. Many callers send again as soon as they resume. The
+    next request leaves when all have resumed; else they would split into two groups that alternate,
+    at half the batch size."""
 
     def __init__(self, parcels: list[Parcel]):
         self._parcels = set(parcels)
@@ -198,7 +198,7 @@ class Outbox:
                 continue
             try:
                 await self._send(path, lane, batch)
-            except Exception as error:  # of the token's function, or about a malformed answer
+            except Exception as error:  # from the token function, or a malformed answer
                 for parcel in batch.keys() & lane.parcels.keys():
                     parcel.fail(error)
         del self._lanes[path]

@@ -217,7 +217,7 @@ def list_queues(session: Session, search: str, sort: str) -> Iterator[QueueNumbe
         if not page["more"]:
             return
         count += len(page["queues"])
-        # A name keeps its place when queues come and go; an offset does not.
+        # Paging by name is stable when queues come and go; paging by offset is not.
         place = {"after": page["queues"][-1]["queue"]} if sort == "name" else {"offset": count}
 
 

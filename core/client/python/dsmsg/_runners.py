@@ -83,7 +83,7 @@ def report_progress(job: Job, encoder: Encoder, value: Any) -> None:
 
 
 def ignore(_: object) -> None:
-    """The progress of a job whose handler has ended."""
+    """Discards progress that is reported after the handler has ended."""
 
 
 def end_child(error: BaseException | None) -> NoReturn:

@@ -71,7 +71,7 @@ class Session:
         return Parcel(self.open_state().outbox, drafts, ack, seconds, self.encoder)
 
     def next_page(self, source: Subscription | str) -> Call[list[Message]]:
-        """Of a subscription, or of the inbox with this name. Empty if the client is stopped."""
+        """The next page of a subscription, or of the named inbox. Empty after stop()."""
         return Call(self._poll, source)
 
     def acknowledge(self, name: str, seq: int, cluster_id: str) -> None:
@@ -101,7 +101,7 @@ class Session:
         background().post(lambda: [poll.cancel() for poll in self.state.polls])
 
     def stopped(self) -> Call[None]:
-        """Ends when the workers have ended, and at once in a handler."""
+        """Completes when the workers have ended, or at once if a handler calls it."""
         return Call(self._await_workers, set() if is_in_work.get() else self.state.workers)
 
     def close(self) -> Call[None]:
@@ -154,7 +154,7 @@ class Session:
 
 
 async def poll_among(polls: Polls, page: Coroutine[Any, Any, list[T]]) -> list[T]:
-    """Gives an empty list if the poll is cancelled through the set."""
+    """Runs `page` as a task in `polls`. Returns an empty list if that task is cancelled."""
     poll = spawn(page)
     polls.add(poll)
     try:

@@ -34,7 +34,7 @@ class Job:
         self.lease: str = taken["lease"]
         self.msg_id: str = taken["msg_id"]
         self.attempt: int = taken["attempt"]
-        # Several queues with filters may have the same message, and each sends its own successors.
+        # Several queues with filters may have the same message, and each sends its own follow-ups.
         place = "" if self.message.recipient == queue else f"{queue}:"
         self.cause = place + self.message.unique_id
         # The times below are those of monotonic().
@@ -68,7 +68,7 @@ RETURN = Settlement({"do": "return"})
 
 
 def check_handler(handler: object) -> None:
-    """A wrong handler is refused before it costs the jobs their attempts."""
+    """Rejects an invalid handler before it costs the jobs their attempts."""
     if not callable(handler):
         raise TypeError("the handler must be a function")
     if inspect.isasyncgenfunction(handler):
@@ -121,7 +121,7 @@ def of_batch(jobs: list[Job], returned: Any, encoder: Encoder) -> list[Settlemen
 
 
 def warn_if_dropped(job: Job, value: Any) -> None:
-    """For a value that is probably meant as a result or as a message."""
+    """Warns of a discarded return value that was probably meant as a result or a message."""
     if isinstance(value, (dict, str, bytes, int, float)) and not isinstance(value, bool):
         job.warn_once(
             f"the handler returns a value of type {type(value).__name__}, which is neither kept "
@@ -130,7 +130,7 @@ def warn_if_dropped(job: Job, value: Any) -> None:
 
 
 def seems_to_name_a_pause(retry: Retry) -> bool:
-    """Also in the place of its reason."""
+    """Whether a Retry has a delay, even one passed as its reason by mistake."""
     in_reason = any(isinstance(one, (int, float, timedelta, datetime)) for one in retry.args)
     return in_reason or getattr(retry, "after", None) is not None
 
@@ -142,7 +142,7 @@ def of_raised(job: Job, error: BaseException) -> Settlement:
         after = seconds_of(getattr(error, "after", None))
         action = "retry"
         if isinstance(error, Postpone):
-            if after is None:  # it would go round for ever
+            if after is None:  # the job would be redelivered in an endless loop
                 wrong = f"Postpone needs seconds, a timedelta or a datetime, not {error.after!r}"
                 return of_raised(job, TypeError(wrong))
             action, after = "return", after or PAUSE_MIN
@@ -188,7 +188,7 @@ def values_in(returned: Any) -> list[Any]:
 
 
 def is_draft(value: Any) -> bool:
-    """As in JavaScript, a dict with a payload and a recipient is one, unless it is stored."""
+    """A dict with a payload and a recipient is a draft, too, unless it is a stored message."""
     if isinstance(value, dict):
         return "payload" in value and bool(value.get("recipient")) and not value.get("seq")
     return isinstance(value, Draft)

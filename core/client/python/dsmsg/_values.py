@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""Python's own types for times, durations, zones and ids, as the nodes take them."""
+"""Converts Python's times, durations, zones and ids to the forms of the HTTP API."""
 
 import math
 from collections.abc import Mapping
@@ -14,7 +14,7 @@ Id: TypeAlias = str | int | UUID
 
 
 def plain(value: Any) -> Any:
-    """Not for payloads, whose values are the program's to encode."""
+    """Converts an option's value. Not for payloads, which the program's own hook encodes."""
     if value is None or isinstance(value, (str, int, float)):
         return value
     if isinstance(value, timedelta):

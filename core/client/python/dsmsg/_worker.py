@@ -69,9 +69,9 @@ class Worker:
         self._leases = Leases(self._post, self._abandon)
         self._stuck: set[Job] = set()  # the first job of each handler that was abandoned
         self._settlements: deque[tuple[Job, Settlement]] = deque()  # not sent yet
-        self._held = 0  # jobs that are asked for, or taken and not settled
-        self._asked = 0  # of those, the ones that are asked for
-        self._ahead = 0  # and of those, the ones that are asked for in advance
+        self._held = 0  # jobs that are requested, or taken and not settled
+        self._asked = 0  # the requested ones among `_held`
+        self._ahead = 0  # the prefetches among `_asked`
         self._pace = 10 * QUICK  # the moving average of a handler's seconds
         self._warned: set[str] = set()
         self._has_room = asyncio.Event()
@@ -132,7 +132,7 @@ class Worker:
         self._wake(self.plan.jobs)
 
     async def _return_unbegun(self) -> None:
-        """Other workers can run the jobs that wait for a slow handler."""
+        """Returns jobs that wait behind a slow handler, so that other workers can run them."""
         while not self.plan.size:
             await asyncio.sleep(TICK)
             self._return_ready(monotonic() - 5 * TICK)
@@ -175,7 +175,7 @@ class Worker:
     # Taking
 
     def _room(self) -> tuple[int, int]:
-        """How many jobs to ask for, and how many of those in advance."""
+        """How many jobs to request, and how many of those are prefetched."""
         plan = self.plan
         slots = plan.jobs * (plan.size or 1)
         is_quick = plan.jobs > 1 and not plan.size and self._pace < QUICK

@@ -15,7 +15,7 @@ __all__ = ["Backend", "Transport"]
 
 
 def _let_workers_mingle(**_: object) -> None:
-    """A worker that starts then asks the others which tasks are revoked."""
+    """Enables Celery's mingle step, in which a new worker asks the others for revoked tasks."""
     from celery.worker.consumer import Mingle  # a program that only sends does not load the worker
 
     Mingle.compatible_transports.add(Transport.driver_type)

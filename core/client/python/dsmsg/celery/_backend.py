@@ -72,8 +72,8 @@ class Backend(KeyValueStoreBackend):
         self, task_id: str, result: Any, state: str, traceback: Any = None, request: Any = None,
         **more: Any
     ) -> Any:
-        """The base class first reads the state, so that nothing replaces a success. A success
-        itself does without that request."""
+        """The base class first reads the state, so that nothing replaces a success. Storing a
+        success skips that read."""
         if state != states.SUCCESS:
             return super()._store_result(task_id, result, state, traceback, request, **more)
         meta = self._get_result_meta(result, state, traceback, request)

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
-"""Which lasting queues an exchange has. A binding is a retained message, so that a sender finds
-one that only a worker has declared, and so that no rule of retention removes it."""
+"""The durable queues that are bound to each exchange. A binding is a retained message, so that a
+sender finds one that only a worker has declared, and so that no rule of retention removes it."""
 
 import json
 import math
@@ -27,7 +27,7 @@ class Binding(NamedTuple):
         return self.kind == "fanout" or self.key == routing_key
 
     def first_word(self) -> str | None:
-        """Of all routing keys that match. None if they differ in it."""
+        """The first word that all matching routing keys share; None if it varies."""
         word = self.key.partition(".")[0]
         return None if self.kind == "fanout" or word in ("*", "#") else word
 
@@ -48,7 +48,7 @@ class Bindings:
         self._read_all(binding.exchange)
 
     def route(self, exchange: str, key: str, *, must_be_current: bool) -> tuple[list[str], bool]:
-        """The lasting queues for a routing key, and whether the exchange is a fanout."""
+        """The durable queues for a routing key, and whether the exchange is a fanout."""
         if not exchange:
             return [key], False
         known = self._known.get(exchange)
@@ -62,7 +62,7 @@ class Bindings:
         return sorted(queues), any(binding.kind == "fanout" for binding in known)
 
     def _read_all(self, exchange: str) -> frozenset[Binding]:
-        self._site.last_seq()  # GET /retained gives what its node has, which this brings up to date
+        self._site.last_seq()  # makes the node catch up, because GET /retained reads locally
         return Call(self._read, exchange, self._site.timeout).wait()
 
     async def _read(self, exchange: str, timeout: float) -> frozenset[Binding]:

@@ -43,7 +43,7 @@ class Deliveries:
         self._wake = wake
         self._tags = count(1)
         self._unacknowledged: dict[int, tuple[Feed, Job] | tuple[Stream, Message]] = {}
-        self._requests: dict[int, Any] = {}  # what a worker has made of them
+        self._requests: dict[int, Any] = {}  # Celery's Request for each delivery tag
         self._revocations = Revocations(site)
 
     def add(self, consumer: Consumer) -> None:
@@ -56,7 +56,7 @@ class Deliveries:
             self._source(consumer.queue).cancel()
 
     def deliver(self) -> bool:
-        """Returns whether there was a message. The consumers take turns."""
+        """Returns whether there was a message. Serves the consumers round-robin."""
         end, misses, has_delivered = monotonic() + TURN, 0, False
         while misses < len(self.consumers):
             consumer = self.consumers[0]
@@ -69,7 +69,7 @@ class Deliveries:
                 continue
             consumer.callback(message)
             misses, has_delivered = 0, True
-            # Celery counts its calls to count the replies to a command.
+            # One streamed message for each call: Celery counts calls to count replies.
             if isinstance(source, Stream) or monotonic() > end:
                 break
         return has_delivered

@@ -31,7 +31,7 @@ class Envelope:
 
     @property
     def is_transient(self) -> bool:
-        """A task never is, whatever its delivery mode."""
+        """A task is never transient, whatever its delivery mode."""
         return self.properties.get("delivery_mode") == TRANSIENT and not self.is_task
 
     def payload(self, exchange: str, routing_key: str) -> bytes:

@@ -14,7 +14,7 @@ from ._site import Site, selecting
 
 
 class Follower:
-    """It reads a page only when the last one is used up. So the cluster is its buffer."""
+    """Reads a page only when the last one is used up, so the backlog stays in the cluster."""
 
     def __init__(self, site: Site, filter: str, after: int, wake: Callable[[], object]):
         """The background thread calls `wake` when a poll has ended."""

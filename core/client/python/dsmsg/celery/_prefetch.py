@@ -31,7 +31,7 @@ class Window:
         return self.size - used if self.size else math.inf
 
     def changed_by(self, cause: "Feed | None") -> None:
-        """The cause itself looks for room with its next request."""
+        """Wakes the other feeds. `cause` checks for room with its own next request."""
         for feed in list(self.feeds.values()):
             if feed is not cause:
                 feed.look_for_room()
@@ -101,7 +101,7 @@ class Feed(Worker):
         room = min(self._window.free(), BATCH_COUNT) if self._window.size else UNLIMITED_BATCH
         for feed in list(self._window.feeds.values()):
             room -= len(feed._ready)
-            # A queue whose job has found no place goes first, or a busier one would always win.
+            # Reserve a slot for a queue that was passed over, or a busier one would starve it.
             room -= feed._is_passed_over and feed.is_wanted and not self._is_passed_over
         return max(0, int(room) - self._asked), 0
 

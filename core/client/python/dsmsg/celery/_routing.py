@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: MIT
 """The exchanges and queues of AMQP, which dsmsg does not have.
 
-A lasting queue is a queue of dsmsg. Its bindings are stored in the cluster, and the sender looks
+A durable queue is a queue of dsmsg. Its bindings are stored in the cluster, and the sender looks
 them up. A queue that belongs to one listener, as those for commands and events do, is a stream:
 nothing is stored for it, and it reads what is sent to its exchanges."""
 
@@ -70,7 +70,7 @@ class Router:
         return drafts
 
     def prepare(self, queue: str) -> dict[str, Any]:
-        """Has the queue drop its done jobs, unless it has a time for that. Returns its numbers."""
+        """Sets the queue's keep_done, unless it is set. Returns the queue's numbers."""
         numbers, wait = {}, None
         try:
             numbers = self._site.ask_queue("GET", queue)

@@ -162,7 +162,7 @@ def site_at(url: Url) -> Site:
 
 
 def brief(drafts: Sequence[Draft]) -> list[Draft]:
-    """Their ids are forgotten with the messages, so that they need no rule of retention."""
+    """Gives the drafts brief ids, which are forgotten without a retention rule."""
     return [replace(draft, brief_id=True) for draft in drafts]
 
 

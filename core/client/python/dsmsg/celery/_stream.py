@@ -21,7 +21,7 @@ class Stream:
             word = words.pop() if len(words) == 1 else None
             level = "+" if word is None else level_of(word)
             filters.append(f"{site.topic('exchanges', exchange)}/{level}")
-        # Only an exclusive queue begins with its connection. That of rpc:// is declared by several.
+        # An exclusive queue starts when it is declared. Several connections share that of rpc://.
         since = queue.since if filters or queue.exclusive else 0
         self._followers = [
             Follower(site, filter, since, wake) for filter in filters or [site.queue(name)]

@@ -26,7 +26,7 @@ class Transport(base.Transport):
     driver_type = driver_name = "dsmsg"
     can_parse_url = True
     implements = base.Transport.implements.extend(asynchronous=True, exchange_type=KINDS)
-    # kombu itself raises those of the base class, for a producer whose channel it has closed.
+    # kombu raises the base class's errors for a producer whose channel it has closed.
     connection_errors = (*base.Transport.connection_errors, Unavailable)
     recoverable_connection_errors = connection_errors
     channel_errors = (Refused, ChannelError)

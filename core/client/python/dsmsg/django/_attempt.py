@@ -89,7 +89,7 @@ class Attempt:
         try:
             value = normalize_json(returned)
             kept = result_of(value)
-        except Exception as error:  # the work is done, so it is not retried
+        except Exception as error:  # the task has succeeded, so it is not retried
             return self._give_up(error)
         self._finish(TaskResultStatus.SUCCESSFUL, _return_value=value)
         return kept
@@ -124,5 +124,5 @@ class Attempt:
 def close_connections(close: Any) -> None:
     try:
         close()
-    except Exception:  # it would repeat a task that has ended
+    except Exception:  # raising would retry a task that has ended
         logger.exception("a connection to the database could not be closed")

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""The side of the application: it enqueues tasks and reads their results."""
+"""The application's side of the backend: enqueues tasks and reads their results."""
 
 from functools import cached_property, lru_cache
 from typing import Any

@@ -152,6 +152,6 @@ def error_text(error: BaseException) -> str:
 
 
 def read_error(text: str | None) -> TaskError | None:
-    """None for a reason that no exception of a task has given, such as the end of a lease."""
+    """None if the reason is not a task's exception, as after an expired lease."""
     found = re.fullmatch(r"(\S+\.\S+)\n(.*?)\n?", text or "", re.DOTALL)
     return found and TaskError(exception_class_path=found[1], traceback=found[2] + "\n")
