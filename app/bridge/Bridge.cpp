@@ -89,7 +89,7 @@ void Bridge::askCluster()
 void Bridge::beginAnew(const Error& why)
 {
     const bool fenced = isFenced(why);
-    // A process of another cluster reports elsewhere, so this one must not fall silent.
+    // If the rival process serves another cluster, it reports there. So this one must keep reporting.
     if (fenced && claimed_ != nullptr) {
         leave();
         if (const auto own = checkClaim(*claimed_); !own && own.error().kind == Error::Kind::Invalid)

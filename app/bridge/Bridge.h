@@ -42,11 +42,10 @@ protected:
     void hasSetAside(const QString& msgId, const QString& reason);
     /// Logs the first message for each reason, and another one every ten minutes.
     void hasOmittedHeaders(const QString& msgId, const QString& reason);
-    /// Fails while the position at that side is not this cluster's to move. Call it before the side is
-    /// opened.
+    /// Fails while the position stored at `side` belongs to another cluster. Call it before opening `side`.
     Result<void> checkClaim(Side& side);
     Result<void> renewClaimIfDue(Side& side);
-    /// Logs the loss, and has the cluster keep it as a concern. `then`: see Report::lose().
+    /// Logs the loss and reports it to the cluster, which lists it as a concern. `then`: see Report::lose().
     void hasLost(const Loss& loss, std::function<void()> then = {});
     void reportLosses(Side& side);
     /// Whether the engine is due to be checked: every few seconds, and after an error or a refusal.

@@ -7,7 +7,7 @@ namespace dsmsg::bridge {
 
 namespace {
 
-/// A renewal may be late by a request that waits for messages, and one may fail.
+/// Allows for one renewal that a long poll delays, and for one that fails.
 constexpr auto silenceOfDeadBridge = 3 * claimRenewalInterval;
 
 Error waits(const BridgeSettings& bridge, const std::string& why, const char* from)

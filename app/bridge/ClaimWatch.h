@@ -22,15 +22,15 @@ std::optional<quint64> lastSharedSeq(const QString& former, const QString& clust
 class ClaimWatch
 {
 public:
-    /// Fails with what the bridge waits for. An empty `clusterId` is unknown, and fits any claim.
+    /// Fails with the reason why the bridge must wait. An empty `clusterId` is unknown, and fits any claim.
     Result<void> check(const BridgeSettings& bridge, const Claim& claim, const QString& clusterId,
                        Instant now);
 
 private:
     QString served_;       ///< the cluster whose position this process has found to be its own
-    Claim watched_;        ///< of another cluster, as first seen
-    Instant since_;        ///< when that was
-    bool isAlive_ = false; ///< its sign has changed since. That stays known while its bridge is restarted
+    Claim watched_;        ///< another cluster's claim, as it was first seen
+    Instant since_;        ///< when watched_ was first seen
+    bool isAlive_ = false; ///< that claim has changed since. Stays true while its bridge restarts
 };
 
 } // namespace dsmsg::bridge

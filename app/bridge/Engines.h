@@ -73,7 +73,7 @@ Engine webhookEngine();
 Engine endpointsEngine();
 
 std::span<const Engine> engines();
-/// In any letter case; null: there is none.
+/// Ignores letter case. Returns null for an unknown name.
 const Engine* findEngine(const QString& name);
 
 } // namespace dsmsg::bridge

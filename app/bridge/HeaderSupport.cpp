@@ -18,7 +18,7 @@ client::Call::Request headersProbe()
     return {client::HttpRequest::Method::Post, QStringLiteral("/send"), {}, body};
 }
 
-/// True for the error text of releases 0.1 and 0.2. False also for a node that is down.
+/// Recognises how releases 0.1 and 0.2 reject the probe. A node that is down gives false.
 bool ignoresHeaders(const Result<QByteArray>& answer)
 {
     return !answer && answer.error().text.find("msg_id is longer than") != std::string::npos;

@@ -11,7 +11,7 @@ Q_DECLARE_LOGGING_CATEGORY(lcBridge)
 
 namespace {
 
-/// Pages grow again while the target takes less than this for one.
+/// The page size grows again while the target stores a page within this time.
 constexpr Milliseconds quickStore{3000};
 constexpr Milliseconds betweenPlacings{200};
 constexpr Milliseconds wait{5'000}; ///< for new messages, in one request
@@ -77,14 +77,14 @@ void Outgoing::readFrom(const Position& from, Reading reading)
 
 void Outgoing::take(const client::Page& page, Reading reading)
 {
-    // The cluster has changed since begin(), or the position, or a proxy hides the cluster's id.
+    // False if the cluster or the position has changed since begin(), or a proxy hides the cluster's id.
     const bool isPlaced = page.clusterId == checkedFor_ && lastSharedSeq(position_.clusterId, page.clusterId);
     if (page.renumberedAfter && !isPlaced) {
         clusterId_ = page.clusterId;
         leave();
         return workIn(betweenPlacings);
     }
-    // The cluster hears of a loss before the position passes it, so that a crash cannot hide it.
+    // A loss is reported before the position moves past it, so that a crash cannot hide it.
     if (const auto loss = page.gap ? lossIn(*page.gap) : std::nullopt)
         return hasLost(*loss, [this, page, reading, number = asked_] {
             if (number == asked_)
@@ -105,7 +105,7 @@ void Outgoing::take(const client::Page& page, Reading reading)
     readFrom(next, {.isLinearizable = !isNew, .waits = isNew || reading.isLinearizable});
     const QDeadlineTimer quick(quickStore);
     const auto stored = isNew ? store(withUniqueIds(page.messages), next, quick) : Result<void>();
-    // Otherwise a slow target or network would miss the deadline with the same page for ever.
+    // Shrinks the pages, or a slow target or network would miss the deadline with the same page for ever.
     if (quick.hasExpired())
         pageSize_ = std::max(quint32(page.messages.size()) / (stored ? 1 : 8), 1U);
     else if (stored && isNew)
@@ -123,8 +123,8 @@ void Outgoing::take(const client::Page& page, Reading reading)
         moved();
 }
 
-/// With a filter, a node cannot tell whether the removed messages were selected. They were not if the bridge
-/// was waiting for them, and retention keeps them for a needed one.
+/// With a filter, a node cannot tell whether the removed messages matched it. They did not if the bridge had
+/// caught up, or if it is `needed`: retention then keeps the messages that match.
 std::optional<Loss> Outgoing::lossIn(const client::MessageGap& gap)
 {
     const quint64 known = gap.after == lastGap_.after ? lastGap_.removed : 0;

@@ -14,7 +14,7 @@ namespace {
 constexpr Milliseconds interval{5'000};
 /// Nodes consider a bridge dead after three such intervals without a report (messaging::Bridge::works).
 constexpr Milliseconds unchangedInterval{30'000};
-constexpr Milliseconds confirmationLasts{12'000}; ///< two requests that wait for messages
+constexpr Milliseconds confirmationLasts{12'000}; ///< the duration of two long polls
 constexpr std::chrono::minutes untilUpgraded{5};
 constexpr qsizetype troubleMax = 330; ///< characters; within the cluster's limit in any alphabet
 
@@ -116,7 +116,7 @@ void Report::tell()
                         isInFlight_ = false;
                         lost_ -= answer ? lost : 0;
                         if (lost > 0)
-                            told_.clear(); // an equal report is another loss
+                            told_.clear(); // the next report must be sent even if it is identical
                         wasTaken_ = wasTaken_ || answer.ok();
                         answer ? sinceTaken_.start() : notTaken(answer.error());
                         if (isLast)

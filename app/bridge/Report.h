@@ -30,12 +30,12 @@ public:
     /// Sets the progress. For an outgoing bridge it is the seq, or 0 if that is unknown. For an incoming
     /// bridge, and one that works on a queue, it is the number of waiting messages.
     void stands(quint64 count) { count_ = count; }
-    /// For an outgoing bridge: the cluster has just shown that it gave the seq. Without that, a report has
-    /// none, because retention would trust the position of another cluster, or one from before a restore.
+    /// For an outgoing bridge: the cluster has just confirmed that `seq` is its own. Only such a seq is
+    /// reported, or retention would trust the position of another cluster, or one from before a restore.
     void confirm(quint64 seq);
     void keeps(quint64 setAside) { setAside_ = setAside; }
-    /// Is reported at once, and again until the cluster has taken it. `then`, if any, is called after the
-    /// first attempt.
+    /// Reports lost messages at once, and again until the cluster accepts the report. `then`, if any, is
+    /// called after the first attempt.
     void lose(quint64 messages, const QString& why, std::function<void()> then);
     void failed(const std::string& why);
     /// The two halves of failed().
@@ -44,7 +44,7 @@ public:
     void works();
     /// Stops reporting while this process is fenced; the other process reports instead.
     void rest();
-    /// The last report: the bridge was stopped, unless other processes may go on with it.
+    /// Sends the last report. It marks the bridge as stopped, unless other processes may still run it.
     void finish();
 
 Q_SIGNALS:

@@ -28,8 +28,8 @@ struct ClusterSettings
     client::Access access;
 };
 
-/// Open files: for the event loops of a bridge and its connections to the cluster, and for a request to a
-/// receiver, which may dial by IPv4 and IPv6 at once.
+/// The file descriptors that a bridge needs for its event loops and its connections to the cluster, and that
+/// one webhook request needs: it may connect by IPv4 and IPv6 at once.
 inline constexpr quint64 filesOfBridge = 12;
 inline constexpr quint64 filesOfRequest = 2;
 
@@ -49,7 +49,7 @@ struct BridgeSettings
     QMap<QString, QString> properties; ///< those of the engine's client library, by its own names
     /// Selects the outgoing messages by their recipient; none: any.
     std::optional<messaging::TopicFilter> filter;
-    quint64 openFiles = 0; ///< its share of the process's; enough for one request if it works on a queue
+    quint64 openFiles = 0; ///< its share of the file limit; for a queue, enough for one request at least
 
     QString option(const char* name) const { return options.value(QLatin1String(name)); }
 };

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a Target and a Source have in common. The other side notes which cluster a bridge serves: that is its
-// claim. A copy of the bridge's file that names another cluster finds it, and keeps off (ClaimWatch.h).
+// The base of Target and Source. The external system records which cluster a bridge serves: the claim. A
+// bridge that is configured with another cluster finds the claim, and waits (ClaimWatch.h).
 #pragma once
 
 #include <optional>
@@ -20,7 +20,7 @@ struct Claim
     QString sign{};    ///< changes with each move of the position, and with each renewal
 };
 
-/// Messages that will never cross.
+/// Messages that the bridge will never transfer.
 struct Loss
 {
     quint64 count = 1; ///< 1 if the number is unknown
@@ -34,11 +34,11 @@ public:
 
     /// Connects, and reads the claim. It changes nothing, and disturbs no bridge that runs.
     virtual Result<Claim> claim() = 0;
-    /// Shows that the bridge still runs, also when no message crosses. Only while it is open.
+    /// Shows that the bridge still runs, even when it is idle. The side must be open.
     virtual Result<void> renewClaim() = 0;
     virtual void close() = 0;
 
-    /// Those that were found since the last call.
+    /// Returns the losses found since the last call.
     QList<Loss> takeLosses() { return std::exchange(losses_, {}); }
 
 protected:

@@ -34,7 +34,7 @@ enum ExitCode
 
 /// How long a stop waits for the bridges. A call that hangs then ends with the process.
 constexpr std::chrono::seconds stopMax{3};
-/// For those that await the answers of receivers. The unit of systemd allows 30 s.
+/// The stop timeout of webhook bridges, which await their receivers' answers. The systemd unit allows 30 s.
 constexpr std::chrono::seconds stopOfWorkerMax{29};
 
 constexpr auto help = R"(usage: dsmsg-bridge [--create | --set-aside | --take-over NAME [--from WHERE]] FILE

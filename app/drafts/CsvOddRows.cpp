@@ -15,7 +15,7 @@ namespace {
 /// With fewer rows, the last number is too often the sum of the others by chance.
 constexpr qsizetype summedRowsMin = 4;
 
-/// Also an amount such as "$1,234.50" or "1.234,50 €".
+/// Parses a number, or an amount such as "$1,234.50" or "1.234,50 €".
 std::optional<double> amountIn(const QString& cell)
 {
     static const QRegularExpression amount(
@@ -28,7 +28,7 @@ std::optional<double> amountIn(const QString& cell)
     return (whole + u'.' + match.captured(2) + u'0').toDouble();
 }
 
-/// "SKU-12" and "SKU-7" have the same one.
+/// Replaces each number by 0, so that "SKU-12" and "SKU-7" have the same shape.
 QString shapeOf(QString cell)
 {
     static const QRegularExpression digits(QStringLiteral(R"(\d+)"));

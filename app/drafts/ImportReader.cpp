@@ -104,7 +104,7 @@ public:
     }
 
 private:
-    /// Nothing: out_.problem says why.
+    /// On failure it returns nothing and sets out_.problem.
     std::optional<std::string> textOf(const QByteArray& contents)
     {
         if (contents.startsWith("PK\3\4") || contents.startsWith("\xD0\xCF\x11\xE0")) {

@@ -22,7 +22,7 @@ std::uint64_t Pacer::backlog(Elapsed now) const
         return now < pace_.duration ? pace_.messagesMax - next_ : 0;
     const double t = Seconds(std::min(now, pace_.duration)).count();
     const double ramp = Seconds(pace_.ramp).count();
-    // The area under the rate. The first message is due at 0.
+    // The integral of the rate over time. The first message is due at 0.
     const double area = t < ramp ? *pace_.perSecond * t * t / (2 * ramp) : *pace_.perSecond * (t - ramp / 2);
     return std::clamp(std::uint64_t(area) + 1, next_, pace_.messagesMax) - next_;
 }

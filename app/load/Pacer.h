@@ -39,7 +39,7 @@ public:
     }
     /// The due time of the next message; none without a rate, or after messagesMax.
     std::optional<Elapsed> nextDue() const;
-    /// Drops the oldest of the backlog until it is worth `lagMax` at the rate. Returns how many it dropped.
+    /// Drops the oldest due messages until the load is at most `lagMax` behind. Returns how many it dropped.
     std::uint64_t skip(Elapsed now, Elapsed lagMax);
     /// No message is due, and none will be.
     bool isOver(Elapsed now) const;

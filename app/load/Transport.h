@@ -13,7 +13,7 @@ using Transport = std::function<void(QList<client::Draft>, std::function<void(QL
 enum class Spread
 {
     LeastBusy,  ///< the client with the fewest requests sends; only the first client measures the clock
-    RoundRobin, ///< the clients take turns, and each begins at another node, which exercises redirects
+    RoundRobin, ///< the clients alternate, and each begins at another node, which exercises redirects
 };
 
 /// Enough clients for `requests` in flight. They live in the calling thread, as long as the transport.

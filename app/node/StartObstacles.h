@@ -14,7 +14,7 @@ class StartObstacles
 public:
     /// Before the start: checks whether the port and the directory are in use. `options` outlives this.
     explicit StartObstacles(const node::NodeOptions& options);
-    /// After a start that ended with `why`.
+    /// Whether a start that has failed with `why` would fail again.
     bool areLasting(const Error& why) const;
 
 private:

@@ -27,7 +27,7 @@ def add(customer: str, steps: list[str]) -> None:
 
 
 def say(line: str) -> None:
-    """With its end in one write, so that lines of several threads do not mix."""
+    """Writes the line and its newline at once, so that lines of several threads do not mix."""
     print(line + "\n", end="", flush=True)
 
 

@@ -5,7 +5,7 @@
 // shows what was shipped.
 //
 // Start as many as you like, on any machine, and kill any of them at any time: each order is shipped once.
-// What a stage makes of a message is stored together with the news that the message is done, or neither is.
+// A stage's output is stored atomically with the acknowledgement of its input.
 #include <cstdio>
 #include <functional>
 #include <memory>
@@ -29,7 +29,7 @@ public:
         std::function<QString(const QString&)> make; ///< may run twice for a message; only one result counts
     };
 
-    /// `changed` is called when one of the questions below has another answer.
+    /// `changed` is called when the state of the stage changes.
     Stage(dsmsg::Client& client, Plan plan, std::function<void()> changed)
         : plan_(std::move(plan))
         , changed_(std::move(changed))

@@ -20,7 +20,7 @@ QString withUnit(const QString& number, const QString& unit)
     return number + QChar(0x00A0) + unit;
 }
 
-/// With the decimal point of the language.
+/// Uses the decimal separator of the current language.
 QString inWords(QString number)
 {
     return number.replace(QLatin1Char('.'), QLocale().decimalPoint());

@@ -50,12 +50,12 @@ QtObject {
         return root.table[state]?.[1] ?? "";
     }
 
-    /// For a word, a figure, an icon, or a line of a chart.
+    /// The foreground colour: for a word, a figure, an icon, or a line of a chart.
     function ink(state: string): color {
         return root.theme?.severity(root.severity(state)) ?? "transparent";
     }
 
-    /// For what lies behind the ink.
+    /// The background colour that goes with ink().
     function paper(state: string): color {
         return root.theme?.severitySoft(root.severity(state)) ?? "transparent";
     }

@@ -6,7 +6,7 @@ import Dsmsg.Ui
 Tag {
     id: root
 
-    /// One of StateLook.
+    /// A state that StateLook lists.
     required property string stateName
 
     iconName: StateLook.icon(root.stateName)

@@ -26,7 +26,7 @@ ColumnLayout {
     /// The person changed the text.
     signal edited
 
-    /// In place of the selection, as if it was typed.
+    /// Replaces the selection with `added`, as if it was typed.
     function insert(added: string): void {
         const from = input.selectionStart;
         if (root.readOnly || added === "")

@@ -55,7 +55,7 @@ QtObject {
     readonly property color criticalSoft: tones.criticalSoft
     readonly property color infoSoft: tones.infoSoft
     property color onCritical
-    /// What a worker has in hand.
+    /// The colour of leased jobs.
     readonly property color busy: tones.busy
     readonly property color busySoft: tones.busySoft
 

@@ -19,7 +19,7 @@ QtObject {
         return item.mapToItem(null, 0, 0, item.width, item.height);
     }
 
-    /// In the coordinates of `control`. Below it is preferred; if every place covers something, the least wins.
+    /// Returns a position relative to `control`, preferably below it. If every position covers something, the smallest overlap wins.
     function find(control: Item, width: real, height: real): point {
         const window = control.Window.window;
         const own = root.rectOf(control);

@@ -104,7 +104,7 @@ private Q_SLOTS:
         QCOMPARE(file.bad.first().line, 3);
     }
 
-    /// Each has an id of its own, the same in every import, also where all are in one line.
+    /// Each message gets its own id, the same in every import, even if all messages are on one line.
     void idsByTheirPlace()
     {
         const QByteArray list = "[{\"payload\":1},{\"payload\":2},\n{\"payload\":3}]";
@@ -180,7 +180,7 @@ private Q_SLOTS:
             QVERIFY(!file.problem.isEmpty() || file.badCount == 1);
     }
 
-    /// Each is "hi" to bob and nothing else.
+    /// Each table holds exactly one message: "hi" to bob.
     void tablesAsPeopleSaveThem_data()
     {
         QTest::addColumn<QByteArray>("text");
@@ -333,7 +333,7 @@ private Q_SLOTS:
         QCOMPARE(doubts("recipient,payload,ttl\n,a,1\nbob,b,1\n,c,1\n,d,\n"), QString());
     }
 
-    /// Digit for digit, both ways; and no cell of the table is a formula, or shows more than the name.
+    /// Export and import keep every digit. No exported cell is a formula, or shows an escape character.
     void whatWasExportedComesBack()
     {
         const QList<QByteArray> names{"=1+1", "+49 221", "-x\\\"q\\\"", "@office", "\\tb;c",

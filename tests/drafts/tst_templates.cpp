@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What becomes of a template: values for its variables, and JSON, or where it is none.
+// Expanding templates: the values of variables, and the check that the result is JSON.
 #include <QRegularExpression>
 #include <QTest>
 

@@ -102,7 +102,7 @@ private Q_SLOTS:
         QTRY_COMPARE(watched.monitor.severity(), ClusterMonitor::Good);
     }
 
-    /// As in a profile from before the removal. While a member is missing, the address may be its own.
+    /// A profile may still name a removed node. Its address stays while it could be a missing member's.
     void aGivenAddressOfNoMemberIsForgottenWhenAllAnswer()
     {
         QVERIFY(startCluster());

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The living example on real nodes: what it shows of the three jobs, what it outlasts, and what it leaves
-// alone.
+// The example on real nodes: its queues, webhooks and devices, the failures that it survives, and the data
+// that it must not touch.
 #include <algorithm>
 #include <array>
 #include <optional>
@@ -68,7 +68,7 @@ class TestExample : public QObject
         const QJsonValue payload = field("/retained?filter=example/home/" + topic, "messages")[0][u"payload"];
         return payload.isObject() ? payload[u"text"].toString() : payload.toVariant().toString();
     }
-    /// Whether each of the three jobs gets on from now.
+    /// Whether the queues, the webhooks and the devices all make progress from now on.
     bool getsOn()
     {
         const auto progress = [this] {

@@ -321,7 +321,7 @@ void TestMessageBrowser::exportIsCancelled()
 {
     const QString path = folder_.filePath(QStringLiteral("half.jsonl"));
     MessageExport& exporter = *browser_->exporter();
-    // At the first sign of it: the rest is written in a moment.
+    // Cancels at the first progress, because the export finishes quickly.
     const auto cancel = [&exporter] {
         if (exporter.written() > 0)
             exporter.cancel();
@@ -408,8 +408,7 @@ void TestMessageBrowser::sleepsWhileNobodyLooks()
     QCOMPARE(lastSeq(), last);
 }
 
-/// The stream brings messages as they were when they came, without the place in which they were delivered
-/// since.
+/// The stream reports messages as they were on arrival, without the delivery numbers that they got later.
 void TestMessageBrowser::showsWhatWasDeliveredDuringAPause()
 {
     browser_->reset();

@@ -270,7 +270,7 @@ void TestMessagesPage::scrollingUnderLoad()
     QVERIFY2(p95 <= 167, qPrintable(QString::number(p95))); // ten times what it should be
 }
 
-/// By a rule, while the list was paused; and they were too large for the node's memory of the last messages.
+/// Retention removes messages while the list is paused. They are too large for the node's cache.
 void TestMessagesPage::whatWasRemovedMeanwhileIsSaid()
 {
     MessageBrowser& browser = *session_->messages();
@@ -280,7 +280,7 @@ void TestMessagesPage::whatWasRemovedMeanwhileIsSaid()
     request.method = client::HttpRequest::Method::Post;
     request.path = QStringLiteral("/send/batch");
     const auto ignore = [](const Result<QByteArray>&) {};
-    // Again until all are there, which the ids make harmless: a busy machine may elect a leader anew.
+    // Retries until all are stored, because a busy machine may cause an election. Ids prevent duplicates.
     const auto sendLarge = [&] {
         for (int i = 0; i < 3; ++i) {
             request.body.clear();

@@ -169,7 +169,7 @@ private Q_SLOTS:
         QVERIFY(std::is_sorted(bySeq.cbegin(), bySeq.cend())); // as in the file
     }
 
-    /// What another cluster's Messages page has exported.
+    /// Imports a file that the Messages page has exported from another cluster.
     void aCopyKeepsItsIdsAndTimes()
     {
         const auto message = client::readStreamed(
@@ -216,7 +216,7 @@ private Q_SLOTS:
         QVERIFY2(import.summary().contains(QStringLiteral("not sent")), qPrintable(import.summary()));
     }
 
-    /// At a rate: never more than asked for, and exactly those stored that were acknowledged.
+    /// The load never exceeds its rate, and exactly the acknowledged messages are stored.
     void loadAtARate()
     {
         LoadGenerator load(*publisher_);

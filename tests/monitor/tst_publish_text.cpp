@@ -152,7 +152,7 @@ private Q_SLOTS:
         QTest::newRow("blanks and lines") << "note"
                                           << " a\nb: c";
     }
-    /// By the form, a template and the file of the history.
+    /// Each field survives the form, a template and the history file.
     void everyFieldIsKept()
     {
         QFETCH(QString, name);

@@ -184,7 +184,7 @@ private Q_SLOTS:
         QVERIFY(requests.access().alwaysEncrypted);
     }
 
-    /// As a proxy does whose node is gone: that is not the end of the log.
+    /// The server answers like a proxy whose node is down. That must not count as the end of the log.
     void aSearchSaysThatThereWasNoAnswer()
     {
         FakeNode proxy([](const FakeRequest&) { return test::answer(502, {}); });

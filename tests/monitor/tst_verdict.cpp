@@ -208,7 +208,7 @@ private Q_SLOTS:
         QTEST(verdict.mayFail, "mayFail");
     }
 
-    /// Every node in every state, against what would happen.
+    /// Compares the summary with what the cluster could really do, for all combinations of node states.
     void whatIsSaidIsTrueOfEveryCluster()
     {
         enum State

@@ -18,7 +18,7 @@ namespace dsmsg::monitor::work {
 
 namespace {
 
-/// A cluster whose leader has found this.
+/// The view of a cluster whose leader reports `findings`.
 View seen(const QList<Finding>& findings = {})
 {
     View view;
@@ -40,7 +40,7 @@ Finding found(const char* kind, const char* subject, const char* name, double co
             .text = QStringLiteral("the node's words")};
 }
 
-/// Without isolates, and with ordinary spaces.
+/// The text without Unicode's directional isolates, and with ordinary spaces.
 QByteArray plain(QString text)
 {
     text.remove(QChar(0x2068)).remove(QChar(0x2069));

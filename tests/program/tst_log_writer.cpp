@@ -66,7 +66,7 @@ void TestLogWriter::aReaderThatStandsStillCostsNobodyTime()
     QVERIFY(log.flush(patience));
     text += pipe.read();
 
-    // One gap, in its place: what came before it, then how much is not there, then what comes now.
+    // There is one gap: the earlier lines, then the number of dropped lines, then the new ones.
     const auto kept = int(text.left(text.indexOf(" missing")).count("line "));
     QVERIFY(kept > 500 && kept < lines);
     QByteArray expected;

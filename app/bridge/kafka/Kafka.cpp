@@ -38,7 +38,7 @@ bool isSilence(KafkaCode code)
            code == RD_KAFKA_RESP_ERR__ALL_BROKERS_DOWN;
 }
 
-/// Kafka 4 refuses the proof that librdkafka sends before 2.6.1, with the words for a wrong password.
+/// Kafka 4 rejects the SCRAM proof of librdkafka before 2.6.1, and reports it as a wrong password.
 std::string adviceOnScram(const std::string& said)
 {
     constexpr int firstWithRightProof = 0x020601ff;

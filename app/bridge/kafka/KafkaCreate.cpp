@@ -24,9 +24,9 @@ struct TopicForm
     KafkaProperties settings{};
 };
 
-/// The variants of a topic, the preferred one first. Replicas count more than `settings`, the last of which
-/// has only what the bridge needs. Kafka refuses more replicas than it has brokers, and counts those that are
-/// down.
+/// The variants of a topic to try, the preferred one first. Settings are given up before replicas; the last
+/// of `settings` is the minimum that the bridge needs. Kafka refuses more replicas than it has brokers,
+/// counting those that are down.
 std::vector<TopicForm> formsOf(const TopicForm& topic, const KafkaReplicas& wanted,
                                const std::vector<KafkaProperties>& settings)
 {
@@ -160,7 +160,7 @@ Result<QStringList> createTopics(const BridgeSettings& settings)
     if (auto opened = client.open(RD_KAFKA_CONSUMER, readerProperties(settings)); !opened)
         return opened.error();
     const std::string topic = settings.option("topic").toStdString();
-    // Brokers that do not answer would use up the time in the optional questions.
+    // Fails early if no broker answers, before the optional queries use up the deadline.
     if (const auto found = findTopic(topic, client); !found && found.error().kind != Error::Kind::NotFound)
         return found.error();
     const KafkaReplicas wanted = wantedReplicas(settings, client);

@@ -22,9 +22,9 @@ KafkaProperties commonProperties(const BridgeSettings& settings, KafkaProperties
     for (const auto& [name, value] : settings.properties.asKeyValueRange())
         all.emplace_back(name.toStdString(), value.toStdString());
     all.insert(all.end(), {{"bootstrap.servers", settings.option("brokers").toStdString()},
-                           // Such topics would lack the settings of KafkaCreate.cpp.
+                           // Automatically created topics would lack the settings of KafkaCreate.cpp.
                            {"allow.auto.create.topics", "false"},
-                           // The bridge takes neither from librdkafka's queues, where they would pile up.
+                           // Logs and statistics would pile up in librdkafka's queues.
                            {"log.queue", "false"},
                            {"statistics.interval.ms", "0"}});
     return all;
@@ -101,7 +101,7 @@ KafkaProperties readerProperties(const BridgeSettings& settings)
 
 Result<void> checkKafkaProperty(const std::string& name, const std::string& value)
 {
-    // The values that change nothing.
+    // Properties that the user may set only to the bridge's own value.
     const std::map<std::string, QStringList> fixed = {
         {"acks", {QStringLiteral("all"), QStringLiteral("-1")}},
         {"request.required.acks", {QStringLiteral("all"), QStringLiteral("-1")}},

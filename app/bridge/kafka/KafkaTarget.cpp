@@ -40,7 +40,7 @@ KafkaTarget::KafkaTarget(const BridgeSettings& settings)
 {
 }
 
-/// Without a producer, which would fence the one of a bridge that runs.
+/// Opens no producer, because that would fence the producer of a running bridge.
 Result<Claim> KafkaTarget::claim()
 {
     deadline_.setRemainingTime(Kafka::callMax);

@@ -33,7 +33,7 @@ QByteArray nameInRecord(QString name, const QRegularExpression& reserved)
     return name.replace(QChar(0), QChar(0x2400)).toUtf8();
 }
 
-/// False also for records that failed only because another record had.
+/// Whether `code` is an error of this record, and not just the result of another record's failure.
 bool isCause(KafkaCode code)
 {
     return code && code != RD_KAFKA_RESP_ERR__IN_PROGRESS && code != RD_KAFKA_RESP_ERR__PURGE_QUEUE &&
@@ -150,7 +150,7 @@ KafkaCode KafkaTransaction::add(KafkaRecord& record)
     };
     if (!key.isEmpty())
         fields.push_back(headerField("key", key));
-    if (prefersKey_) // the record would not tell it otherwise
+    if (prefersKey_) // the record's key may then not be the recipient
         fields.push_back(headerField("recipient", recipient));
     static const QRegularExpression reserved(
         QStringLiteral(R"(^(header\.)*(msg_id|seq|sender|sent_at|key)\z)"));

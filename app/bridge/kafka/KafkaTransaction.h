@@ -50,7 +50,7 @@ private:
     Kafka& producer_;
     const std::string topic_;
     const std::string positions_;
-    const bool prefersKey_;            ///< to the recipient, as the key of a record
+    const bool prefersKey_;            ///< a record's key is the message's key, if it has one
     std::vector<KafkaRecord> records_; ///< librdkafka points into it while the producer is open
     KafkaReceipt checkpoint_;
     bool isCommitted_ = false;

@@ -47,7 +47,7 @@ void NatsAlarm::watch(int socket)
 
 } // namespace dsmsg::bridge
 
-/// All libraries of the program call this one, which passes the call on to the system's.
+/// Replaces connect() for all libraries of the program, and forwards the call to the system's.
 // NOLINTNEXTLINE(readability-inconsistent-declaration-parameter-name): those of glibc are reserved
 extern "C" int connect(int socket, const sockaddr* address, socklen_t size)
 {

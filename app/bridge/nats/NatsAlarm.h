@@ -20,7 +20,7 @@ public:
     NatsAlarm(const NatsAlarm&) = delete;
     NatsAlarm& operator=(const NatsAlarm&) = delete;
 
-    /// For connect().
+    /// Called by this program's connect().
     void watch(int socket);
 
 private:

@@ -72,7 +72,7 @@ Result<void> NatsConsumer::open(quint64 after, const QByteArray& filter)
     if (!subscription)
         return subscription.error();
     subscription_ = std::move(*subscription);
-    natsSubscription_SetPendingLimits(subscription_.get(), -1, -1); // the server waits for us: FlowControl
+    natsSubscription_SetPendingLimits(subscription_.get(), -1, -1); // flow control bounds the backlog
     delivered_ = 0;
     hasLost_ = false;
     return {};

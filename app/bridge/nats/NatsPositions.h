@@ -48,7 +48,7 @@ public:
 
     /// Reads a value that is stored beside the position and survives its deletion. Empty: there is none.
     Result<QJsonObject> readBeside(const char* key) const;
-    /// Does nothing once the permission was found missing: the bridge works without the value.
+    /// Does nothing after NATS has once denied the write: the bridge works without the value.
     Result<void> writeBeside(const char* key, const QJsonObject& value);
 
     /// `clusterIn` finds the cluster's id in a position. Leaves revision() as it is.

@@ -41,7 +41,7 @@ private:
     std::optional<QByteArray> suffix_; ///< behind the recipient; none: the pattern does not name it
 };
 
-/// Whether there is a subject that both select.
+/// Whether some subject matches both filters.
 bool natsFiltersOverlap(const QByteArray& one, const QByteArray& other);
 
 /// Any text as the value of a header, and back.

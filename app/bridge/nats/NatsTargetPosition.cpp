@@ -244,7 +244,7 @@ Result<std::optional<NatsTargetPosition::Trace>> NatsTargetPosition::lastTrace(q
     return {std::nullopt};
 }
 
-/// 0: the message is of another program. Those of earlier versions name no bridge.
+/// Returns 0 for another publisher's message. Messages from earlier bridge versions name no bridge.
 quint64 NatsTargetPosition::seqOf(const NatsStored& message) const
 {
     const QString bridge = message.header(natsBridgeHeader);

@@ -12,7 +12,7 @@ namespace dsmsg::bridge {
 
 namespace {
 
-/// %2 inserts rows if there is one in `moved`; its values begin with $6.
+/// %1 moves the position. %2 inserts the rows only if that succeeded; its parameters begin at $6.
 constexpr auto move = R"(WITH moved AS (%1 RETURNING 1), inserted AS (%2) SELECT '' FROM moved)";
 constexpr auto firstPosition = R"(INSERT INTO %1 (bridge, cluster_id, seq, moved_at)
     SELECT $1, $2, $3, now() WHERE $4 = '' AND $5 = 0 ON CONFLICT DO NOTHING)";
@@ -204,7 +204,7 @@ Result<void> PostgresTarget::setAside(const client::Message& message, const QStr
                    inAscii(QString::fromUtf8(message.json))});
 }
 
-/// No rows where the table has not been made yet, or is another role's.
+/// Returns no rows if the table of refused messages is missing, or the role may not read it.
 Result<Rows> PostgresTarget::readRefused(const QString& sql)
 {
     const auto readable = isReadable(postgres_, archive_.refused);

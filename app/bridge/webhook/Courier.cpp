@@ -32,7 +32,7 @@ Addresses allowedOf(Addresses addresses, const AddressRule& rule)
 
 } // namespace
 
-/// The context of its timers and lookups, which end with it.
+/// A request in flight. As a QObject it is the context of its timers and lookups, which end with it.
 struct Courier::Post : QObject
 {
     Post(Courier& courier, QString named, WebhookRequest made, Then told)
@@ -160,7 +160,7 @@ void Courier::start(Post& post)
         failSoon(post, Reply::Failure::Other, QLatin1String(curl_multi_strerror(code)));
 }
 
-/// A connection to a rare receiver would displace a useful one, which libcurl finds by a walk through all.
+/// Only frequent receivers keep their connection. Others would evict a useful one, by a linear search.
 bool Courier::isFrequent(const QUrl& receiver)
 {
     const QString peer = receiver.authority();

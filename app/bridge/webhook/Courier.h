@@ -51,7 +51,7 @@ private:
     Trust trust_;
     Resolver resolver_;
     SocketWatch sockets_;
-    QTimer alarm_; ///< libcurl's
+    QTimer alarm_; ///< the timeout that libcurl has requested
     QTimer rest_;  ///< closes the idle connections
     QTimer turn_;
     Duration spent_{}; ///< on sockets, in this turn of the event loop
@@ -59,7 +59,7 @@ private:
     std::unique_ptr<CURLM, Destroyer<curl_multi_cleanup>> multi_;
     QStringList recent_;            ///< the authorities in the last URLs, the newest first
     QHash<QByteArray, int> bodies_; ///< with the number of their requests; an event for many is held once
-    qsizetype bytes_ = 0;           ///< of those, and of the heads
+    qsizetype bytes_ = 0;           ///< of bodies_ and of the request headers
     std::map<QString, std::unique_ptr<Post>> posts_;
 };
 

@@ -22,7 +22,7 @@ struct Receiver
     bool isStandard() const { return sign == "standard"; }
 };
 
-/// Of a job of the queue $endpoints.
+/// The receiver that a job of the queue $endpoints names.
 Receiver endpointOf(const client::Message& message);
 
 } // namespace dsmsg::bridge

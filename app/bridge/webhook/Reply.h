@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What came of a request, and what that means for its job, by RFC 9110 and Standard Webhooks.
+// The outcome of a request, and what it means for its job, by RFC 9110 and Standard Webhooks.
 #pragma once
 
 #include "core/client/QueueJob.h"
@@ -23,7 +23,7 @@ struct Reply
     QByteArray retryAfter{}; ///< the header
     QByteArray date{};       ///< the header
     Failure failure = Failure::Other;
-    QString why{}; ///< there is no answer; customers read it, so it has no address and no credential
+    QString why{}; ///< why no answer came; customers read it, so it has no address and no credential
     Milliseconds duration{0};
 };
 

@@ -25,7 +25,7 @@ using Addresses = QList<QHostAddress>;
 class Resolver
 {
 public:
-    /// No address: there is no such host. An error: the name servers do not tell.
+    /// An empty list: there is no such host. An error: the name servers have failed.
     using Found = std::function<void(const Result<Addresses>&)>;
 
     /// `servers`: such as "10.0.0.2,10.0.0.3:5353"; empty: those of the system.
@@ -53,9 +53,9 @@ private:
     const QByteArray servers_;
     QCache<QString, Known> known_;
     std::map<QString, Lookup> lookups_; ///< in flight
-    QTimer tick_;                       ///< runs while there are some
+    QTimer tick_;                       ///< runs while lookups are in flight
     SocketWatch sockets_;
-    std::unique_ptr<ares_channeldata, Destroyer<ares_destroy>> channel_; ///< last: its end calls back
+    std::unique_ptr<ares_channeldata, Destroyer<ares_destroy>> channel_; ///< last: destroying it calls back
 };
 
 } // namespace dsmsg::bridge

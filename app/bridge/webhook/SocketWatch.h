@@ -24,7 +24,7 @@ public:
     {
     }
 
-    /// Nothing must be wanted of a socket when it is closed. `ready` may call this.
+    /// Stop watching a socket before it is closed. The callback `ready` may call this.
     void watch(int socket, Wanted wanted);
 
 private:

@@ -67,7 +67,7 @@ void Transfer::setRoute(Trust& trust)
     // Even when they are empty, these two override the environment.
     set(CURLOPT_PROXY, options_.proxy.toEncoded().constData());
     set(CURLOPT_NOPROXY, "");
-    // A cache of names of its own: libcurl walks through the common one after each request.
+    // A DNS cache for this request alone: libcurl scans the shared one after each request.
     curl_share_setopt(names_.get(), CURLSHOPT_SHARE, CURL_LOCK_DATA_DNS);
     set(CURLOPT_SHARE, names_.get());
     set(CURLOPT_CONNECTTIMEOUT_MS, long(options_.timeout.count())); // libcurl shares it among the addresses

@@ -15,7 +15,7 @@ namespace dsmsg::bridge {
 class Transfer
 {
 public:
-    /// All three outlive this.
+    /// The arguments must outlive the transfer.
     Transfer(const WebhookRequest& request, const WebhookOptions& options, Trust& trust);
     Q_DISABLE_COPY_MOVE(Transfer)
 
@@ -24,7 +24,7 @@ public:
     void locate(const QUrl& peer, const Addresses& addresses);
     /// Asks the proxy for a tunnel to this address, so that the proxy looks up no name.
     void tunnelTo(const QHostAddress& address);
-    /// What has come so far. `code` says why it has ended.
+    /// The answer as far as it was received. `code` says why the transfer has ended.
     Reply reply(CURLcode code) const;
 
 private:

@@ -21,7 +21,7 @@ public:
     {
     }
 
-    /// False: there is no memory.
+    /// Returns false when out of memory.
     bool applyTo(SSL_CTX* context);
 
 private:

@@ -18,7 +18,7 @@ constexpr int startsInTurn = 8;
 /// Timeouts at a stop: first for the answers of the receivers, then for those of the cluster.
 constexpr Milliseconds lastDeliveriesMax{25'000};
 constexpr Milliseconds lastResultsMax{2500};
-/// The jobs of a killed process wait so long.
+/// The jobs of a killed process are handed out again after this time.
 constexpr Milliseconds endpointLease{10'000};
 
 WebhookOptions withinOpenFiles(WebhookOptions options, const BridgeSettings& settings)

@@ -36,7 +36,7 @@ private:
     const WebhookOptions options_;
     std::optional<Receiver> receiver_ = options_.receiver; ///< with its secrets
     std::unique_ptr<client::QueueWorker> worker_;
-    std::deque<client::QueueJob> held_; ///< until their turn, and the end of `pause_`
+    std::deque<client::QueueJob> held_; ///< leased jobs that wait to be started, or for the end of `pause_`
     QTimer pause_;                      ///< of `receiver_`; the cluster pauses an endpoint
     QTimer turn_;
     bool isFinishing_ = false;

@@ -30,7 +30,7 @@ struct WebhookOptions
 
 Result<WebhookOptions> webhookOptionsOf(const BridgeSettings& settings);
 
-/// Those in the `secretFile`; at least one.
+/// Reads the secrets from `secretFile`. Fails if there is none.
 Result<std::vector<std::string>> readSecrets(const WebhookOptions& options);
 
 } // namespace dsmsg::bridge

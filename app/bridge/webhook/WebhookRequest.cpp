@@ -29,7 +29,7 @@ bool mayBeFixed(const QString& lowerName)
     return free.match(lowerName).hasMatch();
 }
 
-/// Nor must a message's headers, which also must not authenticate it.
+/// A message's headers must not control the framing, routing or authentication of the request.
 bool isPassedOn(const QString& lowerName, const QStringList& patterns)
 {
     static const QRegularExpression free(QStringLiteral(
@@ -51,7 +51,7 @@ QStringList patternsOf(const Receiver& receiver)
     return patterns;
 }
 
-/// Before the signature. Later ones replace earlier ones.
+/// All headers but the signature. A later header replaces an earlier one of the same name.
 std::map<QByteArray, QByteArray> headersFor(const client::Message& message, const Receiver& receiver)
 {
     std::map<QByteArray, QByteArray> headers{{"accept-encoding", "identity"},

@@ -20,7 +20,7 @@ struct WebhookRequest
     quint32 attempt = 1;
 };
 
-/// An error: it cannot be signed in the receiver's form, and a retry is useless.
+/// Fails if the job cannot be signed in the receiver's format. A retry would fail too.
 Result<WebhookRequest> webhookRequestOf(const client::QueueJob& job, const Receiver& receiver, UnixTime now);
 
 } // namespace dsmsg::bridge

@@ -28,7 +28,7 @@ class Identity;
 class NodeClient;
 class Requests;
 
-/// Of the whole cluster; NaN: unknown.
+/// The figures of the whole cluster. NaN means unknown.
 struct ClusterFigures
 {
     double acknowledgedPerS = unknown;

@@ -15,7 +15,7 @@ namespace dsmsg::monitor {
 
 class NodeState;
 
-/// As QML reads it: -1 where the node does not know, NaN for clocks.
+/// A peer's figures for QML. An unknown value is -1, or NaN for clocks.
 struct PeerFigures
 {
     QString url;

@@ -33,7 +33,7 @@ public:
     void start(const client::HttpRequest& request, QObject* owner,
                std::function<void(client::HttpReply)> answer);
 
-    /// The same without the token, for a node that may turn out to take TLS only.
+    /// Sends a request without the token, for a node that may turn out to take TLS only.
     void startWithoutToken(const client::HttpRequest& request, QObject* owner,
                            std::function<void(client::HttpReply)> answer);
 

@@ -55,8 +55,8 @@ public:
     Q_INVOKABLE void stop();
     /// Stops it and deletes what its nodes stored.
     Q_INVOKABLE void wipe();
-    /// Restarts the nodes with ownerToken(), unless they have it already. ready() follows. Both do nothing
-    /// while a node starts or stops.
+    /// Restarts the nodes with ownerToken(), unless they have it already. ready() follows. This function and
+    /// dropOwnerToken() do nothing while a node starts or stops.
     Q_INVOKABLE void admitOwner();
     void dropOwnerToken();
     Q_INVOKABLE dsmsg::monitor::EmbeddedNode* byUrl(const QUrl& url) const; ///< null: not one of ours

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A small living example of the three jobs, through the HTTP API and MQTT. It runs only on a cluster that
-// exists to be tried out: the embedded one, or the playground of ./run.sh. GUI thread; ExampleRun does the
-// work in another.
+// A small live demo of queues, webhooks and devices, through the HTTP API and MQTT. It runs only on a test
+// cluster: the embedded one, or the playground of ./run.sh. GUI thread; ExampleRun does the work in another.
 #pragma once
 
 #include <QElapsedTimer>
@@ -27,16 +26,16 @@ class Example : public QObject
     Q_PROPERTY(bool available READ available NOTIFY changed)     ///< it may run on the connected cluster
     Q_PROPERTY(bool playground READ onPlayground NOTIFY changed) ///< that cluster is the playground
     Q_PROPERTY(bool running READ running NOTIFY changed)
-    Q_PROPERTY(QString problem READ problem NOTIFY problemChanged) ///< and what to do; "" none
+    Q_PROPERTY(QString problem READ problem NOTIFY problemChanged) ///< with advice; "" none
 
 public:
     /// All outlive it.
     Example(ClusterMonitor& cluster, EmbeddedCluster& embedded, LabRun& lab, QObject* parent = nullptr);
     ~Example() override;
 
-    /// Where it is not available, the monitor changes to the embedded cluster, which starts with `nodes`.
+    /// Unless available(), the monitor first switches to the embedded cluster, which starts with `nodes`.
     Q_INVOKABLE void start(int nodes = 3);
-    /// What it has stored stays until its retention ends.
+    /// The example's messages stay until retention removes them.
     Q_INVOKABLE void stop();
     void setPlayground(const QList<QUrl>& nodes);
 
@@ -44,7 +43,7 @@ public:
     bool onPlayground() const { return isShown(playground_); }
     /// A start on the playground does not hold for the embedded cluster, nor the reverse.
     bool running() const { return isWanted_ && available() && onPlayground() == isForPlayground_; }
-    /// Its queues, hook and endpoint exist.
+    /// Whether the example's queues, hook and endpoint exist.
     bool ready() const { return isReady_; }
     QString problem() const { return problem_; }
 
@@ -70,7 +69,7 @@ private:
     bool isForPlayground_ = false;
     bool isReady_ = false;
     std::optional<client::Client::Options> runsWith_; ///< none: there is no run
-    int runNumber_ = 0;                               ///< tells the news of a run that has ended
+    int runNumber_ = 0;                               ///< identifies late signals from an earlier run
     QString problem_;
     QThread thread_;
     QObject* runs_ = nullptr;   ///< lives in `thread_`, and owns the runs; null until the first

@@ -15,7 +15,7 @@ public:
     explicit ExampleJobs(client::Client& client);
 
     void order(int beat);
-    /// The workers finish what they hold, and take no more.
+    /// The workers finish their leased jobs, and take no more.
     void end();
 
 private:

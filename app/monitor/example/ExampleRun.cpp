@@ -42,7 +42,7 @@ ExampleRun::ExampleRun(const client::Client::Options& options, QString hookSecre
     QTimer::singleShot(0, this, &ExampleRun::setUp);
 }
 
-/// The rules come first, so that nothing is stored without them.
+/// The retention rules come first, so that they cover every message.
 void ExampleRun::planSetup()
 {
     using namespace exampleNames;
@@ -53,7 +53,7 @@ void ExampleRun::planSetup()
     };
     steps_.push_back(
         {Route("setRetention").request({}, {}, json(R"({"filter":"%1","max_age":%2})", everything, kept))});
-    // A rule with a filter forgets no ids.
+    // A rule with a filter does not expire ids, so these recipients need rules of their own.
     for (const QLatin1String name : {invoices, mail, payments, temperature, power})
         steps_.push_back(
             {Route("setRetention")

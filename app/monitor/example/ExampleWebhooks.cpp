@@ -17,7 +17,7 @@ namespace dsmsg::monitor {
 namespace {
 
 constexpr int postTimeoutMs = 3000;
-/// Retention spares undelivered events, so none is added to an endpoint that has so many.
+/// Retention keeps undelivered events, so no event is sent while the endpoint has this many.
 constexpr int undeliveredMax = 200;
 
 client::QueueQuery exampleDeliverer()
@@ -83,7 +83,7 @@ void ExampleWebhooks::pay(int beat)
                     client::Client::To::Leader, answered);
 }
 
-/// The nodes take turns. An event for one that is down is dropped.
+/// Posts to the nodes round-robin. An event for a node that is down is dropped.
 void ExampleWebhooks::postEvent(int beat)
 {
     const QUrl node = client_.endpoints().at(beat % client_.endpoints().size());

@@ -24,11 +24,11 @@ public:
     ExampleWebhooks(client::Client& client, QString secret, QUrl receiver);
 
     void pay(int beat);
-    /// The deliverer finishes what it holds, and takes no more.
+    /// The deliverer finishes its leased jobs, and takes no more.
     void end();
 
 Q_SIGNALS:
-    /// The deliverer begins or ceases to rest, because of the events of other endpoints.
+    /// The deliverer pauses or resumes. It pauses while events of other endpoints wait.
     void restsChanged(bool rests);
 
 private:

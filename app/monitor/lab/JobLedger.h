@@ -20,7 +20,7 @@ struct JobCounts
     quint64 disordered = 0; ///< handed out before an earlier one of their key was done
     quint64 anew = 0;       ///< handed out more than once, as those of a stopped worker must be
     int workers = 0;
-    int stopped = 0; ///< of them
+    int stopped = 0; ///< workers that the scenario has stopped
 
     quint64 wrong() const { return left + missed + again + disordered; }
 };

@@ -40,7 +40,7 @@ public:
     };
     Q_ENUM(Format)
 
-    /// Which messages, and from where.
+    /// Which messages to export, and where to read them.
     struct Source
     {
         QUrl node;

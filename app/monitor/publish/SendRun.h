@@ -33,7 +33,7 @@ public:
                load::Generator::Sink sink);
     /// No more messages; what is in flight gets a moment, then counts as unknown.
     void stop();
-    /// Does other work in that thread, in turn with the runs.
+    /// Runs other work in the generator's thread.
     void call(std::function<void()> work) { QMetaObject::invokeMethod(timer_, std::move(work)); }
 
 Q_SIGNALS:

@@ -35,7 +35,7 @@ public:
 
     /// `nodes`: at least one, the first is asked first.
     void open(const QList<QUrl>& nodes, const client::Access& access);
-    /// After open(). done() follows, always.
+    /// Call open() first. Each send ends with done().
     void send(quint64 ticket, const client::Draft& draft, Id id);
     /// Breaks off everything under way; each is done() as cancelled.
     void cancelAll();

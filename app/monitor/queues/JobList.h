@@ -46,7 +46,6 @@ public:
     bool oldNodes() const { return oldNodes_; }
 
 protected:
-    /// How the jobs are read.
     struct Plan
     {
         QString state;

@@ -20,7 +20,7 @@ class NameList : public dsmsg::monitor::PolledRows
     Q_PROPERTY(QString order MEMBER order_ NOTIFY questionChanged)
     /// Of queues: "" all, "dead" those with dead jobs, "idle" those without workers.
     Q_PROPERTY(QString only MEMBER only_ NOTIFY questionChanged)
-    /// A queue with ready jobs lacks workers when none has asked for so long.
+    /// A queue with ready jobs counts as idle when no worker has polled it for this long.
     Q_PROPERTY(int idleSeconds MEMBER idleSeconds_ NOTIFY questionChanged)
     Q_PROPERTY(int first READ first WRITE setFirst NOTIFY firstChanged) ///< the topmost row that is seen
     /// {ready, leased, delayed, blocked, dead} of all queues that the search finds; empty: not known.

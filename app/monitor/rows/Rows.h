@@ -126,7 +126,7 @@ public:
         }
     }
     void clear() { remove(0, count()); }
-    /// `to` is its place afterwards.
+    /// `to` is the row's index after the move.
     void move(int from, int to)
     {
         if (from == to)
@@ -137,7 +137,7 @@ public:
         rows_.insert(rows_.begin() + to, std::move(row));
         endMove();
     }
-    /// For rows that have nothing in common with those before.
+    /// Replaces all rows. Use it when the new rows are unrelated to the old ones.
     template <class Other>
     void reset(const Other& rows)
     {

@@ -65,7 +65,7 @@ bool isTitle(const QQuickItem* item, double textScale)
     return font.weight() >= QFont::DemiBold || font.pixelSize() >= headingPixels * textScale;
 }
 
-/// Where its letters are, or would be if nothing hid them.
+/// The bounding box of the item's letters, ignoring any clipping.
 QRectF lettersOf(const QQuickItem* text)
 {
     const QRectF painted(text->property("leftPadding").toReal(), 0, text->property("contentWidth").toReal(),
@@ -108,7 +108,7 @@ QRectF rectInParent(const QQuickItem* item)
     return {item->position(), item->size()};
 }
 
-/// Its type, and the first text in it.
+/// Names an item by its type and the first text in it.
 QString describedItem(QQuickItem* item)
 {
     for (const QQuickItem* part : visibleItems(item))

@@ -36,7 +36,7 @@ QStringList clippedTexts(QQuickItem* root);
 QList<QQuickItem*> visibleItems(QQuickItem* root);
 /// Where an item can be seen in its window; empty: nowhere.
 QRectF visibleRect(const QQuickItem* item);
-/// What the window and the item's parents leave of `rect`, a part of the window.
+/// Clips `rect`, in window coordinates, to the window and the item's parents.
 QRectF clippedRect(const QQuickItem* item, QRectF rect);
 
 } // namespace dsmsg::monitor

@@ -46,9 +46,9 @@ const QList<Look>& allLooks();
 
 /// All pages as they look on a cluster that works.
 const QList<Scene>& pageScenes();
-/// Those of ShopQueues.
+/// The scenes that show the data of ShopQueues.
 const QList<QueueScene>& queueScenes();
-/// Those of ShopWebhooks.
+/// The scenes that show the data of ShopWebhooks.
 const QList<QueueScene>& webhookScenes();
 /// Those of a cluster that has no message yet.
 const QList<Scene>& emptyScenes();

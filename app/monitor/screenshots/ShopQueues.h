@@ -18,7 +18,7 @@ public:
     /// Returns when everything is stored.
     explicit ShopQueues(ClusterMonitor& cluster);
 
-    /// Of the first request that failed; "": none did.
+    /// The error of the first request that failed; "": none did.
     const QString& error() const { return error_; }
     /// A job of `webhooks` that died of a stack trace.
     int deadSeq() const { return deadSeq_; }

@@ -16,7 +16,7 @@ public:
     /// Returns when everything is stored.
     explicit ShopWebhooks(ClusterMonitor& cluster);
 
-    /// Of the first request that failed; "": none did.
+    /// The error of the first request that failed; "": none did.
     const QString& error() const { return error_; }
 
 private:

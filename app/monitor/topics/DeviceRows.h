@@ -32,7 +32,7 @@ public:
 
     explicit DeviceRows(QObject* parent = nullptr);
 
-    /// Also of a device that the search hides; empty: there is none.
+    /// Also finds a device that the search hides. Empty for an unknown id.
     Q_INVOKABLE QVariantMap entryOf(const QString& id) const;
 
     QVariantMap counts() const { return counts_; }

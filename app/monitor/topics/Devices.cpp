@@ -80,7 +80,7 @@ void Devices::addClient(const QString& node, const QJsonObject& client)
     if (client[u"tls"].toBool())
         device.protocol += QStringLiteral(", TLS");
     device.subscriptions = client[u"filters"].toInt();
-    // Only a lasting session has its filters in the cluster.
+    // Only a persistent session has its filters in the cluster.
     if (device.filters.isEmpty())
         device.filters = client[u"subscriptions"].toVariant().toStringList();
 }

@@ -50,7 +50,7 @@ protected:
 
     /// Ends all chains, and begins new ones if the rows are active.
     void resume();
-    /// The same, without the rows.
+    /// Like resume(), but also drops the rows.
     void restart();
     /// Runs `step` after `rest`. Once the rows are known, it also waits while refreshing is off.
     void later(Milliseconds rest, const Step& step);

@@ -54,7 +54,7 @@ void RetainedBranch::list(const QString& from)
 void RetainedBranch::takeListed()
 {
     if (!listing_.ok()) {
-        // Without an error, the monitor was connected to another cluster.
+        // A call that ends without an error text was cleared, because the monitor changed clusters.
         topics_.clear();
         if (!listing_.error().isEmpty())
             Q_EMIT counted(branch_, 0, listing_.error());

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The stored values of one topic, the newest first, with the lines of the chosen one and the course of one
-// number.
+// The stored values of one topic, the newest first, with the lines of the chosen value and a time series of
+// one number.
 #pragma once
 
 #include "app/monitor/topics/FollowedRows.h"

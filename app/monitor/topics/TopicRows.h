@@ -42,7 +42,7 @@ public:
 
     Q_INVOKABLE void setFolded(int row, bool folded);
     Q_INVOKABLE void setAllFolded(bool folded);
-    /// Reads as much of the past again as at first.
+    /// Reads older messages, as many again as the first reading did.
     Q_INVOKABLE void readFurther();
 
     QString search() const { return search_; }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A guided tour on the user's own cluster. It shows the three jobs in the living example, and then the
+// A guided tour on the user's own cluster. It shows queues, webhooks and devices in the example, and then the
 // cluster: send, watch the commit, kill the leader, restart it, read the result, copy the equivalent command
 // line. Each of these detects its own completion, and the tour can be left at any time.
 #pragma once
@@ -28,7 +28,7 @@ class Tour : public QObject
     Q_PROPERTY(QString text READ text NOTIFY changed)   ///< what to do, and what one sees then
     Q_PROPERTY(QString page READ page NOTIFY changed)   ///< where it is done; "" anywhere
     Q_PROPERTY(QVariantMap pageArguments READ pageArguments NOTIFY changed)
-    Q_PROPERTY(bool showsJob READ showsJob NOTIFY changed) ///< there is nothing to do but to look
+    Q_PROPERTY(bool showsJob READ showsJob NOTIFY changed) ///< the step needs no action of the user
     Q_PROPERTY(QString iconName READ iconName NOTIFY changed)
     Q_PROPERTY(QString praise READ praise NOTIFY changed) ///< what the last step has shown; "" none yet
     /// The open page, which the window tells.
@@ -54,7 +54,7 @@ public:
     /// All outlive it.
     Tour(ClusterMonitor& cluster, Example& example, FaultLab& lab, QObject* parent = nullptr);
 
-    /// From the beginning; starts the example, and for that the embedded cluster if need be.
+    /// Begins at the first step. Starts the example, and the embedded cluster if the example needs it.
     Q_INVOKABLE void start();
     Q_INVOKABLE void skip();
     Q_INVOKABLE void leave();
@@ -80,7 +80,7 @@ public:
 Q_SIGNALS:
     void changed();
     void openPageChanged();
-    void entered(); ///< a step
+    void entered(); ///< a new step has begun
 
 private:
     void look();

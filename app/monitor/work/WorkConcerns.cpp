@@ -32,7 +32,7 @@ public:
     {
         disks();
         QList<Finding> findings = view_.judgement.findings;
-        if (!view_.disks.isEmpty()) // the status has told of them, with the time that is left
+        if (!view_.disks.isEmpty()) // already listed from /status, with the time that is left
             findings.removeIf([](const Finding& one) { return one.kind == u"filling_disk"; });
         all_ += wordsOf(findings);
         expiries();

@@ -23,7 +23,7 @@ struct Concern
     bool operator==(const Concern&) const = default;
 };
 
-/// The worst first.
+/// Returns the concerns, the most severe first.
 QList<Concern> concernsOf(const View& view);
 /// `one`, or `many` with the number as %1.
 QString counted(double number, const QString& one, const QString& many);

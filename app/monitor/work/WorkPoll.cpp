@@ -70,7 +70,7 @@ void Poll::ask(const QUrl& leader, const QList<QUrl>& nodes)
         queuePace_ = {};
         for (auto& [url, node] : nodes_)
             node.pace = {};
-        // What it knew of the work may still hold. Of the nodes, the others know better.
+        // Its findings about the work may still hold. Those about the cluster are outdated.
         ofLeader_.findings.removeIf([](const Finding& one) { return one.isAboutCluster(); });
     }
     std::erase_if(nodes_, [&](const auto& node) { return !nodes.contains(node.first); });

@@ -27,7 +27,7 @@ public:
 
     /// Sends the requests whose pause is over. With another leader they begin anew. `leader` may be empty.
     void ask(const QUrl& leader, const QList<QUrl>& nodes);
-    /// Ends the pauses.
+    /// Makes all requests due at once.
     void hurry();
 
     // What the leader has last said stays when it fails to answer.

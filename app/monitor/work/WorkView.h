@@ -66,7 +66,7 @@ struct Finding
     QString reason{};
     double omitted = 0;
 
-    /// Its nodes or limits, and not its work.
+    /// Whether the finding concerns the cluster's nodes or limits, and not its work.
     bool isAboutCluster() const { return subject == u"node" || subject == u"cluster" || subject == u"limit"; }
 };
 
@@ -108,7 +108,7 @@ QueuePage readQueuePage(const client::HttpReply& reply);
 Judgement readJudgement(const client::HttpReply& reply);
 /// Adds what another node has found. A finding that both have stands once, with the greater count.
 void merge(Judgement& all, const Judgement& other);
-/// Parts of GET /status.
+/// These two read parts of the answer to GET /status.
 QList<Expiry> readExpiries(const QVariantMap& status);
 QList<FillingDisk> readFillingDisk(const QVariantMap& status);
 

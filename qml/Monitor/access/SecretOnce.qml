@@ -13,11 +13,11 @@ Panel {
     required property Session session
     required property Shell shell
 
-    /// "": there is none to show.
+    /// The secret to show; "": none.
     property string secret
-    /// Nobody can show it again.
+    /// Whether the secret can never be shown again.
     property bool once: true
-    /// Stands beside the buttons.
+    /// A text beside the buttons.
     property string note
     property alias buttons: further.data
     // The words for this kind of secret

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Messages that share an id, to choose from: each with its space, its way, and its state as a job.
+// Messages that share an id, to choose from: each with its id space, its sender and recipient, and its state as a job.
 pragma ComponentBehavior: Bound
 
 import QtQuick

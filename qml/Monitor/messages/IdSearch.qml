@@ -8,11 +8,11 @@ QtObject {
     id: root
 
     required property ClusterMonitor cluster
-    /// "" asks for nothing.
+    /// The id to look for; "": no request is made.
     required property string wanted
 
     property var answer: ({})
-    /// As GET /find shows them.
+    /// The messages in the answer of GET /find.
     readonly property var messages: Array.from(root.answer.messages ?? [])
     readonly property bool more: root.answer.more ?? false
     /// The node cannot be asked: it runs release 1.0, the token may read nothing, or it does not answer.

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What has become of a message in each queue that has it as a job, with the way to the story of that job.
+// The state of a message in each queue that has it as a job, with a link to that job's history.
 pragma ComponentBehavior: Bound
 
 import QtQuick

@@ -29,7 +29,7 @@ QtObject {
         onTriggered: root.due()
     }
 
-    /// The owner answers with look() or lookAt().
+    /// A refresh is due. The handler must call look() or lookAt().
     signal due
 
     function take(answer: var): void {

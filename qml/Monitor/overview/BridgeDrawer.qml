@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// One bridge: why it does not move, and how far it has come.
+// One bridge: its progress, and why it is stuck.
 import QtQuick
 import QtQuick.Layouts
 import Dsmsg.Model

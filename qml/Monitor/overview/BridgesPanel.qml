@@ -16,7 +16,7 @@ Panel {
     required property Shell shell
     property bool active: true
 
-    /// How fast it is, or why it does not move.
+    /// The bridge's rate, or why it is stuck.
     function stateOf(bridge: var): string {
         if (!bridge.works)
             return bridge.trouble ?? qsTr("silent: is dsmsg-bridge running?");

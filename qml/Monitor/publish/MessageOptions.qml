@@ -194,7 +194,7 @@ ColumnLayout {
         id: option
 
         required property MessageForm form
-        /// The property of the form.
+        /// The name of the form's property that this field edits.
         required property string field
 
         Layout.fillWidth: true

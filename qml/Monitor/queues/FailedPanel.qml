@@ -14,7 +14,7 @@ ColumnLayout {
     id: root
 
     required property OpenQueue queue
-    /// False: the dead jobs.
+    /// Shows the jobs that await a retry, instead of the dead jobs.
     property bool retries: false
     property bool active: root.visible
 

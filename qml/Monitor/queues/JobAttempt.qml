@@ -56,7 +56,7 @@ ColumnLayout {
     }
     Label {
         Layout.fillWidth: true
-        horizontalAlignment: Text.AlignLeft // in every script
+        horizontalAlignment: Text.AlignLeft // also for right-to-left text
         kind: "mono"
         text: root.failure
         visible: text !== "" && !root.unfolded

@@ -233,7 +233,7 @@ DrawerColumn {
     component Report: TextBox {
         id: box
 
-        /// Undefined: nothing.
+        /// Undefined if the worker has reported nothing.
         required property var value
 
         Layout.fillHeight: false

@@ -16,7 +16,7 @@ TableRow {
     required property bool reports
     property bool heading: false
 
-    /// In heights of a control. The payload and the report share what the others leave; a narrow table leaves out columns.
+    /// Column widths, in units of Theme.control. The payload and the report share the remaining width; a narrow table omits columns.
     readonly property var widths: {
         const room = (root.width - 2 * Theme.s4) / Theme.control;
         const id = room > 22 ? 4 : 0;

@@ -6,18 +6,18 @@ import QtQml
 QtObject {
     id: root
 
-    /// Those that a queue counts.
+    /// The states in which a queue counts its jobs.
     readonly property var states: ["ready", "leased", "delayed", "blocked", "dead"]
     readonly property var ended: ["done", "cancelled"]
-    /// A queue with ready jobs lacks workers when none has asked for so long.
+    /// A queue with ready jobs lacks workers when none has polled it for this long.
     readonly property int idleSeconds: 60
 
-    /// The state of a job of any answer, or "retrying" among the delayed, or "purged" among the done. "": there is no job.
+    /// The job's state as in the API, but "retrying" if it awaits a retry, and "purged" if it is done without an attempt. "": no job.
     function stateOf(job: var): string {
         return job?.retrying ? "retrying" : job?.state === "done" && job.attempts === 0 ? "purged" : job?.state ?? "";
     }
 
-    /// Of a message of GET /find, its jobs: the one that needs attention most comes first.
+    /// The jobs of a message from GET /find. The one that most needs attention comes first.
     function jobsOf(message: var): var {
         const order = ["dead", "retrying", "blocked", "delayed", "ready", "leased", "cancelled", "purged", "done"];
         return Array.from(message?.jobs ?? []).sort((one, other) => order.indexOf(root.stateOf(one)) - order.indexOf(root.stateOf(other)));
@@ -57,12 +57,10 @@ QtObject {
         }[state] ?? "";
     }
 
-    /// All jobs that are not settled, of an answer about a queue.
     function unsettled(facts: var): real {
         return facts.ready + facts.leased + facts.delayed + facts.blocked + facts.dead;
     }
 
-    /// Whether jobs are ready and no worker has asked for so long.
     function lacksWorkers(facts: var, idleSeconds: int): bool {
         return facts.ready > 0 && !facts.paused && facts.idle >= idleSeconds;
     }

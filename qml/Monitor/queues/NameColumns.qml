@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The columns of the tables of queues and inboxes, each {field, title, tip, order, width}. `order` is the sort that
-// a click on the title asks for, and `width` counts in heights of a control.
+// a click on the title asks for, and `width` is in units of Theme.control.
 import QtQml
 import Dsmsg.Monitor
 

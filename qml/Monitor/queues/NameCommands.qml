@@ -60,7 +60,7 @@ QtObject {
         root.offered(root.found(root.queues).concat(root.found(root.inboxes), messages));
     }
 
-    /// The job of one queue opens with its story, and any other message as a message.
+    /// A message that is a job of exactly one queue opens in the job drawer, any other in the message drawer.
     function showing(message: var): var {
         const jobs = root.words.jobsOf(message);
         return {
@@ -75,7 +75,7 @@ QtObject {
         };
     }
 
-    /// As Commands.all(): the exact name, the worst of the others, and a way to the rest.
+    /// Commands in the form of Commands.all(): the exact match, the worst of the other matches, and a link to the rest.
     function found(names: NameList): var {
         if (!names.known)
             return [];

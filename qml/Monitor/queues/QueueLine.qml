@@ -11,7 +11,7 @@ import Dsmsg.Ui
 TableRow {
     id: root
 
-    /// Of a NameList or a NameTree.
+    /// The `entry` of a row of a NameList or a NameTree.
     required property var entry
     /// See NameColumns.
     required property var columns
@@ -65,7 +65,7 @@ TableRow {
         anchors.verticalCenter: parent.verticalCenter
         elide: Text.ElideMiddle
         font: root.summing ? Theme.smallStrong : Theme.body
-        horizontalAlignment: Text.AlignLeft // in every script
+        horizontalAlignment: Text.AlignLeft // also for right-to-left text
         text: root.label
         width: Math.min(implicitWidth, cells.x - x - (tag.visible ? tag.width + Theme.s2 : 0))
         x: sign.visible ? sign.x + sign.width + Theme.s2 : Theme.s4
@@ -75,7 +75,7 @@ TableRow {
             text: root.label
         }
     }
-    // Not a Tag, and no Labels: thirty rows are made in one event.
+    // Tag and Label would be too slow here: thirty rows are created in one event.
     Rectangle {
         id: tag
 

@@ -48,7 +48,7 @@ TableRow {
         anchors.right: when.left
         anchors.rightMargin: Theme.s3
         height: parent.height
-        horizontalAlignment: Text.AlignLeft // in every script
+        horizontalAlignment: Text.AlignLeft // also for right-to-left text
         text: root.label || qsTr("no reason was given")
     }
     Label {

@@ -31,7 +31,7 @@ TableRow {
             id: name
 
             Layout.fillWidth: true
-            horizontalAlignment: Text.AlignLeft // in every script
+            horizontalAlignment: Text.AlignLeft // also for right-to-left text
             text: QueueText.line(root.entry.name)
         }
         Label {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Where one tab of a queue stands. It is made when it is first shown, and then kept with its selection and with what
-// was typed.
+// Loads one tab of a queue when it is first shown, and then keeps it, with its selection and its input.
 import QtQuick
 import Dsmsg.Monitor
 

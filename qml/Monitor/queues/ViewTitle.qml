@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The way back to the list, and the name of the open queue or inbox. Its children follow in the same row.
+// A button back to the list, and the name of the open queue or inbox. Its children follow in the same row.
 import QtQuick
 import QtQuick.Layouts
 import Dsmsg.Model

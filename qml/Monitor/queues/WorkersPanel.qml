@@ -67,7 +67,7 @@ Panel {
                 Label {
                     Layout.fillWidth: true
                     elide: Text.ElideMiddle
-                    horizontalAlignment: Text.AlignLeft // in every script
+                    horizontalAlignment: Text.AlignLeft // also for right-to-left text
                     text: row.entry.worker !== "" ? QueueText.line(row.entry.worker) : qsTr("without a name")
                 }
                 Label {

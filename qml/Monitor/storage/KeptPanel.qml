@@ -7,7 +7,7 @@ import Dsmsg.Ui
 Panel {
     id: root
 
-    /// Of GET /cluster/retention.
+    /// The answer of GET /cluster/retention.
     required property var answer
 
     iconName: "database"

@@ -40,7 +40,7 @@ Panel {
         age.show(rule?.max_age ?? 0);
         count.show(rule?.max_messages ?? 0);
         size.show(rule?.max_bytes ?? 0);
-        // The form has no 0, and must not turn it into "for ever".
+        // In the form 0 means "for ever", so a rule's 0 is shown as 1.
         ids.show(typeof rule?.forget_ids_after === "number" ? Math.max(1, Math.ceil(rule.forget_ids_after)) : 0);
         preview.clear();
     }

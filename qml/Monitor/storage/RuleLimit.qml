@@ -30,7 +30,7 @@ RowLayout {
         amount.focusInput();
     }
 
-    /// In the largest unit that gives a whole number.
+    /// Shows the value in the largest unit that gives a whole number.
     function show(value: double): void {
         const whole = root.factors.filter(factor => value % factor === 0).length;
         unit.currentIndex = value > 0 ? Math.max(0, whole - 1) : root.usualUnit;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// One device whole: its connection, its subscriptions, and what each node has last had against it.
+// The details of one device: its connection, its subscriptions, and its latest incidents at each node.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -11,7 +11,7 @@ import Dsmsg.Ui
 Panel {
     id: root
 
-    /// Of DeviceRows.
+    /// The `entry` of a row of DeviceRows.
     required property var entry
     required property TopicWords words
 

@@ -10,7 +10,7 @@ import Dsmsg.Ui
 TableRow {
     id: root
 
-    /// Of DeviceRows; undefined: the heading.
+    /// The `entry` of a row of DeviceRows; undefined for the heading.
     required property var entry
     required property TopicWords words
 
@@ -23,7 +23,7 @@ TableRow {
         const closed = device.closedAt > 0 ? root.words.moment(device.closedAt) + "  " + device.closedReason : "";
         return [root.words.deviceName(device), root.words.deviceState(device), device.node || Format.dash(), hasSession ? Format.count(device.subscriptions) : Format.dash(), root.words.backlog(device), closed];
     }
-    /// In heights of a control. The id and the reason share what the others leave.
+    /// Widths are in units of Theme.control. The id and the reason share this remainder.
     readonly property double rest: (root.width - 2 * Theme.s4) / Theme.control - 11.4
     readonly property var widths: [0.38 * root.rest, 3.4, 2, 3.2, 2.8, 0.62 * root.rest]
 

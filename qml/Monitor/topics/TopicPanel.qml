@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The open topic: one value whole, the course of a number, and the history.
+// The open topic: one value in full, a chart of one number, and the history.
 pragma ComponentBehavior: Bound
 
 import QtQuick

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The course of a topic's value, or of one number in it.
+// A chart of a topic's value over time, or of one number in it.
 import QtQuick
 import QtQuick.Layouts
 import Dsmsg.Model

@@ -14,7 +14,7 @@ Panel {
 
     required property ClusterMonitor cluster
     required property bool opened
-    /// The open one.
+    /// The topic that is open.
     required property string topic
 
     readonly property bool reads: root.visible && root.cluster.identity.readRefusal === ""

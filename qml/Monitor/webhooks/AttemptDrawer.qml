@@ -27,7 +27,7 @@ DrawerColumn {
     /// For screenshots: the first answers have arrived.
     readonly property bool settled: attempts.error !== "" || (attempts.known && (message.loaded || message.error !== ""))
 
-    /// 0: the newest.
+    /// Shows the attempt that began at this time; 0: the newest.
     function show(began: double): void {
         root.shell.select("attempt", {
             endpoint: root.subject.endpoint,

@@ -18,7 +18,7 @@ ColumnLayout {
     readonly property bool onlyFailed: which.currentIndex === 1
     /// "#SEQ", or an id, also as the receiver got it.
     property string event
-    /// The `after` of each page up to the one that is shown, but for the first.
+    /// The cursor (`after`) of each page from the second to the current one.
     property var places: []
     readonly property bool bySeq: /^#[\d\s]*\d$/.test(root.event)
 

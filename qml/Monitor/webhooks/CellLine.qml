@@ -11,7 +11,7 @@ TableRow {
     id: root
 
     required property int index
-    /// Each {title, kind, width}, or {title, kind, share} for a part of what the others leave. Widths are in heights of a control.
+    /// Each {title, kind, width}, or {title, kind, share} for a share of the remaining width. Widths are in units of Theme.control.
     /// The kind is "text", "mono", "figure", or for one of them "tag".
     required property var columns
     /// For each column a text, or {text, state} with a state of StateLook.

@@ -18,7 +18,7 @@ Panel {
     required property string error
     property string emptyTitle
     property string emptyText
-    /// Stands below the rows. With it come the buttons that turn the pages.
+    /// A text below the rows, beside the paging buttons.
     property string footer
     property bool hasPrevious: false
     property bool hasNext: false

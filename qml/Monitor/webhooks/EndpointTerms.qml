@@ -8,7 +8,7 @@ import Dsmsg.Ui
 RowLayout {
     id: root
 
-    /// Null: a new one.
+    /// The endpoint that is edited; null for a new one.
     required property var endpoint
 
     readonly property var defaults: ({

@@ -12,7 +12,7 @@ RequestForm {
 
     readonly property bool ofHook: root.subject.from !== undefined
     readonly property bool overlaps: root.ofHook || HookSources.traits(root.subject.sign).signsWithSeveral === true
-    /// The cluster makes that of an endpoint. This one stays the same if the request is repeated, so that a lost answer loses no secret.
+    /// A hook's new secret; the cluster generates an endpoint's. A repeated request sends the same one, so a lost answer loses no secret.
     readonly property string madeSecret: root.ofHook ? root.desk.secretFor(root.subject.from) : ""
     readonly property string given: secret.text.trim()
 

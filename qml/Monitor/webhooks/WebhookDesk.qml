@@ -20,7 +20,7 @@ QtObject {
 
     /// `kind` is "hook" or "endpoint".
     signal opened(string kind, string name)
-    /// The open hook or endpoint gives way to the list.
+    /// Closes the open hook or endpoint, and shows the list.
     signal closed
     /// `file` is a RequestForm; `subject` the hook or endpoint as the API shows it, or null for a new one.
     signal formWanted(string file, var subject)

@@ -9,7 +9,7 @@ QtObject {
     id: root
 
     readonly property string queuePrefix: "$endpoint/"
-    /// A deliverer asks without a pause. After so many seconds without a request, none runs.
+    /// A deliverer polls continuously. After this many seconds without a request, the page assumes that none runs.
     readonly property int delivererSeconds: 10
     readonly property string noDeliverer: qsTr("No deliverer runs, so no event goes out. Start a dsmsg-bridge with to = \"endpoints\".")
 

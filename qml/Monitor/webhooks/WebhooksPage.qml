@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Hooks, which take webhooks in, and endpoints, which get them. The lists give way to the one that was opened, and that to a form.
+// Hooks, which receive webhooks, and endpoints, to which they are sent. The page shows a list, one hook or endpoint, or a form.
 // Only visible data is requested.
 pragma ComponentBehavior: Bound
 

@@ -73,7 +73,7 @@ FocusScope {
         anchors.fill: parent
         color: Theme.surface
 
-        // In a narrow window the page lies behind it.
+        // In a narrow window the drawer covers the page, which must not get its clicks.
         Shield {}
     }
 

@@ -141,7 +141,7 @@ class TestWindow : public QObject
         return true;
     }
 
-    /// Of the one that is fading in or out; 1: none is.
+    /// The opacity of the popup that is fading in or out; 1: none is.
     double popupOpacity() const
     {
         double least = 1;

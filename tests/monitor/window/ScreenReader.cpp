@@ -35,7 +35,7 @@ ScreenReader::ScreenReader(const QProcessEnvironment& environment)
         session_ = QString::fromUtf8(bus_.readLine()).trimmed();
 }
 
-/// What was started on the bus ends with it.
+/// The services that the bus has started end with the bus.
 ScreenReader::~ScreenReader()
 {
     readers_.reset();
@@ -86,7 +86,7 @@ QList<ScreenReader::Thing> ScreenReader::childrenOf(const Thing& thing)
     return children;
 }
 
-/// What is hidden is there all the same; a screen reader passes over it.
+/// Hidden items are in the accessibility tree too, but a screen reader skips them.
 bool ScreenReader::isShowing(const Thing& thing)
 {
     constexpr quint32 showing = 1u << 25; // ATSPI_STATE_SHOWING

@@ -30,7 +30,7 @@ public:
 
     /// "" when there is no bus.
     QString sessionBus() const { return session_; }
-    /// All that the program named so offers, in reading order; empty: nothing yet.
+    /// The accessible items of the program with this name, in reading order; empty: none yet.
     QList<Thing> read(const QString& program);
     /// Presses a button, opens a page.
     bool press(const Thing& thing);

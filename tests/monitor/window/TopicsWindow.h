@@ -26,7 +26,7 @@ public:
 
     void publish(const QByteArray& topic, const QByteArray& payload);
     void retain(const QByteArray& topic, const QByteArray& payload);
-    /// At QoS 2. Waits for the answer.
+    /// Subscribes at QoS 2, and waits for the answer.
     bool subscribe(const QByteArray& filter);
     /// Waits for the next message, and returns "TOPIC QOS PAYLOAD".
     QByteArray received();

@@ -20,7 +20,7 @@ public:
         QHash<QByteArray, QByteArray> headers; ///< names in lower case
         QByteArray body;
 
-        /// As Standard Webhooks specify it.
+        /// Verifies the signature as Standard Webhooks specify it.
         bool isSignedWith(const QString& secret) const;
     };
 
@@ -60,7 +60,7 @@ public:
     bool choose(const QString& text);
     /// Waits for a row or a figure whose accessible name contains all of these.
     bool reads(const QStringList& parts);
-    /// Waits until there is none.
+    /// Waits until no accessible name contains all of these.
     bool lacks(const QStringList& parts);
     /// Waits for the secret that the page shows, and closes its panel with `button`.
     QString takeSecret(const QString& button);

@@ -35,7 +35,7 @@ private Q_SLOTS:
     void theTourCoversNothingAndShowsTheCommit();
 
 private:
-    /// In the window.
+    /// The control's position in the window.
     QPointF placeOf(const QString& control) { return screen().control(control)->mapToScene({0, 0}); }
     ClusterMonitor& cluster() { return *window_->session().cluster(); }
     Screen screen() { return Screen(window_->window()); }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The whole story of a job in the window: its attempts and result, the jobs that await a retry, its state
+// The history of a job in the window: its attempts and result, the jobs that await a retry, its state
 // wherever its message is shown, and the search for its id.
 #include "tests/monitor/window/QueuesWindow.h"
 

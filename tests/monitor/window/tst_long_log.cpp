@@ -137,7 +137,7 @@ void TestLongLog::everyNodeSaysWhatItsProcessTakes()
         screen().press(Qt::Key_A, Qt::ControlModifier);
         screen().type(QString::fromLatin1(field));
         screen().press(Qt::Key_Return);
-        // What was typed, and the row.
+        // The text appears twice: in the search field, and in the matching row.
         QVERIFY2(await([&] { return screen().texts().count(QString::fromLatin1(field)) == 2; }), onScreen());
     }
 }

@@ -41,14 +41,14 @@ private:
 
     ClusterMonitor& cluster() { return *window_->session().cluster(); }
     QStringList faults();
-    /// For a look at it, where DSMSG_PICTURES names a folder.
+    /// Saves a screenshot if DSMSG_PICTURES names a folder.
     void keep(const QString& name)
     {
         const QString folder = qEnvironmentVariable("DSMSG_PICTURES");
         if (!folder.isEmpty())
             window_->picture().save(folder + QLatin1Char('/') + name + QStringLiteral(".png"));
     }
-    /// Of this type; null: none is visible.
+    /// A visible item of this type; null: there is none.
     QQuickItem* itemOf(const char* type)
     {
         const QList<QQuickItem*> items = monitor::visibleItems(window_->window().contentItem());
@@ -132,7 +132,7 @@ void TestLongTexts::figuresThatGrowKeepTheirRoom_data()
     QTest::newRow("timeline") << "timeline";
 }
 
-/// From 0 to some hundred messages a second.
+/// The rate rises from 0 to some hundred messages a second.
 void TestLongTexts::figuresThatGrowKeepTheirRoom()
 {
     QFETCH(QString, page);
@@ -192,7 +192,7 @@ void TestLongTexts::everyTabOfPublish()
     }
 }
 
-/// In the smallest window, too.
+/// The rail offers every page even in the smallest window.
 void TestLongTexts::allPagesAreOffered()
 {
     window_->session().settings()->overrideLanguage(QStringLiteral("en"));
@@ -209,7 +209,7 @@ void TestLongTexts::allPagesAreOffered()
     window_->resize(size);
 }
 
-/// Its delivery came long after the rest.
+/// The message is delivered long after its other steps.
 void TestLongTexts::theLifeOfAMessageThatWaited()
 {
     window_->goTo(QStringLiteral("messages"));

@@ -79,7 +79,7 @@ private:
         return shown && page_->click(u"Revive"_s) &&
                await([&] { return page_->figure(queue, "dead") == dead - 1; });
     }
-    /// Its reason has a line that only the job's details show.
+    /// Makes one more job die, with a reason of which only the job's details show every line.
     void killOneMore(const QString& queue)
     {
         page_->kill(queue, page_->take(queue, 1), {u"Traceback:\n  in the_very_last()\nOSError: no route"_s});

@@ -70,7 +70,7 @@ class TestTopicsLoad : public QObject
                std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();
     }
 
-    /// From all messages of the cluster, without any code of the monitor.
+    /// Computes the expected values from all messages of the cluster, without any code of the monitor.
     static QMap<QString, QString> lastValues(const QString& node)
     {
         HttpClient http(node);

@@ -188,7 +188,7 @@ Item {
             compare(icon.Accessible.role, Accessible.Button);
         }
 
-        /// Below `item`, with these words; null: none.
+        /// Finds the item with this text among `item` and its descendants; null: none.
         function textIn(item: Item, words: string): Item {
             if (item.text === words)
                 return item;
