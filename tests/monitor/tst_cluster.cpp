@@ -225,9 +225,8 @@ private Q_SLOTS:
         QTRY_VERIFY(!call.busy());
         QVERIFY2(call.ok(), qPrintable(call.error()));
         QVERIFY(call.answer().value(QStringLiteral("seq")).toInt() > 0);
-        QCOMPARE(call.redirectedFrom(), call.node()->url());
-        QCOMPARE(call.answeredBy(), monitor.leader()->url());
         QCOMPARE(redirected.count(), 1);
+        QVERIFY(monitor.redirectText().startsWith(call.node()->name()));
         QVERIFY(monitor.redirectText().contains(ProcessCluster::id(leader)));
 
         EachNode each;

@@ -47,8 +47,6 @@ LineReader::LineReader(const QString& path)
             if (readMore())
                 Q_EMIT ready();
         });
-    } else {
-        bytesTotal_ = file_.size();
     }
 }
 

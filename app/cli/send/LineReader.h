@@ -38,9 +38,7 @@ public:
     /// The next line without its end, converted to UTF-8 if the input is UTF-16; a last line needs no end.
     Next next(QByteArray& line);
     QString problem() const { return problem_; }
-    /// Bytes read so far, and of the whole file; 0 when that is not known.
     qint64 bytesRead() const { return bytesRead_; }
-    qint64 bytesTotal() const { return bytesTotal_; }
 
 Q_SIGNALS:
     void ready();
@@ -57,7 +55,6 @@ private:
     bool atEnd_ = false;
     QString problem_;
     qint64 bytesRead_ = 0;
-    qint64 bytesTotal_ = 0;
 };
 
 } // namespace dsmsg::cli

@@ -105,9 +105,7 @@ void ApiCall::run()
         return;
     const QUrl to = base();
     startedMs_ = monotonicMs();
-    redirectedFrom_.clear();
     if (to.isEmpty()) {
-        answeredBy_.clear();
         conclude({}, tr("The request was not sent, because no node answers. Check that the nodes run."));
         return;
     }
@@ -134,7 +132,6 @@ void ApiCall::take(const Answer& answer, const client::HttpRequest& request, int
         follow(answer, request, redirects);
         return;
     }
-    answeredBy_ = request.url.adjusted(QUrl::RemovePath | QUrl::RemoveQuery);
     const bool ok = status >= 200 && status < 300;
     QString error = ok ? QString() : errorOf(answer.reply);
     if (status == 0 && answer.reply.mayHaveArrived && request.method != client::HttpRequest::Method::Get)
@@ -153,8 +150,6 @@ void ApiCall::follow(const Answer& answer, client::HttpRequest request, int redi
         return;
     }
     const QUrl from = request.url;
-    if (redirectedFrom_.isEmpty())
-        redirectedFrom_ = from.adjusted(QUrl::RemovePath | QUrl::RemoveQuery);
     cluster_->noteRedirect(from, to);
     request.url = to;
     if (!request.url.hasQuery())
@@ -168,8 +163,7 @@ void ApiCall::conclude(const Answer& answer, const QString& error)
     text_ = answer.text;
     answer_ = answer.fields;
     error_ = error;
-    answeredMs_ = monotonicMs();
-    elapsedMs_ = double(answeredMs_ - startedMs_);
+    elapsedMs_ = double(monotonicMs() - startedMs_);
     setBusy(false);
     Q_EMIT answered();
 }
@@ -188,9 +182,6 @@ void ApiCall::clear()
     answer_.clear();
     error_.clear();
     elapsedMs_ = 0;
-    answeredMs_ = -1;
-    answeredBy_.clear();
-    redirectedFrom_.clear();
     Q_EMIT answered();
 }
 
@@ -291,11 +282,6 @@ void ApiCall::setRepeatMs(int ms)
             run();
     };
     QMetaObject::invokeMethod(this, ask, Qt::QueuedConnection);
-}
-
-double ApiCall::ageMs() const
-{
-    return answeredMs_ < 0 ? -1 : double(monotonicMs() - answeredMs_);
 }
 
 } // namespace dsmsg::monitor

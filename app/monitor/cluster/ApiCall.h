@@ -48,9 +48,6 @@ class ApiCall : public QObject
     Q_PROPERTY(QString text READ text NOTIFY answered)   ///< the body as it came
     Q_PROPERTY(QString error READ error NOTIFY answered) ///< what happened and what to do; "" when ok
     Q_PROPERTY(double elapsedMs READ elapsedMs NOTIFY answered)
-    Q_PROPERTY(QUrl answeredBy READ answeredBy NOTIFY answered)
-    Q_PROPERTY(QUrl redirectedFrom READ redirectedFrom NOTIFY answered) ///< empty: it was not
-    Q_PROPERTY(double ageMs READ ageMs NOTIFY answered)
 
 public:
     explicit ApiCall(QObject* parent = nullptr);
@@ -87,9 +84,6 @@ public:
     QString text() const { return text_; }
     QString error() const { return error_; }
     double elapsedMs() const { return elapsedMs_; }
-    QUrl answeredBy() const { return answeredBy_; }
-    QUrl redirectedFrom() const { return redirectedFrom_; }
-    double ageMs() const;
 
 Q_SIGNALS:
     void requestChanged();
@@ -125,15 +119,12 @@ private:
     QTimer repeat_;
     std::unique_ptr<QObject> pending_; ///< whom an answer is for; without it nobody listens
     qint64 startedMs_ = 0;
-    qint64 answeredMs_ = -1;
     bool busy_ = false;
     int status_ = 0;
     QVariantMap answer_;
     QString text_;
     QString error_;
     double elapsedMs_ = 0;
-    QUrl answeredBy_;
-    QUrl redirectedFrom_;
 };
 
 } // namespace dsmsg::monitor

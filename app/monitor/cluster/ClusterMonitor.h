@@ -33,7 +33,6 @@ struct ClusterFigures
 {
     double acknowledgedPerS = unknown;
     double p50Ms = unknown;
-    double p95Ms = unknown;
     double p99Ms = unknown;
     double worstLag = unknown;
     double worstBoundMs = unknown;
@@ -57,11 +56,9 @@ class ClusterMonitor : public QObject, private ClusterFigures
     Q_PROPERTY(Severity severity READ severity NOTIFY changed)
     Q_PROPERTY(dsmsg::monitor::NodeState* leader READ leader NOTIFY
                    changed) ///< of the highest term, fresh; null: none
-    Q_PROPERTY(QString whyNoLeader READ whyNoLeader NOTIFY changed) ///< in words, "" with a leader
     Q_PROPERTY(double term READ term NOTIFY changed)
     Q_PROPERTY(int voters READ voters NOTIFY changed)
     Q_PROPERTY(int reachable READ reachable NOTIFY changed)
-    Q_PROPERTY(int mayFail READ mayFail NOTIFY changed) ///< how many more may fail before the quorum is lost
     Q_PROPERTY(QString clusterId READ clusterId NOTIFY changed)
     Q_PROPERTY(bool acknowledgesBeforeMajority READ acknowledgesBeforeMajority NOTIFY
                    changed) ///< some node is async
@@ -78,7 +75,6 @@ class ClusterMonitor : public QObject, private ClusterFigures
     Q_PROPERTY(bool autoRefresh READ autoRefresh WRITE setAutoRefresh NOTIFY autoRefreshChanged)
     Q_PROPERTY(double acknowledgedPerS MEMBER acknowledgedPerS NOTIFY figuresChanged)
     Q_PROPERTY(double p50Ms MEMBER p50Ms NOTIFY figuresChanged)
-    Q_PROPERTY(double p95Ms MEMBER p95Ms NOTIFY figuresChanged)
     Q_PROPERTY(double p99Ms MEMBER p99Ms NOTIFY figuresChanged)
     Q_PROPERTY(double worstLag MEMBER worstLag NOTIFY figuresChanged)
     Q_PROPERTY(QString worstLagNode MEMBER worstLagNode NOTIFY figuresChanged)
@@ -149,11 +145,11 @@ public:
     QString verdict() const { return picture_.verdict; }
     Severity severity() const { return picture_.severity; }
     NodeState* leader() const { return picture_.leader; }
-    QString whyNoLeader() const { return picture_.whyNoLeader; }
+    QString whyNoLeader() const { return picture_.whyNoLeader; } ///< in words, "" with a leader
     double term() const { return picture_.term; }
     int voters() const { return picture_.voters; }
     int reachable() const { return picture_.reachable; }
-    int mayFail() const { return picture_.mayFail; }
+    int mayFail() const { return picture_.mayFail; } ///< how many more may fail before the quorum is lost
     QString clusterId() const { return clusterId_; }
     bool acknowledgesBeforeMajority() const { return picture_.async; }
     Identity* identity() const { return identity_.get(); }

@@ -231,7 +231,6 @@ void ClusterMonitor::takeFigures()
     if (const NodeState* leader = picture_.leader) {
         figures.acknowledgedPerS = leader->figures().acknowledgedPerS;
         figures.p50Ms = leader->figures().p50Ms;
-        figures.p95Ms = leader->figures().p95Ms;
         figures.p99Ms = leader->figures().p99Ms;
     }
     const auto worse = [](double a, double b) { return !(b >= a); };
@@ -245,9 +244,8 @@ void ClusterMonitor::takeFigures()
             figures.worstBoundMs = node->figures().boundMs;
     }
     const bool differs = !same(figures.acknowledgedPerS, acknowledgedPerS) || !same(figures.p50Ms, p50Ms) ||
-                         !same(figures.p95Ms, p95Ms) || !same(figures.p99Ms, p99Ms) ||
-                         !same(figures.worstLag, worstLag) || !same(figures.worstBoundMs, worstBoundMs) ||
-                         figures.worstLagNode != worstLagNode;
+                         !same(figures.p99Ms, p99Ms) || !same(figures.worstLag, worstLag) ||
+                         !same(figures.worstBoundMs, worstBoundMs) || figures.worstLagNode != worstLagNode;
     static_cast<ClusterFigures&>(*this) = std::move(figures);
     if (differs)
         Q_EMIT figuresChanged();

@@ -29,7 +29,6 @@ NodeFigures figuresOf(const Sample& sample)
             .clusterTs = sample.clusterTs,
             .boundMs = msOrUnknown(sample.bound),
             .electionTimeoutMs = leads ? unknown : orUnknown(sample.electionTimeoutMs),
-            .electionRemainingMs = leads ? unknown : orUnknown(sample.electionRemainingMs),
             .held = sample.queues.value("held", unknown),
             .pending = sample.queues.value("submissions", unknown),
             .connections = sample.queues.value("connections", unknown),

@@ -33,7 +33,6 @@ struct NodeFigures
     double clusterTs = unknown;
     double boundMs = unknown;             ///< of cluster time; NaN: not synchronised
     double electionTimeoutMs = unknown;   ///< a leader has none
-    double electionRemainingMs = unknown; ///< same
     double held = unknown;                ///< messages that wait for their delivery
     double pending = unknown;             ///< submissions without an answer
     double connections = unknown;

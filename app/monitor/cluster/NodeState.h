@@ -28,13 +28,11 @@ class NodeState : public QObject, private NodeFigures
     /// The URL in the member list: always http, even if the monitor uses https.
     Q_PROPERTY(QString memberUrl READ memberUrl CONSTANT)
     Q_PROPERTY(QString host READ host CONSTANT)
-    Q_PROPERTY(int port READ port CONSTANT)
     Q_PROPERTY(QString version READ version NOTIFY statusChanged)
     Q_PROPERTY(QString clusterId READ clusterId NOTIFY statusChanged)
     Q_PROPERTY(QString mode READ mode NOTIFY statusChanged) ///< "async", "sync_quorum", "" unknown
     Q_PROPERTY(bool acknowledgesBeforeMajority READ acknowledgesBeforeMajority NOTIFY statusChanged)
     Q_PROPERTY(int quorum READ quorum NOTIFY statusChanged)
-    Q_PROPERTY(int effectiveQuorum READ effectiveQuorum NOTIFY statusChanged)
     // How well we know it
     Q_PROPERTY(Link link READ link NOTIFY linkChanged)
     Q_PROPERTY(QString linkText READ linkText NOTIFY linkChanged) ///< in a word or two, translated
@@ -42,23 +40,18 @@ class NodeState : public QObject, private NodeFigures
         QString linkSeverity READ linkSeverity NOTIFY linkChanged) ///< "good", "warning", "critical", ""
     Q_PROPERTY(QString problem READ problem NOTIFY linkChanged)    ///< why not live, in words; "" when live
     Q_PROPERTY(Freshness freshness READ freshness NOTIFY freshnessChanged)
-    Q_PROPERTY(double ageMs READ ageMs NOTIFY ageChanged)      ///< of the newest figures; -1: none yet
     Q_PROPERTY(QString ageText READ ageText NOTIFY ageChanged) ///< "now", "3 s ago", "last known 14 s ago"
     // Newest sample
     Q_PROPERTY(Role role READ role NOTIFY sampled)
     Q_PROPERTY(
         QString roleText READ roleText NOTIFY sampled) ///< translated; "Paused?" and so on never guessed
     Q_PROPERTY(bool leads READ leads NOTIFY sampled)
-    Q_PROPERTY(bool serving MEMBER serving NOTIFY sampled)
     Q_PROPERTY(double term MEMBER term NOTIFY sampled)
     Q_PROPERTY(QString leaderId MEMBER leaderId NOTIFY sampled)
-    Q_PROPERTY(QString leaderUrl MEMBER leaderUrl NOTIFY sampled)
     Q_PROPERTY(double commit MEMBER commit NOTIFY sampled)
     Q_PROPERTY(double applied MEMBER applied NOTIFY sampled)
     Q_PROPERTY(double lastIndex MEMBER lastIndex NOTIFY sampled)
-    Q_PROPERTY(double durableIndex MEMBER durableIndex NOTIFY sampled)
     Q_PROPERTY(double firstIndex MEMBER firstIndex NOTIFY sampled)
-    Q_PROPERTY(double snapshotIndex MEMBER snapshotIndex NOTIFY sampled)
     Q_PROPERTY(double committedSeq MEMBER committedSeq NOTIFY sampled)
     Q_PROPERTY(double deliveredSeq MEMBER deliveredSeq NOTIFY sampled)
     Q_PROPERTY(double lag READ lag NOTIFY
@@ -66,18 +59,13 @@ class NodeState : public QObject, private NodeFigures
     Q_PROPERTY(double acknowledgedPerS MEMBER acknowledgedPerS NOTIFY sampled)
     Q_PROPERTY(double appliedPerS MEMBER appliedPerS NOTIFY sampled)
     Q_PROPERTY(double p50Ms MEMBER p50Ms NOTIFY sampled) ///< NaN: nothing was sent
-    Q_PROPERTY(double p95Ms MEMBER p95Ms NOTIFY sampled)
     Q_PROPERTY(double p99Ms MEMBER p99Ms NOTIFY sampled)
     Q_PROPERTY(double fsyncMs MEMBER fsyncMs NOTIFY sampled) ///< NaN unknown
     Q_PROPERTY(double freeBytes MEMBER freeBytes NOTIFY sampled)
     Q_PROPERTY(QString diskFailure MEMBER diskFailure NOTIFY sampled)
     Q_PROPERTY(double clusterTs MEMBER clusterTs NOTIFY sampled)
     Q_PROPERTY(double boundMs MEMBER boundMs NOTIFY sampled) ///< of cluster time; NaN: not synchronised
-    Q_PROPERTY(
-        double electionTimeoutMs MEMBER electionTimeoutMs NOTIFY sampled) ///< NaN where it has none (leader)
-    Q_PROPERTY(double electionRemainingMs MEMBER electionRemainingMs NOTIFY sampled)
     Q_PROPERTY(double held MEMBER held NOTIFY sampled)       ///< messages that wait for their delivery
-    Q_PROPERTY(double pending MEMBER pending NOTIFY sampled) ///< submissions without an answer
     Q_PROPERTY(double connections MEMBER connections NOTIFY sampled)
     Q_PROPERTY(int subscribers MEMBER subscribers NOTIFY sampled)
     Q_PROPERTY(int faults MEMBER faults NOTIFY sampled)
@@ -86,7 +74,6 @@ class NodeState : public QObject, private NodeFigures
     Q_PROPERTY(QVariantMap status READ status NOTIFY statusChanged)
     Q_PROPERTY(double clockOffsetMs READ clockOffsetMs NOTIFY
                    statusChanged) ///< cluster time minus its clock, NaN unknown
-    Q_PROPERTY(double driftPpm READ driftPpm NOTIFY statusChanged)
     Q_PROPERTY(QVariantList peers READ peerList NOTIFY peersChanged) ///< PeerState each
 
 public:
@@ -145,7 +132,6 @@ public:
     QUrl url() const { return url_; }
     QString memberUrl() const;
     QString host() const { return url_.host(); }
-    int port() const { return url_.port(); }
     QString version() const;
     QString clusterId() const;
     QString mode() const;
@@ -157,7 +143,6 @@ public:
     QString linkSeverity() const;
     QString problem() const { return problem_; }
     Freshness freshness() const { return freshness_; }
-    double ageMs() const { return ageMs_; }
     QString ageText() const;
     Role role() const;
     QString roleText() const;
@@ -193,7 +178,7 @@ private:
     Link link_ = Link::Connecting;
     QString problem_;
     Freshness freshness_ = Freshness::Never;
-    double ageMs_ = -1;
+    double ageMs_ = -1; ///< of the newest figures; -1: none yet
     double lag_ = -1;
     QList<PeerState*> peers_;
 };

@@ -9,7 +9,6 @@ EmbeddedNode::EmbeddedNode(const server::ServerOptions& options, QObject* parent
     : QObject(parent)
     , name_(QString::fromStdString(options.node.id))
     , url_(QString::fromStdString(options.node.advertiseUrl))
-    , directory_(options.node.dataDirectory)
     , host_(new NodeHost(options))
 {
     thread_.setObjectName(QStringLiteral("dsmsg-") + name_);

@@ -22,7 +22,6 @@ class EmbeddedNode : public QObject
     QML_UNCREATABLE("EmbeddedCluster.nodes")
     Q_PROPERTY(QString name READ name CONSTANT)
     Q_PROPERTY(QUrl url READ url CONSTANT)
-    Q_PROPERTY(QString directory READ directory CONSTANT)
     Q_PROPERTY(State state READ state NOTIFY changed)
     Q_PROPERTY(QString stateText READ stateText NOTIFY changed) ///< one word or two, translated
     Q_PROPERTY(
@@ -56,7 +55,6 @@ public:
 
     QString name() const { return name_; }
     QUrl url() const { return url_; }
-    QString directory() const { return directory_; }
     State state() const { return state_; }
     QString stateText() const;
     QString problem() const { return problem_; }
@@ -73,7 +71,6 @@ private:
 
     const QString name_;
     const QUrl url_;
-    const QString directory_;
     State state_ = Stopped;
     State endsAs_ = Stopped;
     bool startsAgain_ = false;

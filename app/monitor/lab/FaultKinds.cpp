@@ -75,12 +75,6 @@ const FaultKindInfo* faultKind(const QString& kind)
     return found == kinds.end() ? nullptr : &*found;
 }
 
-QString faultTitle(const QString& kind)
-{
-    const FaultKindInfo* info = faultKind(kind);
-    return info != nullptr ? FaultKindsText::tr(info->title) : kind;
-}
-
 QJsonObject Fault::order() const
 {
     QJsonObject body{{QStringLiteral("kind"), kind}, {QStringLiteral("for_s"), forS}};

@@ -30,7 +30,6 @@ struct FaultKindInfo
 
 std::span<const FaultKindInfo> faultKinds();
 const FaultKindInfo* faultKind(const QString& kind); ///< null: unknown
-QString faultTitle(const QString& kind);             ///< translated
 
 /// An order to one node, or what a node says of one that it obeys.
 struct Fault

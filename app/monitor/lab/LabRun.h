@@ -38,7 +38,6 @@ class LabRun : public QObject
     Q_PROPERTY(QString scenarioName READ scenarioName NOTIFY changed)
     Q_PROPERTY(bool underLoad READ underLoad NOTIFY changed)
     Q_PROPERTY(double elapsedS READ elapsedS NOTIFY ticked)
-    Q_PROPERTY(double totalS READ totalS NOTIFY changed)
     Q_PROPERTY(double progress READ progress NOTIFY ticked) ///< 0 to 1, of the phase
     /// {atS, lastsS, title, detail, state}, state one of "waiting", "done", "failed".
     Q_PROPERTY(QVariantList steps READ steps NOTIFY stepsChanged)
@@ -85,7 +84,6 @@ public:
     QString scenarioName() const { return record_.scenario; }
     bool underLoad() const { return underLoad_; }
     double elapsedS() const;
-    double totalS() const { return scenario_.seconds; }
     double progress() const;
     QVariantList steps() const { return steps_; }
     int currentStep() const { return next_ < scenario_.steps.size() ? static_cast<int>(next_) : -1; }

@@ -58,7 +58,6 @@ class DraftImport : public QObject
     Q_PROPERTY(dsmsg::monitor::ImportProblems* problems READ problems CONSTANT)
     Q_PROPERTY(double sent READ sent NOTIFY progressed)
     Q_PROPERTY(double stored READ stored NOTIFY progressed)
-    Q_PROPERTY(double duplicates READ duplicates NOTIFY progressed)
     Q_PROPERTY(double rejected READ rejected NOTIFY progressed)
     Q_PROPERTY(double unknown READ unknown NOTIFY progressed)
     Q_PROPERTY(QString summary READ summary NOTIFY progressed)

@@ -36,11 +36,8 @@ class LoadGenerator : public QObject
     Q_PROPERTY(QString problem READ problem NOTIFY stateChanged) ///< why it did not start; ""
     Q_PROPERTY(double sent READ sent NOTIFY told)
     Q_PROPERTY(double acknowledged READ acknowledged NOTIFY told)
-    Q_PROPERTY(double beforeMajority READ beforeMajority NOTIFY told)
     Q_PROPERTY(double rejected READ rejected NOTIFY told)
     Q_PROPERTY(double unknown READ unknown NOTIFY told)
-    Q_PROPERTY(double inFlight READ inFlight NOTIFY told)
-    Q_PROPERTY(double skipped READ skipped NOTIFY told) ///< were due, but the cluster was too far behind
     Q_PROPERTY(double elapsedMs READ elapsedMs NOTIFY told)
     Q_PROPERTY(double share READ share NOTIFY told) ///< of the duration, 0 to 1
     Q_PROPERTY(QString lastReason READ lastReason NOTIFY told)
@@ -109,11 +106,9 @@ public:
     QString problem() const { return problem_; }
     double sent() const { return double(figures_.sent); }
     double acknowledged() const { return double(figures_.stored); }
-    double beforeMajority() const { return double(figures_.beforeMajority); }
     double rejected() const { return double(figures_.notStored); }
     double unknown() const { return double(figures_.unknown); }
     double inFlight() const { return double(figures_.inFlight); }
-    double skipped() const { return double(figures_.skipped); }
     double elapsedMs() const { return double(figures_.elapsed.count()); }
     double share() const;
     QString lastReason() const { return figures_.lastReason; }

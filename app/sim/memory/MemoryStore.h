@@ -72,8 +72,6 @@ public:
     std::optional<Seq> cursor(const std::string& recipient) const;
     /// Same; ascending by recipient.
     std::vector<messaging::InboxCursor> cursors() const;
-    /// As committed, by key.
-    const std::map<std::string, std::string>& committedParts() const { return committed_.rest->parts; }
     /// Seqs in order of their delivery, as committed; 0 for a forgotten one that came with a snapshot.
     std::vector<Seq> deliveryOrder() const;
 

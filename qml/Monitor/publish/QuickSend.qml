@@ -24,10 +24,6 @@ ColumnLayout {
         payload.input.selectAll();
     }
 
-    function focusText(): void {
-        payload.focusInput();
-    }
-
     spacing: Theme.s1
 
     RowLayout {

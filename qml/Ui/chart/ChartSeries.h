@@ -36,7 +36,6 @@ class ChartSeries : public QObject
     Q_PROPERTY(bool step MEMBER step_ NOTIFY looksChanged)   ///< a value holds until the next one
     Q_PROPERTY(bool dashed MEMBER dashed_ NOTIFY looksChanged)
     Q_PROPERTY(bool shown MEMBER shown_ NOTIFY looksChanged)
-    Q_PROPERTY(Merge merge MEMBER merge_ CONSTANT)
     Q_PROPERTY(int count READ count NOTIFY changed)
     Q_PROPERTY(double latest READ latest NOTIFY changed)  ///< NaN: a gap, or nothing yet
     Q_PROPERTY(int revision READ revision NOTIFY changed) ///< another one after each change, for bindings
@@ -49,7 +48,6 @@ public:
         Greatest,
         Farthest ///< from zero
     };
-    Q_ENUM(Merge)
     static constexpr std::size_t capacity = 11'000;
     static constexpr std::size_t fine = 1'200;
     static constexpr double coarseSeconds = 10;

@@ -20,7 +20,6 @@ class PlotItem : public QQuickPaintedItem
 {
     Q_OBJECT
     QML_ANONYMOUS
-    Q_PROPERTY(int drawings READ drawings NOTIFY drawn) ///< how many pictures there were, for tests
     Q_PROPERTY(bool settled READ isSettled) ///< the newest wish is what is shown; for pictures of the window
 
 public:
@@ -30,7 +29,7 @@ public:
     ~PlotItem() override;
 
     void paint(QPainter* painter) override;
-    int drawings() const { return drawings_; }
+    int drawings() const { return drawings_; } ///< how many pictures there were, for tests
     bool isSettled() const { return !wanted_ && !drawing_; }
 
 Q_SIGNALS:

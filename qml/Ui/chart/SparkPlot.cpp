@@ -54,13 +54,14 @@ std::optional<PlotPicture> SparkPlot::describe()
     PlotPicture picture;
     picture.size = size();
     picture.ratio = ratio();
-    picture.plot = QRectF(0, lineWidth_, width(), std::max(1.0, height() - 2 * lineWidth_));
+    constexpr double lineWidth = 1.5;
+    picture.plot = QRectF(0, lineWidth, width(), std::max(1.0, height() - 2 * lineWidth));
     picture.to = points.back().time;
     picture.from = series_ ? picture.to - span_ : points.front().time;
     picture.low = fromZero_ ? std::min(0.0, least_) : least_;
     picture.high = std::max({most_, picture.low + atLeast_, picture.low + 1e-9});
     picture.lines.push_back(
-        {.points = std::move(points), .color = color_, .width = lineWidth_, .fill = fill_});
+        {.points = std::move(points), .color = color_, .width = lineWidth, .fill = fill_});
     return picture;
 }
 

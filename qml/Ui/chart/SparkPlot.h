@@ -20,7 +20,6 @@ class SparkPlot : public dsmsg::ui::PlotItem
     Q_PROPERTY(double atLeast MEMBER atLeast_ NOTIFY looksChanged)
     Q_PROPERTY(QColor color MEMBER color_ NOTIFY looksChanged)
     Q_PROPERTY(double fill MEMBER fill_ NOTIFY looksChanged)
-    Q_PROPERTY(double lineWidth MEMBER lineWidth_ NOTIFY looksChanged)
     Q_PROPERTY(double least READ least NOTIFY drawn)
     Q_PROPERTY(double most READ most NOTIFY drawn)
 
@@ -48,7 +47,6 @@ private:
     double atLeast_ = 0;
     QColor color_ = Qt::gray;
     double fill_ = 0.25;
-    double lineWidth_ = 1.5;
     double least_ = std::numeric_limits<double>::quiet_NaN();
     double most_ = std::numeric_limits<double>::quiet_NaN();
 };
