@@ -152,8 +152,8 @@ dsmsg_qml_module(dsmsg_model URI Dsmsg.Model
     cluster/Outages.cpp cluster/Outages.h
     work/WorkConcerns.cpp work/WorkConcerns.h
     work/WorkFindings.cpp work/WorkFindings.h
+    work/WorkHealth.cpp work/WorkHealth.h
     work/WorkPoll.cpp work/WorkPoll.h
-    work/WorkVerdict.cpp work/WorkVerdict.h
     work/WorkView.cpp work/WorkView.h
     work/WorkWatch.cpp work/WorkWatch.h
     # topics: their last values and histories, and the devices

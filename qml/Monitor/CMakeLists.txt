@@ -46,7 +46,7 @@ dsmsg_qml_module(dsmsg_pages URI Dsmsg.Monitor
     window/BarEntry.qml
     window/BarLine.qml
     window/BarList.qml
-    window/BarVerdict.qml
+    window/BarHealth.qml
     window/Brand.qml
     window/ClosingHost.qml
     window/CommandPalette.qml

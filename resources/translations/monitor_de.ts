@@ -434,7 +434,7 @@
     </message>
 </context>
 <context>
-    <name>BarVerdict</name>
+    <name>BarHealth</name>
     <message>
         <source>Verdict: %1</source>
         <translation>Urteil: %1</translation>
@@ -11655,7 +11655,7 @@
     </message>
 </context>
 <context>
-    <name>WorkVerdict</name>
+    <name>WorkHealth</name>
     <message>
         <source>Without a leader it is unknown whether the work is being done.</source>
         <translation>Ohne Leader ist unbekannt, ob die Arbeit erledigt wird.</translation>

@@ -7,8 +7,8 @@
 
 #include "app/monitor/cluster/ClusterMonitor.h"
 #include "app/monitor/cluster/Requests.h"
+#include "app/monitor/work/WorkHealth.h"
 #include "app/monitor/work/WorkPoll.h"
-#include "app/monitor/work/WorkVerdict.h"
 #include "app/monitor/work/WorkWatch.h"
 #include "tests/client/FakeNode.h"
 #include "tests/support/Patience.h"
@@ -24,7 +24,7 @@ View seen(const QList<Finding>& findings = {})
     View view;
     view.led = true;
     view.nowTs = 1'000'000;
-    view.queues.sight = view.judgement.sight = Sight::Seen;
+    view.queues.availability = view.judgement.availability = Availability::Seen;
     view.judgement.findings = findings;
     return view;
 }
@@ -51,8 +51,8 @@ QByteArray plain(QString text)
 QByteArrayList linesOf(const View& view)
 {
     QByteArrayList lines;
-    const Verdict verdict = judge(view);
-    for (const Concern& concern : verdict.concerns) {
+    const Health health = judge(view);
+    for (const Concern& concern : health.concerns) {
         QStringList arguments;
         for (auto one = concern.arguments.begin(); one != concern.arguments.end(); ++one)
             arguments.append(one.key() + u'=' + one->toString());
@@ -83,12 +83,12 @@ private Q_SLOTS:
         View view = seen();
         view.queues.count = 2;
         view.queues.totals.waiting = 1200;
-        const Verdict verdict = judge(view);
+        const Health health = judge(view);
         QCOMPARE(
-            plain(verdict.text),
+            plain(health.text),
             "The work is being done. 1 200 jobs wait in the queues with a worker or settings, and none is dead.");
-        QCOMPARE(verdict.severity, VerdictSeverity::Good);
-        QVERIFY(verdict.concerns.isEmpty());
+        QCOMPARE(health.severity, VerdictSeverity::Good);
+        QVERIFY(health.concerns.isEmpty());
     }
 
     void aKindNamesItsWorstAndSumsUpTheRest()
@@ -232,7 +232,7 @@ private Q_SLOTS:
             requests, [] {}, [] {});
         poll.ask(old.url(), {old.url(), next.url()});
         poll.ask(next.url(), {old.url(), next.url()});
-        QTRY_COMPARE_WITH_TIMEOUT(poll.judgement().sight, Sight::Seen, test::patienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(poll.judgement().availability, Availability::Seen, test::patienceMs);
     }
 
     void whatIsHiddenHasItsIcon()

@@ -44,7 +44,7 @@ void Alerts::onLeaderFound(const NodeState* leader)
     QString text = tr("%1 leads term %2. Messages are taken again.")
                        .arg(leader->name(), ui::Format::count(leader->figures().term));
     // This notification replaces the one about the work.
-    if (work_.verdict().severity >= VerdictSeverity::Warning)
+    if (work_.health().severity >= VerdictSeverity::Warning)
         text += u' ' + work_.text();
     notifier_.tell(tr("A leader again"), text, Notifier::Urgency::Low);
 }
@@ -54,18 +54,18 @@ void Alerts::onWorkJudged()
     // The notification of an outage stays on the screen.
     if (cluster_.leader() == nullptr || cluster_.severity() == ClusterMonitor::Critical)
         return;
-    const work::Verdict& verdict = work_.verdict();
-    if (verdict.severity < VerdictSeverity::Warning) {
+    const work::Health& health = work_.health();
+    if (health.severity < VerdictSeverity::Warning) {
         toldKinds_.clear();
         return;
     }
     const qsizetype before = toldKinds_.size();
-    for (const work::Concern& concern : verdict.concerns) {
+    for (const work::Concern& concern : health.concerns) {
         if (concern.severity >= VerdictSeverity::Warning)
             toldKinds_.insert(concern.kind);
     }
     if (toldKinds_.size() > before)
-        notifier_.tell(tr("Something needs attention"), verdict.text, Notifier::Urgency::Normal);
+        notifier_.tell(tr("Something needs attention"), health.text, Notifier::Urgency::Normal);
 }
 
 } // namespace dsmsg::monitor

@@ -10,7 +10,7 @@
 
 namespace dsmsg::monitor {
 
-struct BackupJob::Order
+struct BackupJob::Request
 {
     client::Client::Options options;
     QString path;
@@ -27,17 +27,17 @@ void BackupJob::start(const QUrl& file)
 {
     if (running() || cluster_ == nullptr || cluster_->urls().isEmpty())
         return;
-    Order order;
-    order.options.endpoints = cluster_->urls();
-    order.options.access = cluster_->requests().access();
-    order.options.seed = systemSeed();
-    order.options.clock.enabled = false;
-    order.path = path_ = file.toLocalFile();
+    Request request;
+    request.options.endpoints = cluster_->urls();
+    request.options.access = cluster_->requests().access();
+    request.options.seed = systemSeed();
+    request.options.clock.enabled = false;
+    request.path = path_ = file.toLocalFile();
     progress_ = bytes_ = 0;
     error_.clear();
     cancelled_ = false;
     state_ = Reading;
-    thread_.reset(QThread::create([this, order] { download(order); }));
+    thread_.reset(QThread::create([this, request] { download(request); }));
     thread_->setObjectName(QStringLiteral("backup"));
     connect(thread_.get(), &QThread::finished, this, &BackupJob::ended);
     thread_->start();
@@ -52,7 +52,7 @@ void BackupJob::cancel()
     thread_->quit(); // also ends a loop that begins later
 }
 
-void BackupJob::download(const Order& order)
+void BackupJob::download(const Request& request)
 {
     QEventLoop loop;
     const auto progressed = [this](const backup::Download::Progress& progress) {
@@ -76,9 +76,9 @@ void BackupJob::download(const Order& order)
         });
         loop.quit();
     };
-    client::Client::Options options = order.options;
+    client::Client::Options options = request.options;
     options.freshReads = true;
-    backup::Download download(options, order.path,
+    backup::Download download(options, request.path,
                               {concluded, [this] { return cancelled_.load(); }, progressed});
     download.start();
     loop.exec();

@@ -57,8 +57,8 @@ Q_SIGNALS:
     void changed();
 
 private:
-    struct Order;
-    void download(const Order& order); ///< in the other thread
+    struct Request;
+    void download(const Request& request); ///< in the other thread
     void ended();
 
     ClusterMonitor* cluster_ = nullptr;

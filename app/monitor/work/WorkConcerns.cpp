@@ -110,11 +110,11 @@ private:
     {
         const Judgement& judgement = view_.judgement;
         const QString problem = quoted(judgement.problem, detailMax);
-        if (judgement.sight == Sight::Hidden)
+        if (judgement.availability == Availability::Hidden)
             note(tr("The work is hidden from this token"), problem);
-        else if (judgement.sight == Sight::Lacking)
+        else if (judgement.availability == Availability::Lacking)
             note(tr("The leader runs an older version"), tr("Nodes judge the work from version 1.1 on."));
-        else if (judgement.sight == Sight::Failed)
+        else if (judgement.availability == Availability::Failed)
             note(tr("The leader does not judge the work"), problem);
         else if (!judgement.problem.isEmpty())
             note(tr("Only a part of the work can be seen"), problem);

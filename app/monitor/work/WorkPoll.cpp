@@ -22,9 +22,9 @@ constexpr qint64 pauseMostMs = 30'000;
 template <class Page>
 void renew(Page& list, const Page& answer)
 {
-    if (answer.sight != Sight::Failed)
+    if (answer.availability != Availability::Failed)
         list = answer;
-    list.sight = answer.sight;
+    list.availability = answer.availability;
     list.problem = answer.problem;
 }
 
@@ -106,8 +106,9 @@ void Poll::takeQueues(const QueuePage& page)
 {
     const qint64 now = monotonicMs();
     const double done = page.totals.done - queues_.totals.done;
-    const bool comparable = page.sight == Sight::Seen && queues_.sight == Sight::Seen && !page.older &&
-                            !queues_.older && done >= 0 && now > countedMs_;
+    const bool comparable = page.availability == Availability::Seen &&
+                            queues_.availability == Availability::Seen && !page.older && !queues_.older &&
+                            done >= 0 && now > countedMs_;
     donePerS_ = comparable ? done * 1000 / double(now - countedMs_) : unknown;
     countedMs_ = now;
     renew(queues_, page);
@@ -122,11 +123,11 @@ void Poll::takeJudgement(const QUrl& node, const Judgement& judgement)
         return;
     known->second.pace.end();
     // A leader that does not serve yet, or any more, has judged only its own clients.
-    const bool isWhole = node == leader_ && (judgement.leads || judgement.sight != Sight::Seen);
+    const bool isWhole = node == leader_ && (judgement.leads || judgement.availability != Availability::Seen);
     if (isWhole)
         renew(ofLeader_, judgement);
-    else if (node == leader_ && ofLeader_.sight == Sight::Seen)
-        renew(ofLeader_, Judgement{{Sight::Failed, judgement.problem}});
+    else if (node == leader_ && ofLeader_.availability == Availability::Seen)
+        renew(ofLeader_, Judgement{{Availability::Failed, judgement.problem}});
     known->second.judgement = isWhole ? Judgement() : judgement;
     judged_();
 }

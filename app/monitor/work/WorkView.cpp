@@ -14,17 +14,17 @@ namespace dsmsg::monitor::work {
 
 namespace {
 
-/// Sets sight and problem, and returns the answer if it has the list `name`.
+/// Sets availability and problem, and returns the answer if it has the list `name`.
 QJsonObject openListing(const client::HttpReply& reply, QStringView name, Listing& listing)
 {
     QJsonObject answer = QJsonDocument::fromJson(reply.body).object();
     if (reply.status == 200 && answer.value(name).isArray()) {
-        listing.sight = Sight::Seen;
+        listing.availability = Availability::Seen;
         return answer;
     }
-    listing.sight = reply.status == 401 || reply.status == 403 ? Sight::Hidden
-                    : reply.status == 404                      ? Sight::Lacking
-                                                               : Sight::Failed;
+    listing.availability = reply.status == 401 || reply.status == 403 ? Availability::Hidden
+                           : reply.status == 404                      ? Availability::Lacking
+                                                                      : Availability::Failed;
     listing.problem = reply.status == 0 ? reply.problem : client::readReason(reply.body);
     if (listing.problem.isEmpty())
         listing.problem = QStringLiteral("HTTP %1").arg(reply.status);
@@ -56,7 +56,7 @@ QueuePage readQueuePage(const client::HttpReply& reply)
 {
     QueuePage page;
     const QJsonObject answer = openListing(reply, u"queues", page);
-    if (page.sight != Sight::Seen)
+    if (page.availability != Availability::Seen)
         return page;
     const QJsonArray queues = answer[u"queues"].toArray();
     for (const auto& queue : queues)
@@ -81,7 +81,7 @@ Judgement readJudgement(const client::HttpReply& reply)
 {
     Judgement judgement;
     const QJsonObject answer = openListing(reply, u"concerns", judgement);
-    if (judgement.sight != Sight::Seen)
+    if (judgement.availability != Availability::Seen)
         return judgement;
     judgement.leads = answer[u"leads"].toBool();
     judgement.problem = answer[u"problem"].toString();

@@ -12,7 +12,7 @@
 
 namespace dsmsg::monitor::work {
 
-enum class Sight
+enum class Availability
 {
     Awaited, ///< no answer yet
     Seen,
@@ -23,7 +23,7 @@ enum class Sight
 
 struct Listing
 {
-    Sight sight = Sight::Awaited;
+    Availability availability = Availability::Awaited;
     QString problem{}; ///< why it cannot be seen, or not all of it
 };
 

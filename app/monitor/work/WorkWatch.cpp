@@ -15,7 +15,7 @@ namespace {
 
 constexpr qsizetype fullestShown = 20;
 
-QString toneOfVerdict(VerdictSeverity severity)
+QString toneOfSeverity(VerdictSeverity severity)
 {
     constexpr std::array tones{"", "good", "warning", "critical"};
     return QLatin1String(tones.at(static_cast<std::size_t>(severity)));
@@ -38,7 +38,7 @@ WorkWatch::WorkWatch(ClusterMonitor& cluster, QObject* parent)
     , concernRows_(concerns_,
                    {{"text", &work::Concern::text},
                     {"detail", &work::Concern::detail},
-                    {"severity", [](const work::Concern& one) { return toneOfVerdict(one.severity); }},
+                    {"severity", [](const work::Concern& one) { return toneOfSeverity(one.severity); }},
                     {"iconName", &work::Concern::iconName},
                     {"place", &work::Concern::place},
                     {"placeArguments", &work::Concern::arguments}})
@@ -63,25 +63,25 @@ WorkWatch::~WorkWatch() = default;
 
 QString WorkWatch::severity() const
 {
-    return toneOfVerdict(verdict_.severity);
+    return toneOfSeverity(health_.severity);
 }
 
 QString WorkWatch::headlineSeverity() const
 {
-    return toneOfVerdict(headline_.severity);
+    return toneOfSeverity(headline_.severity);
 }
 
 QVariantMap WorkWatch::totals() const
 {
     const work::QueuePage& queues = poll_->queues();
-    const bool known = queues.sight == work::Sight::Seen && queues.whole && !leader_.isNull();
+    const bool known = queues.availability == work::Availability::Seen && queues.whole && !leader_.isNull();
     const auto figure = [known](double value) { return known ? value : unknown; };
     return {{QStringLiteral("queues"), figure(queues.count)},
             {QStringLiteral("waiting"), figure(queues.totals.waiting)},
             {QStringLiteral("running"), figure(queues.totals.running)},
             {QStringLiteral("dead"), figure(queues.totals.dead)},
             {QStringLiteral("donePerS"), figure(poll_->donePerS())},
-            {QStringLiteral("hidden"), queues.sight == work::Sight::Hidden}};
+            {QStringLiteral("hidden"), queues.availability == work::Availability::Hidden}};
 }
 
 void WorkWatch::forget()
@@ -137,13 +137,13 @@ void WorkWatch::judge()
         view.expiries += work::readExpiries(node->status());
         view.disks += work::readFillingDisk(node->status());
     }
-    const work::Verdict verdict = work::judge(view);
+    const work::Health health = work::judge(view);
     const work::Sentence both =
-        work::headline({cluster_.verdict(), static_cast<VerdictSeverity>(cluster_.severity())}, verdict);
-    concernRows_.become(verdict.concerns, keyOfConcern);
+        work::headline({cluster_.verdict(), static_cast<VerdictSeverity>(cluster_.severity())}, health);
+    concernRows_.become(health.concerns, keyOfConcern);
     const bool differs =
-        both != headline_ || verdict.text != verdict_.text || verdict.severity != verdict_.severity;
-    verdict_ = verdict;
+        both != headline_ || health.text != health_.text || health.severity != health_.severity;
+    health_ = health;
     headline_ = both;
     if (differs)
         Q_EMIT judged();

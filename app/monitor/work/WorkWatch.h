@@ -12,7 +12,7 @@
 
 #include "app/monitor/cluster/ClusterMonitor.h"
 #include "app/monitor/rows/Rows.h"
-#include "app/monitor/work/WorkVerdict.h"
+#include "app/monitor/work/WorkHealth.h"
 
 namespace dsmsg::monitor {
 
@@ -40,8 +40,8 @@ public:
     explicit WorkWatch(ClusterMonitor& cluster, QObject* parent = nullptr);
     ~WorkWatch() override;
 
-    const work::Verdict& verdict() const { return verdict_; }
-    QString text() const { return verdict_.text; }
+    const work::Health& health() const { return health_; }
+    QString text() const { return health_.text; }
     QString severity() const;
     QString headline() const { return headline_.text; }
     QString headlineSeverity() const;
@@ -63,7 +63,7 @@ private:
     ClusterMonitor& cluster_;
     QPointer<NodeState> leader_;
     std::unique_ptr<work::Poll> poll_;
-    work::Verdict verdict_;
+    work::Health health_;
     work::Sentence headline_;
     RowModel concerns_;
     Rows<work::Concern> concernRows_;

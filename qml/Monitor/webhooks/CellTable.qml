@@ -18,7 +18,7 @@ Panel {
     required property string error
     property string emptyTitle
     property string emptyText
-    /// A text below the rows, beside the paging buttons.
+    /// A text below the rows, beside the paging buttons. Without it the first page shows no buttons.
     property string footer
     property bool hasPrevious: false
     property bool hasNext: false

@@ -50,7 +50,7 @@ Rectangle {
             session: root.session
         }
 
-        BarVerdict {
+        BarHealth {
             Layout.fillWidth: true
             session: root.session
             shell: root.shell

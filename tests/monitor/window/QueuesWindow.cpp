@@ -51,8 +51,8 @@ void QueuesWindow::send(const QString& recipient, int count, const QString& memb
 
 QJsonArray QueuesWindow::take(const QString& queue, int count)
 {
-    const QString wish = u"{'max':%1,'lease':600,'worker':'billing-1'}"_s.arg(count);
-    return ask("POST", client::Route("showQueue").request(queue).path + u"/take"_s, wish)
+    const QString body = u"{'max':%1,'lease':600,'worker':'billing-1'}"_s.arg(count);
+    return ask("POST", client::Route("showQueue").request(queue).path + u"/take"_s, body)
         .value(u"messages")
         .toArray();
 }

@@ -80,7 +80,7 @@ private Q_SLOTS:
         QVERIFY(!tour().active());
     }
 
-    void aTipCoversNoVerdict()
+    void aTipCoversNoHealthLine()
     {
         window_->goTo(QStringLiteral("overview"));
         QVERIFY(window_->settle());
@@ -89,9 +89,9 @@ private Q_SLOTS:
         QVERIFY(button != nullptr);
         button->forceActiveFocus(Qt::TabFocusReason);
         QVERIFY(await([&] { return !placeOf(tip).isEmpty(); }));
-        const QRectF verdict = placeOf(QStringLiteral("Is the cluster well?"));
-        QVERIFY(!verdict.isEmpty());
-        QVERIFY(!placeOf(tip).intersects(verdict.adjusted(-48, 0, 0, 24))); // with its sign and its answer
+        const QRectF question = placeOf(QStringLiteral("Is the cluster well?"));
+        QVERIFY(!question.isEmpty());
+        QVERIFY(!placeOf(tip).intersects(question.adjusted(-48, 0, 0, 24))); // with its sign and its answer
     }
 
     void theRailHasRoomForEveryPage()

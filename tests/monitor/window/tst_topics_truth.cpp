@@ -98,8 +98,8 @@ private Q_SLOTS:
         QVERIFY(page_->start(1));
         retain(u"home/lamp"_s, u"on"_s);
         retain(u"work/safe"_s, u"open"_s);
-        const auto newToken = [this](const QString& wish) {
-            return page_->ask("POST", u"/tokens"_s, wish).value(u"token").toString();
+        const auto newToken = [this](const QString& body) {
+            return page_->ask("POST", u"/tokens"_s, body).value(u"token").toString();
         };
         QVERIFY(
             page_->connectTo(page_->nodes().url(0), newToken(u"{'name':'root','allow':['administer']}"_s)));

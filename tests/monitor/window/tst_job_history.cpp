@@ -6,7 +6,7 @@
 
 namespace dsmsg::test {
 
-class TestJobStory : public QObject
+class TestJobHistory : public QObject
 {
     Q_OBJECT
 
@@ -175,5 +175,5 @@ private Q_SLOTS:
 
 } // namespace dsmsg::test
 
-DSMSG_WINDOW_TEST(dsmsg::test::TestJobStory)
-#include "tst_job_story.moc"
+DSMSG_WINDOW_TEST(dsmsg::test::TestJobHistory)
+#include "tst_job_history.moc"

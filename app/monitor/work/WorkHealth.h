@@ -16,12 +16,12 @@ struct Sentence
     bool operator==(const Sentence&) const = default;
 };
 
-struct Verdict : Sentence
+struct Health : Sentence
 {
     QList<Concern> concerns;
 };
 
-Verdict judge(const View& view);
+Health judge(const View& view);
 
 /// Joins both sentences for a line that may be cut off: the more severe one comes first.
 Sentence headline(const Sentence& cluster, const Sentence& work);

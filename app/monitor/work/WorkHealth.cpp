@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/monitor/work/WorkVerdict.h"
+#include "app/monitor/work/WorkHealth.h"
 
 #include <algorithm>
 
@@ -14,7 +14,7 @@ namespace {
 /// Where its words are found in other languages.
 struct Wording
 {
-    Q_DECLARE_TR_FUNCTIONS(WorkVerdict)
+    Q_DECLARE_TR_FUNCTIONS(WorkHealth)
 };
 
 QList<Concern>::const_iterator firstOfKind(const QList<Concern>& concerns, const char* kind)
@@ -25,21 +25,21 @@ QList<Concern>::const_iterator firstOfKind(const QList<Concern>& concerns, const
 /// The sentence for the case that no problem is known.
 Sentence calm(const View& view, const QList<Concern>& concerns)
 {
-    const Sight sight = view.judgement.sight;
+    const Availability availability = view.judgement.availability;
     if (!view.led)
         return {Wording::tr("Without a leader it is unknown whether the work is being done.")};
-    if (sight == Sight::Hidden)
+    if (availability == Availability::Hidden)
         return {Wording::tr("Whether the work is being done is hidden from this token.")};
-    if (sight == Sight::Awaited)
+    if (availability == Availability::Awaited)
         return {Wording::tr("Asking the leader about the work.")};
-    if (sight != Sight::Seen)
+    if (availability != Availability::Seen)
         return {Wording::tr("Whether the work is being done is unknown.")};
     if (firstOfKind(concerns, "unseen") != concerns.end())
         return {Wording::tr("No trouble with the work is known, but a part of it cannot be seen.")};
     if (firstOfKind(concerns, "paused") != concerns.end())
         return {Wording::tr("Jobs wait in a paused queue. The other work is being done.")};
     const QueuePage& queues = view.queues;
-    if (queues.sight != Sight::Seen || !queues.whole || queues.count == 0)
+    if (queues.availability != Availability::Seen || !queues.whole || queues.count == 0)
         return {Wording::tr("Nothing is wrong with queues, webhooks or devices."), VerdictSeverity::Good};
     const QString waiting =
         queues.totals.waiting == 0
@@ -53,33 +53,33 @@ Sentence calm(const View& view, const QList<Concern>& concerns)
 
 } // namespace
 
-Verdict judge(const View& view)
+Health judge(const View& view)
 {
     const QList<Concern> concerns = concernsOf(view);
-    Verdict verdict{calm(view, concerns), concerns};
+    Health health{calm(view, concerns), concerns};
     QStringList troubles;
     for (const Concern& concern : concerns) {
         if (!concern.summary.isEmpty())
             troubles.append(concern.summary);
-        verdict.isAboutCluster =
-            verdict.isAboutCluster || (concern.isAboutCluster && !concern.summary.isEmpty());
+        health.isAboutCluster =
+            health.isAboutCluster || (concern.isAboutCluster && !concern.summary.isEmpty());
     }
     if (!troubles.isEmpty()) {
-        const bool current = view.led && view.judgement.sight != Sight::Failed;
-        verdict.text = (verdict.isAboutCluster ? Wording::tr("The cluster needs attention: %1.")
-                        : current              ? Wording::tr("The work needs attention: %1.")
-                                  : Wording::tr("When last seen, the work needed attention: %1."))
-                           .arg(words::listed(troubles));
+        const bool current = view.led && view.judgement.availability != Availability::Failed;
+        health.text = (health.isAboutCluster ? Wording::tr("The cluster needs attention: %1.")
+                       : current             ? Wording::tr("The work needs attention: %1.")
+                                             : Wording::tr("When last seen, the work needed attention: %1."))
+                          .arg(words::listed(troubles));
     }
     if (const auto expiry = firstOfKind(concerns, "expiry"); expiry != concerns.end()) {
         const QString ends = expiry->text + u'.';
-        verdict.text = troubles.isEmpty() ? ends + u' ' + verdict.text : verdict.text + u' ' + ends;
+        health.text = troubles.isEmpty() ? ends + u' ' + health.text : health.text + u' ' + ends;
     }
     const auto worst = std::ranges::find_if(
         concerns, [](const Concern& one) { return !one.isAboutCluster || !one.summary.isEmpty(); });
     if (worst != concerns.end())
-        verdict.severity = worst->severity;
-    return verdict;
+        health.severity = worst->severity;
+    return health;
 }
 
 Sentence headline(const Sentence& cluster, const Sentence& work)

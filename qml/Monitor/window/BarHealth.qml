@@ -40,9 +40,9 @@ Item {
                 size: Theme.icon
             }
             Label {
-                id: verdict
+                id: headline
 
-                Accessible.name: qsTr("Verdict: %1").arg(verdict.text)
+                Accessible.name: qsTr("Verdict: %1").arg(headline.text)
                 Layout.fillWidth: true
                 text: line.visible ? root.session.work.headline : ""
             }
