@@ -30,7 +30,6 @@ public:
     void handle(const ObserveWish& wish, const replica::AnswerTo<ObserveWish>& answer) const;
     void handle(const HistoryQuery& query, const replica::AnswerTo<HistoryQuery>& answer) const;
     void handle(const TraceQuery& query, const replica::AnswerTo<TraceQuery>& answer) const;
-    void handle(const GetMetrics&, const replica::AnswerTo<GetMetrics>& answer) const;
 
     /// Each second.
     void second();
@@ -71,12 +70,9 @@ private:
     std::string slowLinks() const; ///< advice on slow links; empty when they are fast enough
     std::string explain(const raft::Status& status) const;
     std::string explainWaiting(const raft::Status& status) const;
-    DiskStatus disk() const;
     /// Status, history, metrics and observers take their common figures from this.
-    Sample sample(const raft::Status& raft) const;
-    raft::Status raftStatus() const;
+    void takeSample(Sample& sample) const;
     std::vector<PeerSample> samplePeers(const raft::Status& status) const;
-    std::uint32_t effectiveQuorum() const;
 
     replica::Replica& replica_;
     const net::PeerHub& hub_;

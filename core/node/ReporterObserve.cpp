@@ -11,13 +11,14 @@ void Reporter::second()
 {
     watchLinks();
     watchLeader();
-    const Sample now = sample(raftStatus());
+    Sample now;
+    takeSample(now);
     HistoryRow row;
     row.at = now.clusterTime;
-    row.term = now.term;
-    row.role = now.role;
-    row.commit = now.commit;
-    row.applied = now.applied;
+    row.term = now.raft.term;
+    row.role = now.raft.role;
+    row.commit = now.raft.commit;
+    row.applied = now.raft.applied;
     row.seq = now.committedSeq;
     constexpr float perMillisecond = 1000;
     if (now.bound)
@@ -25,7 +26,7 @@ void Reporter::second()
     row.clockOffset = static_cast<float>(replica_.time().offset().count()) / perMillisecond;
     row.pending = static_cast<float>(now.queues.submissions);
     row.held = static_cast<float>(now.queues.held);
-    if (now.role == raft::Role::Leader) {
+    if (now.raft.role == raft::Role::Leader) {
         std::uint64_t most = 0;
         for (const PeerSample& peer : now.peers)
             most = std::max(most, peer.lag.value_or(0));
@@ -65,37 +66,21 @@ std::vector<PeerSample> Reporter::samplePeers(const raft::Status& status) const
     return peers;
 }
 
-raft::Status Reporter::raftStatus() const
+void Reporter::takeSample(Sample& sample) const
 {
-    raft::Status status = replica_.status(clock_.now());
-    status.serving = status.serving && replica_.time().mayStamp();
-    return status;
-}
-
-Sample Reporter::sample(const raft::Status& raft) const
-{
-    Sample sample;
+    sample.raft = replica_.status(clock_.now());
+    sample.raft.serving = sample.raft.serving && replica_.time().mayStamp();
+    const raft::Status& raft = sample.raft;
     sample.nodeId = options_.id;
     sample.incarnation = self_;
     sample.run = replica_.time().run();
     sample.at = clock_.now();
     sample.clusterTime = replica_.time().clusterNow();
     sample.bound = replica_.time().bound();
-    sample.role = raft.role;
-    sample.serving = raft.serving;
-    sample.term = raft.term;
     if (const raft::Member* leader = raft.configuration.find(raft.leader)) {
         sample.leaderId = leader->id;
         sample.leaderUrl = leader->url;
     }
-    sample.electionTimeout = raft.electionTimeout;
-    sample.electionRemaining = raft.electionRemaining;
-    sample.leaderContact = raft.sinceLeaderContact;
-    sample.first = raft.first;
-    sample.last = raft.last;
-    sample.durable = raft.durable;
-    sample.commit = raft.commit;
-    sample.applied = raft.applied;
     sample.committedSeq = replica_.applied().lastSeq;
     sample.deliveredSeq = replica_.applied().delivery.last;
     sample.peers = samplePeers(raft);
@@ -107,17 +92,21 @@ Sample Reporter::sample(const raft::Status& raft) const
     sample.queues.reads = replica_.reads().size();
     sample.queues.apply = replica_.applyThrough() - replica_.applied().index;
     sample.queues.held = held_;
-    sample.disk = disk();
+    sample.disk = disk_;
+    sample.disk.reserveBytes = options_.diskReserveBytes;
+    sample.disk.sufficient = replica_.space().sufficient;
     sample.counters = observer_.counters();
     sample.counters.submissions = replica_.proposals().counts();
-    sample.faults = faults_.size();
+    sample.faults = faults_;
     sample.explain = explain(raft);
-    return sample;
 }
 
 void Reporter::handle(const ObserveWish& wish, const replica::AnswerTo<ObserveWish>& answer) const
 {
-    answer({sample(raftStatus()), observer_.events().after(wish.eventsAfter, wish.eventsMax)});
+    Observation observation;
+    takeSample(observation.sample);
+    observation.events = observer_.events().after(wish.eventsAfter, wish.eventsMax);
+    answer(std::move(observation));
 }
 
 void Reporter::handle(const HistoryQuery& query, const replica::AnswerTo<HistoryQuery>& answer) const
@@ -151,34 +140,6 @@ void Reporter::handle(const TraceQuery& query, const replica::AnswerTo<TraceQuer
     if (replica_.core().role() == raft::Role::Leader)
         trace.heldBy = replica_.core().holders(query.index);
     answer(std::move(trace));
-}
-
-void Reporter::handle(const GetMetrics&, const replica::AnswerTo<GetMetrics>& answer) const
-{
-    const replica::TimeStatus time = replica_.time().status();
-    Metrics metrics;
-    const raft::Status raft = raftStatus();
-    metrics.sample = sample(raft);
-    metrics.health = health(raft);
-    metrics.stocks = stocks_;
-    metrics.bridges = replica_.bridges().all();
-    metrics.sessions = replica_.sessions().counts();
-    metrics.version = DSMSG_VERSION;
-    metrics.mode = options_.mode;
-    metrics.effectiveQuorum = effectiveQuorum();
-    metrics.clockOffset = time.clockOffset;
-    metrics.synchronized = time.synchronized;
-    metrics.clockJumps = time.jumps;
-    metrics.catchUp = replica_.catchUp().status();
-    if (const auto doubt = replica_.time().proven().doubt())
-        metrics.removalLate = doubt->ahead;
-    metrics.lateMessages = replica_.applied().delivery.late;
-    metrics.reorderedMessages = replica_.applied().delivery.reordered;
-    metrics.limits = {options_.readsWaitingMax, replica_.reads().refused(), options_.orderingBufferMax};
-    metrics.send = replica_.proposals().latencies();
-    metrics.fsync = observer_.fsync();
-    metrics.apply = observer_.apply();
-    answer(std::move(metrics));
 }
 
 } // namespace dsmsg::node

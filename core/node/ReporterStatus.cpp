@@ -124,57 +124,38 @@ void Reporter::diskIs(const DiskLook& look, const Keeping& keeping)
                                        !replica_.space().sufficient);
 }
 
-DiskStatus Reporter::disk() const
-{
-    DiskStatus disk = disk_;
-    disk.reserveBytes = options_.diskReserveBytes;
-    disk.sufficient = replica_.space().sufficient;
-    return disk;
-}
-
-std::uint32_t Reporter::effectiveQuorum() const
-{
-    return static_cast<std::uint32_t>(
-        raft::effectiveQuorum(replica_.core().configuration().voterSlots(), options_.quorum));
-}
-
 void Reporter::handle(const GetStatus&, const replica::AnswerTo<GetStatus>& answer) const
 {
     NodeStatus status;
-    status.raft = raftStatus();
-    Sample now = sample(status.raft);
-    ClusterHealth health = this->health(status.raft);
-    status.nodeId = now.nodeId;
-    status.incarnation = now.incarnation;
+    takeSample(status);
     status.host = options_.host;
     status.port = options_.port;
     status.version = DSMSG_VERSION;
-    for (const PeerSample& peer : now.peers)
-        status.peers.push_back(
-            {peer.url, peer.id == peer.url ? "" : peer.id, peer.alive, peer.lastOk, peer.problem});
-    status.bridges = replica_.bridges().all();
     status.mode = options_.mode;
-    status.effectiveMode = replica::modeOf(health.syncs);
     status.quorum = options_.quorum;
+    status.effectiveQuorum =
+        raft::effectiveQuorum(replica_.core().configuration().voterSlots(), options_.quorum);
+    status.health = health(status.raft);
     status.membership = membershipOf(replica_, self_, clock_.now()).kind;
-    status.effectiveQuorum = effectiveQuorum();
-    status.redundancy = std::move(health.redundancy);
     status.catchUp = replica_.catchUp().status();
-    status.committedSeq = now.committedSeq;
-    status.deliveredSeq = now.deliveredSeq;
+    status.lastRecoveryTime = replica_.members().lastRecovery();
+
     status.kept = replica_.applied().kept;
     status.stateHash = replica_.applied().hash;
-    status.leaderId = now.leaderId;
-    status.leaderUrl = now.leaderUrl;
-    status.averageStoreLatency = replica_.proposals().averageLatency();
-    status.lastRecoveryTime = replica_.members().lastRecovery();
+    status.lateMessages = replica_.applied().delivery.late;
+    status.reorderedMessages = replica_.applied().delivery.reordered;
     status.recentDeliveries = recent_;
-    status.disk = std::move(now.disk);
-    status.faults = faults_;
+    status.bridges = replica_.bridges().all();
+    status.sessions = replica_.sessions().counts();
+    status.limits = {options_.readsWaitingMax, replica_.reads().refused(), options_.orderingBufferMax};
+    status.stocks = stocks_;
+
     status.time = replica_.time().status();
-    status.pendingSubmissions = now.queues.submissions;
-    status.oldestPending = now.queues.oldest;
-    status.explain = std::move(now.explain);
+    if (const auto doubt = replica_.time().proven().doubt())
+        status.removalLate = doubt->ahead;
+    status.averageStoreLatency = replica_.proposals().averageLatency();
+    status.latencies = std::make_shared<const Latencies>(
+        Latencies{replica_.proposals().latencies(), observer_.fsync(), observer_.apply()});
     answer(std::move(status));
 }
 

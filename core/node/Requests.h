@@ -99,11 +99,6 @@ struct FindId
     std::string idSpace{};
 };
 
-struct GetMetrics
-{
-    using Answer = Metrics;
-};
-
 /// The faults that are injected into this node. Like the next two only with fault injection.
 struct GetFaults
 {
@@ -139,7 +134,7 @@ using AnyRequest =
     OneOf<replica::ToLeader, JsonVoteRequest, JsonAppendRequest, replica::ReadBarrier, GetStatus,
           replica::CompactLog, GetOrdering, replica::GetBridges, replica::FindRetained, replica::FindSessions,
           GetRetention, ReadState, FindId, replica::GetTime, replica::SyncTime, replica::ResetTimeFigures,
-          replica::CorrectTime, ObserveWish, HistoryQuery, TraceQuery, GetMetrics, GetFaults, InjectFault,
-          HealFault, replica::FindMessages>;
+          replica::CorrectTime, ObserveWish, HistoryQuery, TraceQuery, GetFaults, InjectFault, HealFault,
+          replica::FindMessages>;
 
 } // namespace dsmsg::node

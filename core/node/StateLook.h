@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/node/Observation.h"
+#include "core/node/NodeStatus.h"
 #include "core/storage/directory/DataDirectory.h"
 
 namespace dsmsg::node {

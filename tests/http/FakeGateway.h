@@ -65,7 +65,6 @@ public:
     node::Trace trace;
     node::TraceQuery lastTrace;
     messaging::BridgeRegistry bridges;
-    node::Metrics metrics;
     std::map<std::string, Seq> cursors;                                 ///< of inboxes
     std::variant<Seq, replica::Redirected, Error> acknowledged = Seq(); ///< a Seq: the cursor moves as asked
     std::optional<std::variant<replica::Redirected, Error>> retentionRefusal;
@@ -174,7 +173,6 @@ private:
     void handle(const node::ObserveWish& wish, To<node::ObserveWish> answer);
     void handle(const node::HistoryQuery& query, To<node::HistoryQuery> answer);
     void handle(const node::TraceQuery& query, To<node::TraceQuery> answer);
-    void handle(const node::GetMetrics&, To<node::GetMetrics> answer) { answer(metrics); }
     void handle(const node::GetFaults&, To<node::GetFaults> answer) { answer(faults->active); }
     void handle(const node::InjectFault& request, To<node::InjectFault> answer);
     void handle(const node::HealFault& request, To<node::HealFault> answer);

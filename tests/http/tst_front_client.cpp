@@ -53,7 +53,7 @@ struct BareProtocol final : front::Transport, front::OutcomeReceiver, front::Fee
         client.settle({"jobs", {}, {}}, note());
         client.acknowledge({{"jobs", Seq()}}, std::nullopt, note());
         client.administer(replica::SetRetention{}, note());
-        client.ask(node::GetMetrics{}, note());
+        client.ask(node::GetStatus{}, note());
         note()(client.tokens());
         return codes;
     }

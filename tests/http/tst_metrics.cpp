@@ -15,17 +15,16 @@ using namespace std::chrono_literals;
 
 namespace {
 
-node::Metrics busyNode()
+node::NodeStatus busyNode()
 {
-    node::Metrics metrics;
-    metrics.version = "1.2.3";
-    node::Sample& sample = metrics.sample;
-    sample.nodeId = "n\"1\\\n"; // whatever an operator may call it
-    sample.role = raft::Role::Leader;
-    sample.leaderId = "n1";
-    sample.term = Term(7);
-    sample.bound = 1500us;
-    sample.counters.submissions = {10, 1, 2, 3, 4};
+    node::NodeStatus status;
+    status.version = "1.2.3";
+    status.nodeId = "n\"1\\\n"; // whatever an operator may call it
+    status.raft.role = raft::Role::Leader;
+    status.leaderId = "n1";
+    status.raft.term = Term(7);
+    status.bound = 1500us;
+    status.counters.submissions = {10, 1, 2, 3, 4};
     node::PeerSample peer;
     peer.id = "n2";
     peer.alive = true;
@@ -34,10 +33,12 @@ node::Metrics busyNode()
     peer.progress->sinceContact = 20ms;
     peer.offset = -3ms;
     peer.traffic.append = 5;
-    sample.peers.push_back(peer);
+    status.peers.push_back(peer);
+    const auto latencies = std::make_shared<node::Latencies>();
     for (int i = 1; i <= 1000; ++i)
-        metrics.send.record(i * 100us);
-    return metrics;
+        latencies->send.record(i * 100us);
+    status.latencies = latencies;
+    return status;
 }
 
 } // namespace
@@ -49,7 +50,7 @@ private Q_SLOTS:
     void init()
     {
         server_ = std::make_unique<TestServer>();
-        server_->inHttp([](FakeGateway& gateway, api::Api&) { gateway.metrics = busyNode(); });
+        server_->inHttp([](FakeGateway& gateway, api::Api&) { gateway.status = busyNode(); });
     }
     void cleanup() { server_.reset(); }
 
@@ -160,7 +161,10 @@ private Q_SLOTS:
         first.send(request("GET", "/status"));
         QVERIFY(server.waitFor([](FakeGateway& gateway, api::Api&) { return !gateway.heldStatus.empty(); }));
         QCOMPARE(ask(server, request("GET", "/status")).status, 503);
-        server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.heldStatus.front()(gateway.status); });
+        server.inHttp([](FakeGateway& gateway, api::Api&) {
+            gateway.holdStatus = false;
+            gateway.heldStatus.front()(gateway.status);
+        });
         QVERIFY(first.answer());
         const MetricsText text(ask(server, request("GET", "/metrics")).body);
         QCOMPARE(text.value("dsmsg_rejections_total{limit=\"queries\"}"), std::optional(1.0));

@@ -137,9 +137,9 @@ private Q_SLOTS:
             sample.at = Instant(2ms);
             sample.clusterTime = UnixTime(1'700'000'000'250'000us);
             sample.bound = 1ms;
-            sample.electionRemaining = 250ms;
-            sample.commit = LogIndex(41);
-            sample.first = LogIndex(10);
+            sample.raft.electionRemaining = 250ms;
+            sample.raft.commit = LogIndex(41);
+            sample.raft.first = LogIndex(10);
             node::PeerSample peer;
             peer.id = "n2";
             peer.progress.emplace();

@@ -55,8 +55,13 @@ node::NodeStatus fullStatus()
     status.host = "127.0.0.1";
     status.port = 8000;
     status.version = "0.1.0";
-    status.peers = {{"http://127.0.0.1:8001", "n2", true, UnixTime(1'700'000'000'500'000us), ""},
-                    {"http://127.0.0.1:8002", "", false, std::nullopt, "connection refused"}};
+    status.peers.resize(2);
+    status.peers[0].id = "n2";
+    status.peers[0].url = "http://127.0.0.1:8001";
+    status.peers[0].alive = true;
+    status.peers[0].lastOk = UnixTime(1'700'000'000'500'000us);
+    status.peers[1].id = status.peers[1].url = "http://127.0.0.1:8002";
+    status.peers[1].problem = "connection refused";
     status.mode = replica::ReplicationMode::SyncQuorum;
     status.committedSeq = Seq(41);
     status.raft.role = raft::Role::Leader;

@@ -6,7 +6,7 @@
 
 namespace dsmsg::api {
 
-std::vector<Bound> boundsOf(const node::Metrics& node, const Caller& caller)
+std::vector<Bound> boundsOf(const node::NodeStatus& node, const Caller& caller)
 {
     using namespace messaging;
     const FrontFigures front = caller.services.figures();
@@ -17,7 +17,7 @@ std::vector<Bound> boundsOf(const node::Metrics& node, const Caller& caller)
     constexpr std::string_view overloaded =
         "the cluster is overloaded or stalled; let senders slow down, or use batches";
     constexpr std::string_view spread = "spread the clients over the nodes";
-    const node::Queues& waiting = node.sample.queues;
+    const node::Queues& waiting = node.queues;
     // clang-format off
     std::vector<Bound> bounds{
         ofNode("connections", front.connections, "let clients reuse connections, or raise --max-connections and LimitNOFILE"),

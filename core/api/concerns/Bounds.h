@@ -8,7 +8,7 @@
 #include <vector>
 
 namespace dsmsg::node {
-struct Metrics;
+struct NodeStatus;
 } // namespace dsmsg::node
 
 namespace dsmsg::api {
@@ -25,6 +25,6 @@ struct Bound
     std::optional<std::uint64_t> refused{}; ///< since the start; none: it is not counted
 };
 
-std::vector<Bound> boundsOf(const node::Metrics& node, const Caller& caller);
+std::vector<Bound> boundsOf(const node::NodeStatus& node, const Caller& caller);
 
 } // namespace dsmsg::api

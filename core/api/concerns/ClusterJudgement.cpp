@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <map>
 
-#include "core/node/Observation.h"
+#include "core/node/NodeStatus.h"
 
 namespace dsmsg::api {
 
@@ -15,11 +15,11 @@ using Kind = Concern::Kind;
 constexpr std::uint64_t nearLimitPercent = 80;
 constexpr std::uint64_t reservesOfLowDisk = 4;
 
-void judgeOwnState(const node::Metrics& node, std::vector<Concern>& all)
+void judgeOwnState(const node::NodeStatus& node, std::vector<Concern>& all)
 {
-    const std::string& self = node.sample.nodeId;
+    const std::string& self = node.nodeId;
     const node::ClusterHealth& health = node.health;
-    const node::DiskStatus& disk = node.sample.disk;
+    const node::DiskStatus& disk = node.disk;
     const auto note = [&](Kind kind, const std::string& reason) {
         if (!reason.empty())
             all.push_back({kind, self, 1, {}, reason});
@@ -108,7 +108,7 @@ void judgeMembers(const node::ClusterHealth& health, std::vector<Concern>& all)
 
 } // namespace
 
-std::vector<Concern> judgeCluster(const node::Metrics& node, std::span<const Bound> bounds)
+std::vector<Concern> judgeCluster(const node::NodeStatus& node, std::span<const Bound> bounds)
 {
     std::vector<Concern> all;
     judgeOwnState(node, all);
@@ -123,7 +123,7 @@ std::vector<Concern> judgeCluster(const node::Metrics& node, std::span<const Bou
                            percent,
                            {},
                            std::to_string(bound.used) + " of " + std::to_string(bound.limit) +
-                               (bound.isOfNode ? " on " + node.sample.nodeId : ""),
+                               (bound.isOfNode ? " on " + node.nodeId : ""),
                            std::string(bound.remedy)});
     }
     return all;

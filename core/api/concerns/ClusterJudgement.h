@@ -10,6 +10,6 @@
 
 namespace dsmsg::api {
 
-std::vector<Concern> judgeCluster(const node::Metrics& node, std::span<const Bound> bounds);
+std::vector<Concern> judgeCluster(const node::NodeStatus& node, std::span<const Bound> bounds);
 
 } // namespace dsmsg::api

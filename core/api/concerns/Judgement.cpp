@@ -172,7 +172,7 @@ void judgeDevices(const Caller& caller, std::vector<Concern>& all)
 
 } // namespace
 
-void judge(const Caller& caller, const node::Metrics& node, std::span<const Bound> bounds,
+void judge(const Caller& caller, const node::NodeStatus& node, std::span<const Bound> bounds,
            front::Then<Concerns> then)
 {
     caller.client.surveyWork([caller, ofCluster = judgeCluster(node, bounds), bridges = node.bridges,

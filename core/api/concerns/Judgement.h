@@ -10,7 +10,7 @@
 namespace dsmsg::api {
 
 /// Needs the right to observe.
-void judge(const Caller& caller, const node::Metrics& node, std::span<const Bound> bounds,
+void judge(const Caller& caller, const node::NodeStatus& node, std::span<const Bound> bounds,
            front::Then<Concerns> then);
 
 } // namespace dsmsg::api

@@ -45,9 +45,9 @@ void writeElection(JsonWriter& json, const node::Sample& sample)
 {
     json.key("election")
         .beginObject()
-        .field("timeout_ms", inMilliseconds(sample.electionTimeout))
-        .field("remaining_ms", inMilliseconds(sample.electionRemaining))
-        .field("leader_contact_ms", inMilliseconds(sample.leaderContact))
+        .field("timeout_ms", inMilliseconds(sample.raft.electionTimeout))
+        .field("remaining_ms", inMilliseconds(sample.raft.electionRemaining))
+        .field("leader_contact_ms", inMilliseconds(sample.raft.sinceLeaderContact))
         .endObject();
 }
 
@@ -55,12 +55,12 @@ void writeLog(JsonWriter& json, const node::Sample& sample)
 {
     json.key("log")
         .beginObject()
-        .field("first", sample.first)
-        .field("last", sample.last)
-        .field("durable", sample.durable)
-        .field("commit", sample.commit)
-        .field("applied", sample.applied)
-        .field("snapshot", sample.first.previous())
+        .field("first", sample.raft.first)
+        .field("last", sample.raft.last)
+        .field("durable", sample.raft.durable)
+        .field("commit", sample.raft.commit)
+        .field("applied", sample.raft.applied)
+        .field("snapshot", sample.raft.first.previous())
         .endObject();
 }
 
@@ -233,9 +233,9 @@ void writeSample(std::string& out, const node::Sample& sample, const FrontFigure
     writeOrigin(json, sample, sample.at);
     json.field("cluster_ts", sample.clusterTime)
         .field("bound", sample.bound)
-        .field("role", roleName(sample.role))
-        .field("serving", sample.serving)
-        .field("term", sample.term)
+        .field("role", roleName(sample.raft.role))
+        .field("serving", sample.raft.serving)
+        .field("term", sample.raft.term)
         .field("leader_id", ifKnown(sample.leaderId))
         .field("leader_url", ifKnown(sample.leaderUrl));
     writeElection(json, sample);
@@ -253,7 +253,7 @@ void writeSample(std::string& out, const node::Sample& sample, const FrontFigure
     writeCounters(json, sample.counters);
     json.field("subscribers", front.subscribers.used)
         .field("observers", front.observers.used)
-        .field("faults", sample.faults)
+        .field("faults", sample.faults.size())
         .field("explain", sample.explain)
         .endObject();
 }

@@ -20,34 +20,26 @@ std::optional<std::string> ifKnown(const std::string& text)
     return text.empty() ? std::nullopt : std::optional(text);
 }
 
-const raft::Member* memberOf(const raft::Configuration& configuration, ServerId server)
-{
-    for (const raft::Member& member : configuration.members)
-        if (server && member.server == server)
-            return &member;
-    return nullptr;
-}
-
 std::optional<std::string> votedFor(const raft::Status& raft)
 {
     if (!raft.votedFor)
         return std::nullopt;
-    const raft::Member* member = memberOf(raft.configuration, raft.votedFor);
+    const raft::Member* member = raft.configuration.find(raft.votedFor);
     return member ? member->id : toHex(raft.votedFor);
 }
 
 void writePeers(JsonWriter& json, const node::NodeStatus& status)
 {
     json.key("peers").beginArray();
-    for (const node::PeerHealth& peer : status.peers)
+    for (const node::PeerSample& peer : status.peers)
         json.value(peer.url);
     json.endArray().key("peer_status").beginObject();
-    for (const node::PeerHealth& peer : status.peers) {
+    for (const node::PeerSample& peer : status.peers) {
         json.key(peer.url)
             .beginObject()
             .field("alive", peer.alive)
             .field("last_ok", peer.lastOk)
-            .field("id", ifKnown(peer.id))
+            .field("id", peer.id != peer.url ? ifKnown(peer.id) : std::nullopt)
             .field("problem", peer.problem)
             .endObject();
     }
@@ -110,7 +102,7 @@ void writeProgress(JsonWriter& json, const raft::Status& raft)
 {
     json.key("progress").beginObject();
     for (const raft::PeerStatus& peer : raft.peers) {
-        const raft::Member* member = memberOf(raft.configuration, peer.server);
+        const raft::Member* member = raft.configuration.find(peer.server);
         json.key(member ? member->url : toHex(peer.server))
             .beginObject()
             .field("id", member ? ifKnown(member->id) : std::nullopt)
@@ -272,7 +264,7 @@ void writeStatus(std::string& out, const node::NodeStatus& status,
         .field("incarnation", toHex(status.incarnation))
         .field("membership", node::toString(status.membership))
         .field("effective_quorum", status.effectiveQuorum)
-        .field("effective_replication_mode", replica::toString(status.effectiveMode))
+        .field("effective_replication_mode", replica::toString(replica::modeOf(status.health.syncs)))
         .field("delivered_seq", status.deliveredSeq)
         .field("state_hash", toHex(status.stateHash))
         .field("first_seq", status.kept.first)
@@ -285,7 +277,7 @@ void writeStatus(std::string& out, const node::NodeStatus& status,
     writeBridges(json.key("bridges"), *status.bridges, status.committedSeq, status.time.clusterTime);
     writeLog(json, status.raft);
     writeProgress(json, status.raft);
-    writeRedundancy(json, status.redundancy);
+    writeRedundancy(json, status.health.redundancy);
     writeCatchUp(json, status.catchUp);
     writeDisk(json, status.disk);
     writeProcess(json, readProcessFigures());
@@ -293,8 +285,8 @@ void writeStatus(std::string& out, const node::NodeStatus& status,
     writeExpiries(json, expiries);
     json.key("pending")
         .beginObject()
-        .field("submissions", status.pendingSubmissions)
-        .field("oldest", status.oldestPending)
+        .field("submissions", status.queues.submissions)
+        .field("oldest", status.queues.oldest)
         .endObject()
         .field("explain", status.explain)
         .key("access")

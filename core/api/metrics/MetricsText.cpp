@@ -21,14 +21,13 @@ std::uint64_t truth(bool holds)
     return holds ? 1 : 0;
 }
 
-void writeIdentity(PrometheusText& text, const node::Metrics& node)
+void writeIdentity(PrometheusText& text, const node::NodeStatus& node)
 {
-    const node::Sample& sample = node.sample;
     text.family(Type::Gauge, "dsmsg_build_info", "The version that runs; always 1.")
         .sample(std::uint64_t{1}, {{"version", node.version}});
     text.family(Type::Gauge, "dsmsg_node_info", "Which node this is; always 1.")
-        .sample(std::uint64_t{1}, {{"node_id", sample.nodeId},
-                                   {"incarnation", toHex(sample.incarnation)},
+        .sample(std::uint64_t{1}, {{"node_id", node.nodeId},
+                                   {"incarnation", toHex(node.incarnation)},
                                    {"replication_mode", replica::toString(node.mode)}});
     text.family(Type::Gauge, "dsmsg_cluster_info", "The cluster that this node belongs to; always 1.");
     if (!node.health.cluster.isZero())
@@ -39,25 +38,23 @@ void writeIdentity(PrometheusText& text, const node::Metrics& node)
         text.sample(std::uint64_t{node.health.redundancy->tolerated()});
 }
 
-void writeRaft(PrometheusText& text, const node::Metrics& node)
+void writeRaft(PrometheusText& text, const node::NodeStatus& node)
 {
-    const node::Sample& sample = node.sample;
-    text.gauge("dsmsg_raft_term", "Current term.", sample.term.value);
+    text.gauge("dsmsg_raft_term", "Current term.", node.raft.term.value);
     text.family(Type::Gauge, "dsmsg_raft_role", "1 for the role that this node has.");
     for (const raft::Role role : {raft::Role::Follower, raft::Role::Candidate, raft::Role::Leader})
-        text.sample(truth(std::string_view(roleName(sample.role)) == roleName(role)),
+        text.sample(truth(std::string_view(roleName(node.raft.role)) == roleName(role)),
                     {{"role", roleName(role)}});
-    text.gauge("dsmsg_raft_leader_known", "1 while this node knows a leader.",
-               truth(!sample.leaderId.empty()));
-    text.gauge("dsmsg_raft_serving", "1 on a leader that takes messages.", truth(sample.serving));
+    text.gauge("dsmsg_raft_leader_known", "1 while this node knows a leader.", truth(!node.leaderId.empty()));
+    text.gauge("dsmsg_raft_serving", "1 on a leader that takes messages.", truth(node.raft.serving));
     text.gauge("dsmsg_raft_effective_quorum", "Durable copies that an acknowledgement by quorum needs.",
-               std::uint64_t{node.effectiveQuorum});
-    text.gauge("dsmsg_raft_log_first_index", "First entry of the log.", sample.first.value);
-    text.gauge("dsmsg_raft_log_last_index", "Last entry of the log.", sample.last.value);
-    text.gauge("dsmsg_raft_durable_index", "Last entry on this node's disk.", sample.durable.value);
-    text.gauge("dsmsg_raft_commit_index", "Last entry known to be committed.", sample.commit.value);
-    text.gauge("dsmsg_raft_applied_index", "Last entry applied here.", sample.applied.value);
-    const node::Counters& counters = sample.counters;
+               node.effectiveQuorum);
+    text.gauge("dsmsg_raft_log_first_index", "First entry of the log.", node.raft.first.value);
+    text.gauge("dsmsg_raft_log_last_index", "Last entry of the log.", node.raft.last.value);
+    text.gauge("dsmsg_raft_durable_index", "Last entry on this node's disk.", node.raft.durable.value);
+    text.gauge("dsmsg_raft_commit_index", "Last entry known to be committed.", node.raft.commit.value);
+    text.gauge("dsmsg_raft_applied_index", "Last entry applied here.", node.raft.applied.value);
+    const node::Counters& counters = node.counters;
     text.counter("dsmsg_raft_elections_started_total", "Elections that this node started.",
                  counters.elections);
     text.counter("dsmsg_raft_elections_won_total", "Elections that this node won.", counters.electionsWon);
@@ -130,10 +127,9 @@ void writePeers(PrometheusText& text, const std::vector<node::PeerSample>& peers
     }
 }
 
-void writeMessages(PrometheusText& text, const node::Metrics& node)
+void writeMessages(PrometheusText& text, const node::NodeStatus& node)
 {
-    const node::Sample& sample = node.sample;
-    const replica::SubmissionCounts& counts = sample.counters.submissions;
+    const replica::SubmissionCounts& counts = node.counters.submissions;
     text.family(Type::Counter, "dsmsg_submissions_total",
                 "Messages answered by this node as leader, by outcome; a duplicate is accepted too.");
     text.sample(counts.accepted, {{"outcome", "accepted"}});
@@ -144,13 +140,13 @@ void writeMessages(PrometheusText& text, const node::Metrics& node)
                  counts.duplicates);
     text.counter("dsmsg_submissions_turned_away_total",
                  "Messages that were redirected or refused because this node does not lead or serve.",
-                 sample.counters.turnedAway);
-    text.counter("dsmsg_entries_applied_total", "Entries applied here.", sample.counters.entriesApplied);
-    text.counter("dsmsg_messages_applied_total", "Messages applied here.", sample.counters.messagesApplied);
+                 node.counters.turnedAway);
+    text.counter("dsmsg_entries_applied_total", "Entries applied here.", node.counters.entriesApplied);
+    text.counter("dsmsg_messages_applied_total", "Messages applied here.", node.counters.messagesApplied);
     text.counter("dsmsg_messages_delivered_total", "Messages delivered in order of time here.",
-                 sample.counters.messagesDelivered);
-    text.gauge("dsmsg_committed_seq", "Last seq applied here.", sample.committedSeq.value);
-    text.gauge("dsmsg_delivered_seq", "Last delivery seq given out here.", sample.deliveredSeq.value);
+                 node.counters.messagesDelivered);
+    text.gauge("dsmsg_committed_seq", "Last seq applied here.", node.committedSeq.value);
+    text.gauge("dsmsg_delivered_seq", "Last delivery seq given out here.", node.deliveredSeq.value);
     text.counter("dsmsg_messages_late_total",
                  "Messages that came after their time was delivered, in the life of the cluster.",
                  node.lateMessages);
@@ -158,9 +154,10 @@ void writeMessages(PrometheusText& text, const node::Metrics& node)
                  "Messages delivered after one with a greater seq, in the life of the cluster.",
                  node.reorderedMessages);
     text.histogram("dsmsg_send_latency_seconds",
-                   "From a message's submission to its acknowledgement, on the leader.", node.send);
-    text.histogram("dsmsg_fsync_seconds", "Group commits of the log, fsync included.", node.fsync);
-    text.histogram("dsmsg_apply_seconds", "Transactions of the applied state.", node.apply);
+                   "From a message's submission to its acknowledgement, on the leader.",
+                   node.latencies->send);
+    text.histogram("dsmsg_fsync_seconds", "Group commits of the log, fsync included.", node.latencies->fsync);
+    text.histogram("dsmsg_apply_seconds", "Transactions of the applied state.", node.latencies->apply);
 }
 
 /// What retention has left, and how far consumers are.
@@ -218,7 +215,7 @@ void writeQueues(PrometheusText& text, const replica::QueueReport& report)
         text.sample(std::uint64_t{queue.rule.paused ? 1U : 0U}, {{"queue", queue.queue}});
 }
 
-void writeBridges(PrometheusText& text, const node::Metrics& node)
+void writeBridges(PrometheusText& text, const node::NodeStatus& node)
 {
     const auto each = [&](Type type, std::string_view name, std::string_view help, auto value) {
         text.family(type, name, help);
@@ -227,10 +224,10 @@ void writeBridges(PrometheusText& text, const node::Metrics& node)
     };
     using messaging::Bridge;
     each(Type::Gauge, "dsmsg_bridge_works", "1 while the bridge says that it works.",
-         [&](const Bridge& bridge) { return truth(bridge.works(node.sample.clusterTime)); });
+         [&](const Bridge& bridge) { return truth(bridge.works(node.clusterTime)); });
     each(Type::Gauge, "dsmsg_bridge_lag_messages",
          "Messages that wait for the bridge. An outgoing bridge counts all messages after its position.",
-         [&](const Bridge& bridge) { return bridge.lag(node.sample.committedSeq); });
+         [&](const Bridge& bridge) { return bridge.lag(node.committedSeq); });
     each(Type::Counter, "dsmsg_bridge_messages_total", "Messages that have crossed the bridge.",
          [](const Bridge& bridge) { return bridge.moved; });
     each(Type::Counter, "dsmsg_bridge_failures_total", "Failures of the bridge.",
@@ -250,9 +247,9 @@ void writeHooks(PrometheusText& text, const StateFigures& state)
     }
 }
 
-void writeMqtt(PrometheusText& text, const StateFigures& state)
+void writeMqtt(PrometheusText& text, const mqtt::BrokerCounts& broker,
+               const messaging::SessionCounts& sessions)
 {
-    const mqtt::BrokerCounts& broker = state.broker;
     text.gauge("dsmsg_mqtt_clients", "MQTT clients of this node.", broker.clients);
     text.counter("dsmsg_mqtt_refused_clients_total", "MQTT clients that this node has refused or closed.",
                  broker.refusedClients);
@@ -264,12 +261,12 @@ void writeMqtt(PrometheusText& text, const StateFigures& state)
         .sample(broker.skipped, {{"outcome", "skipped"}});
 
     text.gauge("dsmsg_mqtt_sessions", "MQTT sessions of the cluster, with or without a connection.",
-               state.sessions.sessions);
+               sessions.sessions);
     text.gauge("dsmsg_mqtt_stored_filters", "Filters of lasting sessions and shared subscriptions.",
-               state.sessions.filters);
-    text.gauge("dsmsg_mqtt_retained_messages", "Topics with a retained message.", state.sessions.retained);
+               sessions.filters);
+    text.gauge("dsmsg_mqtt_retained_messages", "Topics with a retained message.", sessions.retained);
     text.counter("dsmsg_mqtt_expired_sessions_total",
-                 "Lasting sessions whose clients did not come back in time.", state.sessions.expired);
+                 "Lasting sessions whose clients did not come back in time.", sessions.expired);
 }
 
 /// The limits that answer somebody with a refusal, or hold something up.
@@ -296,29 +293,29 @@ void writeBounds(PrometheusText& text, const node::Queues& queues, const std::ve
                queues.apply);
 }
 
-void writeTime(PrometheusText& text, const node::Metrics& node)
+void writeTime(PrometheusText& text, const node::NodeStatus& node)
 {
     text.gauge("dsmsg_time_synchronized", "1 while a majority of the voters' clocks was heard recently.",
-               truth(node.synchronized));
-    text.gauge("dsmsg_clock_offset_seconds", "Cluster time minus this node's clock.", node.clockOffset);
+               truth(node.time.synchronized));
+    text.gauge("dsmsg_clock_offset_seconds", "Cluster time minus this node's clock.", node.time.clockOffset);
     text.family(Type::Gauge, "dsmsg_clock_bound_seconds", "Largest error of cluster time, on either side.");
-    if (node.sample.bound)
-        text.sample(*node.sample.bound);
-    text.counter("dsmsg_clock_jumps_total", "Jumps of this node's wall clock.", node.clockJumps);
+    if (node.bound)
+        text.sample(*node.bound);
+    text.counter("dsmsg_clock_jumps_total", "Jumps of this node's wall clock.", node.time.jumps);
     text.gauge("dsmsg_removal_late_seconds",
                "How late messages are removed for their age or ttl, because the clocks leapt and are not "
                "confirmed.",
                node.removalLate);
 }
 
-void writeDisk(PrometheusText& text, const node::Sample& sample)
+void writeDisk(PrometheusText& text, const node::NodeStatus& node)
 {
-    text.gauge("dsmsg_disk_free_bytes", "Free space where the data is.", sample.disk.freeBytes);
+    text.gauge("dsmsg_disk_free_bytes", "Free space where the data is.", node.disk.freeBytes);
     text.gauge("dsmsg_disk_reserve_bytes", "Below this much free space no messages are taken.",
-               sample.disk.reserveBytes);
+               node.disk.reserveBytes);
     text.gauge("dsmsg_disk_sufficient", "1 while there is more space than the reserve.",
-               truth(sample.disk.sufficient));
-    const node::DiskOutlook& outlook = sample.disk.outlook;
+               truth(node.disk.sufficient));
+    const node::DiskOutlook& outlook = node.disk.outlook;
     text.family(Type::Gauge, "dsmsg_disk_used_bytes", "Disk space of this node, by use.")
         .sample(outlook.messages, {{"by", "messages"}})
         .sample(outlook.removedIds, {{"by", "removed_ids"}})
@@ -332,11 +329,11 @@ void writeDisk(PrometheusText& text, const node::Sample& sample)
     if (outlook.fullIn)
         text.sample(*outlook.fullIn);
     text.gauge("dsmsg_storage_failed", "1 once this node stopped writing for good.",
-               truth(!sample.disk.failure.empty()));
+               truth(!node.disk.failure.empty()));
     text.counter("dsmsg_disk_stalls_total", "Writes that took longer than an election timeout, as leader.",
-                 sample.counters.diskStalls);
+                 node.counters.diskStalls);
     text.gauge("dsmsg_faults_active", "Faults injected on purpose and in force.",
-               std::uint64_t{sample.faults});
+               std::uint64_t{node.faults.size()});
 }
 
 void writeHttp(PrometheusText& text, const http::HttpCounters& http)
@@ -384,25 +381,25 @@ void writeProcess(PrometheusText& text, const ProcessFigures& process)
 
 } // namespace
 
-void writeMetrics(std::string& out, const node::Metrics& node, const FrontFigures& front,
+void writeMetrics(std::string& out, const node::NodeStatus& node, const FrontFigures& front,
                   const ProcessFigures& process, const StateFigures& state)
 {
     out.reserve(out.size() + 24 * 1024);
     PrometheusText text(out);
     writeIdentity(text, node);
     writeRaft(text, node);
-    writePeers(text, node.sample.peers);
+    writePeers(text, node.peers);
     writeMessages(text, node);
     writeKept(text, state);
     if (state.queues)
         writeQueues(text, *state.queues);
     writeBridges(text, node);
     writeHooks(text, state);
-    writeMqtt(text, state);
+    writeMqtt(text, state.broker, node.sessions);
     writeConcerns(text, state.concerns);
-    writeBounds(text, node.sample.queues, state.bounds);
+    writeBounds(text, node.queues, state.bounds);
     writeTime(text, node);
-    writeDisk(text, node.sample);
+    writeDisk(text, node);
     writeHttp(text, front.http);
     writeExpiries(text, state.expiries);
     writeProcess(text, process);

@@ -13,7 +13,7 @@
 #include "core/messaging/Store.h"
 #include "core/mqtt/Broker.h"
 #include "core/net/Expiry.h"
-#include "core/node/Observation.h"
+#include "core/node/NodeStatus.h"
 
 namespace dsmsg::api {
 
@@ -26,13 +26,12 @@ struct StateFigures
     std::vector<net::Expiry> expiries{};
     std::vector<std::pair<std::string, HookCount>> hooks{}; ///< by name
     mqtt::BrokerCounts broker{};
-    messaging::SessionCounts sessions{};
     std::vector<Bound> bounds{};
     Concerns concerns{};
 };
 
 /// Appends the body of GET /metrics.
-void writeMetrics(std::string& out, const node::Metrics& node, const FrontFigures& front,
+void writeMetrics(std::string& out, const node::NodeStatus& node, const FrontFigures& front,
                   const ProcessFigures& process, const StateFigures& state);
 
 } // namespace dsmsg::api

@@ -9,11 +9,10 @@ namespace dsmsg::api {
 
 void listConcerns(const Request&, const Caller& caller)
 {
-    caller.client.ask(node::GetMetrics{}, caller.then([caller](const node::Metrics& metrics) {
-        judge(caller, metrics, boundsOf(metrics, caller),
-              caller.answerWith([caller](const Concerns& concerns) {
-                  return Response{.body = concernsJson(caller.services.nodeId, concerns)};
-              }));
+    caller.client.ask(node::GetStatus{}, caller.then([caller](const node::NodeStatus& status) {
+        judge(caller, status, boundsOf(status, caller), caller.answerWith([caller](const Concerns& concerns) {
+            return Response{.body = concernsJson(caller.services.nodeId, concerns)};
+        }));
     }));
 }
 

@@ -96,22 +96,21 @@ void showStatus(const Request&, const Caller& caller)
 /// A part that cannot be had is left out: metrics are needed most when something fails.
 void showMetrics(const Request&, const Caller& caller)
 {
-    caller.client.ask(node::GetMetrics{}, caller.then([caller](const node::Metrics& metrics) {
+    caller.client.ask(node::GetStatus{}, caller.then([caller](const node::NodeStatus& status) {
         caller.client.countQueues(
-            queuesCounted, [caller, metrics](front::Outcome<replica::QueueReport> queues) {
+            queuesCounted, [caller, status](front::Outcome<replica::QueueReport> queues) {
                 const auto figures = std::make_shared<StateFigures>(stateFigures(caller));
-                figures->sessions = metrics.sessions;
                 if (auto* report = std::get_if<replica::QueueReport>(&queues))
                     figures->queues = std::move(*report);
-                figures->bounds = boundsOf(metrics, caller);
-                judge(caller, metrics, figures->bounds,
-                      [caller, metrics, figures](front::Outcome<Concerns> concerns) {
+                figures->bounds = boundsOf(status, caller);
+                judge(caller, status, figures->bounds,
+                      [caller, status, figures](front::Outcome<Concerns> concerns) {
                           if (auto* judged = std::get_if<Concerns>(&concerns))
                               figures->concerns = std::move(*judged);
                           Response response;
                           response.contentType = PrometheusText::contentType;
-                          writeMetrics(response.body, metrics, caller.services.figures(),
-                                       readProcessFigures(), *figures);
+                          writeMetrics(response.body, status, caller.services.figures(), readProcessFigures(),
+                                       *figures);
                           caller.answer(std::move(response));
                       });
             });
