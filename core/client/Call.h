@@ -100,7 +100,7 @@ private:
     QUrl asked_; ///< the node of the attempt under way
     int attempts_ = 0;
     int hops_ = 0;                  ///< redirects since the last failure
-    qsizetype passedOn_ = 0;        ///< configured nodes among them that named an unknown leader
+    qsizetype passedOn_ = 0;        ///< redirects to an unknown address since the last failure
     Milliseconds aliveWithin_;      ///< timeout of the liveness probe; doubles after each silent node
     qsizetype unanswered_ = 0;      ///< nodes that gave no answer since the last wait
     qsizetype distrusted_ = 0;      ///< nodes in a row whose certificate is not accepted
