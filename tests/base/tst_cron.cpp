@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Cron against ticks worked out by hand, and against a model that watches a clock step by step.
+// Cron against ticks that are listed explicitly, and against a model that watches a clock step by step.
 #include <QDateTime>
 #include <QTest>
 #include <QTimeZone>

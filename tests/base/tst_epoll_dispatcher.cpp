@@ -143,7 +143,7 @@ void TestEpollDispatcher::socketsAreHeardAsTheirNotifiersWish()
     ::close(pair[1]);
 }
 
-/// A descriptor that is closed in one turn and belongs to another socket in the same.
+/// A descriptor is closed and reused for another socket within one turn of the event loop.
 void TestEpollDispatcher::aNumberIsUsedAgain()
 {
     std::atomic<int> heard = 0;

@@ -16,7 +16,7 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// A name server whose one name is where the test puts it.
+/// A fake name server with one name, whose address the test sets.
 struct Names
 {
     std::mutex mutex;

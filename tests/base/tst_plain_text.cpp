@@ -48,7 +48,7 @@ private Q_SLOTS:
 
     void comesInPiecesOfAnySize()
     {
-        const std::string utf8 = "{\"p\":\"\xf0\x9f\x90\x98\"}\n{}\n"; // an elephant is two units
+        const std::string utf8 = "{\"p\":\"\xf0\x9f\x90\x98\"}\n{}\n"; // the emoji is two UTF-16 units
         const QString text = QString::fromStdString(utf8);
         QStringEncoder little(QStringConverter::Utf16LE, QStringConverter::Flag::WriteBom);
         QStringEncoder big(QStringConverter::Utf16BE);

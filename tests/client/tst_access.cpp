@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A client shows its token with everything that it asks, finds it in the files that people keep it in, and is
-// told at once when it may not do something.
+// A client sends its token with every request, finds it in the usual kinds of files, and reports a refusal at
+// once.
 #include <optional>
 
 #include <QTemporaryDir>

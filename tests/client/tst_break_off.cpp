@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A request is given up in the moment in which it fails.
+// A request is aborted just as it fails.
 #include <QNetworkAccessManager>
 #include <QNetworkReply>
 #include <QRegularExpression>
@@ -69,7 +69,7 @@ private Q_SLOTS:
         auto owner = std::make_unique<QObject>();
         http.start(server.request(), owner.get(), note);
         QVERIFY(server.answerOne("503 Service Unavailable"));
-        // The thread of the network is done with the first when it has served another.
+        // Once the network thread has served a second request, it is done with the first.
         http.start(server.request(), &http, note);
         QVERIFY(server.answerOne("200 OK"));
         owner.reset();

@@ -90,7 +90,7 @@ private Q_SLOTS:
         QCOMPARE(members(taker, "delay"), QStringList({QString(), QStringLiteral("10")}));
     }
 
-    /// Corrected, the file would have other ids, and what was sent of it before would be there twice.
+    /// A corrected file gets other ids, so the messages of a partial import would be stored twice.
     void aFileInDoubtIsNotSentInPart_data()
     {
         QTest::addColumn<QByteArray>("table");

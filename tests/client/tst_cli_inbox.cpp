@@ -105,7 +105,7 @@ private Q_SLOTS:
         QVERIFY2(inbox.cursor < 2, "the second was taken, and nobody knows what became of it");
     }
 
-    /// One that reads in blocks, as most programs do.
+    /// A consumer that reads in blocks, as most programs do.
     void aReaderThatTakesAllGetsAll()
     {
         Inbox inbox(120);
@@ -125,7 +125,7 @@ private Q_SLOTS:
         QCOMPARE(file.readAll().count('\n'), 120);
     }
 
-    /// Some run `dsmsg` to its end and look at its output then.
+    /// Some consumers read the output of `dsmsg` only after it has exited.
     void aReaderMayWaitForTheEnd()
     {
         Inbox inbox(3);
@@ -303,7 +303,7 @@ private Q_SLOTS:
     {
         Inbox inbox(3);
         const QTemporaryDir folder;
-        // The shell would tell of its ended `sleep` on a stream that nobody reads any more, and die of that.
+        // The shell would report its killed `sleep` to a closed pipe, and die of SIGPIPE.
         const QString command =
             QStringLiteral("exec 2>/dev/null; cd '%1'; trap ': >ended; exit 1' TERM; echo begun;"
                            " while :; do sleep 0.05; done")

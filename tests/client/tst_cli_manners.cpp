@@ -150,7 +150,7 @@ private Q_SLOTS:
         for (const char* command : {"messages", "tail"}) {
             QCOMPARE(run(QStringList{QLatin1String(command)} + said, {}, node.url().toString()).code, 0);
             const QUrlQuery asked(QUrl(QString::fromLatin1(node.requests.last().target)));
-            // "2h ago" is reckoned from when it is said.
+            // "2h ago" is relative to the time of the command.
             const double behind = asked.queryItemValue(QStringLiteral("from_ts")).toDouble() - since;
             QVERIFY2(behind >= 0 && behind < patienceMs, node.requests.last().target);
         }

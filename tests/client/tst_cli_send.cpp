@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What `dsmsg send` makes of the texts that people give it: sent as they were written, or refused in words.
+// How `dsmsg send` treats its input: it sends it unchanged, or refuses it with a reason.
 #include <QFile>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -123,7 +123,7 @@ private Q_SLOTS:
                  0);
         QVERIFY(lastSent(node).target.startsWith("/in/all?"));
         QCOMPARE(lastSent(node).body, dot);
-        // It begins as UTF-16 without a mark does.
+        // The file begins like UTF-16 without a byte-order mark.
         QFile record(folder.filePath(QStringLiteral("record.bin")));
         const QByteArray protobuf = QByteArray::fromHex("08001000");
         QVERIFY(record.open(QIODevice::WriteOnly) && record.write(protobuf) == 4 && record.flush());
@@ -240,7 +240,7 @@ private Q_SLOTS:
         QCOMPARE(member(3, "at").toDouble(), 5.0);
     }
 
-    /// POST /in takes no key, so the bytes go as what a node would make of them.
+    /// POST /in takes no key, so the bytes are sent in their JSON form.
     void aFileWithAKeyStaysWhatItIs()
     {
         Taker taker;

@@ -389,8 +389,7 @@ private Q_SLOTS:
             QTRY_VERIFY(subscriber.numbers.size() >= 3 || lost());
             if (limit.growsIf(lost()))
                 continue;
-            // As long as the silence that means death: another client, which reads, gives its node up
-            // meanwhile.
+            // Waits out the silence timeout: a second client, which does read, abandons its node meanwhile.
             FakeNode silent([](const FakeRequest&) { return stream(); });
             settings.endpoints = {silent.url()};
             Client reading(settings);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The frames of a WebSocket, in whatever pieces the network makes of them: there is only one reading, and no
-// message is larger than allowed.
+// WebSocket frames parse the same however the network splits them, and no message exceeds the limit.
 #include <string>
 #include <vector>
 

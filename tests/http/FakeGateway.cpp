@@ -282,7 +282,7 @@ template <class Answer, class Query, class Position>
 Answer pageOf(const std::vector<messaging::StoredMessage>& messages, const Query& query,
               Position messaging::StoredMessage::*position)
 {
-    // Where they are: a test may have many megabytes of them, and a page has few.
+    // Pointers, not copies: a test may have many megabytes of messages, and a page needs few.
     std::vector<const messaging::StoredMessage*> ordered;
     for (const messaging::StoredMessage& stored : messages)
         if (query.before ? stored.*position && stored.*position < *query.before

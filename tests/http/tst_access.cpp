@@ -255,7 +255,7 @@ private Q_SLOTS:
         QCOMPARE(ask(open, request("GET", "/status")).status, 401);
     }
 
-    /// The cluster's secret gives no right to read, although its holder can open a WebSocket.
+    /// The cluster's secret gives no right to read, although a client with it can open a WebSocket.
     void aNodeReadsAndSendsNothing()
     {
         const std::vector<messaging::StoredMessage> messages{storedFor(1, "orders"), storedFor(2, "all")};

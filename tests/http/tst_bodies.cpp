@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Bodies as people and their programs send them: what is certain is read as it was meant, the rest is refused
-// in words that name the cause.
+// Request bodies in unusual encodings and forms: an unambiguous one is accepted, and any other is refused
+// with its cause.
 #include <QTest>
 
 #include "tests/http/JsonTypes.h"
@@ -148,7 +148,7 @@ void TestBodies::anUnpackedBodyIsBounded()
 {
     const QByteArray packed = qCompress(QByteArray(20 << 20, ' ')).mid(4);
     QCOMPARE(post("/send", packed.toStdString(), "Content-Encoding: deflate\r\n").answer.status, 413);
-    // Two files, one behind the other, are one text.
+    // Two concatenated gzip files decode as one text.
     const std::string twice = (hiToBob() + hiToBob()).toStdString();
     const Sent sent = post("/send", twice, gzipped);
     QVERIFY2(sent.answer.body.find("something follows the object") != std::string::npos,

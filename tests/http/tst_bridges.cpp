@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What bridges say of themselves, and who is told (BRIDGE.md).
+// The status reports of bridges, and who may read them (BRIDGE.md).
 #include <QJsonArray>
 #include <QJsonObject>
 #include <QTest>

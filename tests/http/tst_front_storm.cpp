@@ -17,7 +17,7 @@ namespace {
 
 constexpr int leavers = 10'000;
 
-/// A bare login has 1024 descriptors; what works there works with more.
+/// A default login has 1024 descriptors. A test that passes with those passes with more.
 void limitDescriptors()
 {
     rlimit limit{};

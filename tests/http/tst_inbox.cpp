@@ -312,7 +312,7 @@ private Q_SLOTS:
         QCOMPARE(lagOf("eve", 0), 5);
     }
 
-    /// Thousands of messages are counted in several looks, and count as waiting until then.
+    /// Thousands of messages are counted in several requests, and count as waiting until then.
     void aLongLagIsCountedPieceByPiece()
     {
         ServerOptions options;

@@ -326,7 +326,7 @@ private Q_SLOTS:
         QCOMPARE(ids, (std::vector<std::string>{"1001", "1002", "1003", "1004"}));
     }
 
-    /// Else what two nodes say could not be compared.
+    /// Otherwise the samples of two nodes could not be compared.
     void samplesComeWithTheMultiplesOfTheInterval()
     {
         api::ObserveStream stream({.every = 250ms, .after = {}}, 1000);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A request that removes or changes something and says a name that its route does not know is refused, and
+// A request that removes or changes something and has a member that its route does not know is refused, and
 // nothing happens: "recipent" must not turn the rule of one recipient into one for everybody.
 #include <QJsonDocument>
 #include <QJsonObject>

@@ -15,7 +15,7 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr const char* greedy = "127.0.0.2";
-constexpr int pipelined = 50;          ///< less than a connection may
+constexpr int pipelined = 50;          ///< below the limit of one connection
 constexpr std::size_t shareOfTwo = 64; ///< while the other one asks for little
 
 const std::string oneSend = request("POST", "/send", "{\"payload\":1}");
@@ -83,7 +83,7 @@ void TestTurns::twoAddressesShare()
     for (int i = 0; i < 6; ++i)
         crowd.emplace_back(server, greedy).send(many(pipelined));
     QVERIFY(awaitHeld(server, 1 + shareOfTwo));
-    RawClient reader(server, greedy); // reading is no part of it
+    RawClient reader(server, greedy); // reads need no admission
     reader.send(request("GET", "/livez"));
     QCOMPARE(reader.answer()->status, 200);
     RawClient second(server);
@@ -117,7 +117,7 @@ void TestTurns::whoWaitsTooLongIsTold()
 {
     ServerOptions options;
     options.limits.turnTimeMax = 50ms;
-    options.limits.lingerTimeMax = 100ms; // for deadlines are looked at as often as the shortest needs it
+    options.limits.lingerTimeMax = 100ms; // the shortest timeout sets how often all are checked
     TestServer server(options);
     holdAll(server);
     RawClient modest(server);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A WebSocket below its frames of JSON: how a connection becomes one, also after it has served requests, and
-// how its messages arrive, in whatever pieces.
+// The WebSocket transport: the upgrade, also on a connection that has served requests, and fragmented
+// messages.
 #include <QTest>
 
 #include "core/api/ws/WebSocketFront.h"
@@ -54,7 +54,7 @@ bool awaitText(RawClient& client, std::string_view text)
     return client.leftover().find(text) != std::string::npos;
 }
 
-/// What the node says when it closes: 0 when it does not.
+/// The close code that the node sends; 0 if it does not close.
 int closeCodeAfter(RawClient& client)
 {
     if (!client.closedByServer())
@@ -97,7 +97,7 @@ private Q_SLOTS:
         QVERIFY(awaitText(client, R"("msg_id":"a")"));
     }
 
-    /// Its answer comes in its turn, and what the client sends behind it is not read as a request.
+    /// The upgrade is answered in pipeline order, and the bytes after it are not parsed as a request.
     void anUpgradeWaitsForEarlierAnswers()
     {
         TestServer server;
@@ -193,7 +193,7 @@ private Q_SLOTS:
         QCOMPARE(closeCodeAfter(client), code);
     }
 
-    /// Its sender cannot answer a ping in the middle of a frame, and its bytes show that it is there.
+    /// A client cannot answer a ping in the middle of a frame, so its bytes count as a sign of life.
     void aSlowMessageHasTheTimeOfABody()
     {
         ServerOptions options;

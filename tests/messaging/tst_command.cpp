@@ -153,7 +153,7 @@ private Q_SLOTS:
         QVERIFY(split.error().text.find("Upgrade") != std::string::npos);
     }
 
-    /// As they are in logs. Nodes that know only version 3 read the first, and refuse the others in words.
+    /// The bytes as logs hold them. Nodes that know only version 3 read the first, and refuse the others.
     void storedCommandsStayReadable_data()
     {
         QTest::addColumn<QByteArray>("stored");
@@ -243,7 +243,8 @@ private Q_SLOTS:
                 parts); // as when another message of the batch is removed
     }
 
-    /// As leaders wrote it for the greatest delay. It is applied, and no further one enters a log.
+    /// Earlier leaders wrote this for the greatest delay. It is still applied, but no longer admitted to a
+    /// log.
     void aStoredTimeBeyondTheRangeIsTheLastOne()
     {
         const std::string command =

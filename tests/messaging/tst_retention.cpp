@@ -203,7 +203,7 @@ private Q_SLOTS:
         node.apply({messageOf("1", audit), messageOf("2", audit), messageOf("3"), messageOf("4", audit),
                     messageOf("5"), messageOf("6")});
         node.order(RetentionRule{std::nullopt, {{}, 2, 0}});
-        QCOMPARE(node.clean(start), Seqs{3}); // nothing goes in its place
+        QCOMPARE(node.clean(start), Seqs{3}); // no other message is removed instead
         QCOMPARE(node.clean(start), Seqs{});
         node.order(RetentionRule{audit, {{}, 1, 0}});
         QCOMPARE(node.clean(start), (Seqs{1, 2}));

@@ -9,8 +9,7 @@ namespace dsmsg::net::testing {
 
 namespace {
 
-/// Short, so that a test that waits for the next attempt does not wait long; the silence that counts as death
-/// is longer than a busy machine lets a test stand still.
+/// Short retries keep tests fast. The silence timeout is longer than any stall on a busy machine.
 constexpr PeerHub::Timings timings{Milliseconds(100), Milliseconds(2000), Milliseconds(10),
                                    Milliseconds(50),  Milliseconds(2500), Milliseconds(50)};
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Bulk for one peer: in parts that make up the frame, once, and never larger than the peer takes.
+// Large messages for one peer are split into parts, sent once, and never exceed the peer's limit.
 #include <QTest>
 
 #include "core/net/BulkQueue.h"

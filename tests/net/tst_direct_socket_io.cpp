@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Bytes that go past a socket's buffers never overtake those that went through them.
+// Bytes that bypass a socket's buffers never overtake those that went through them.
 #include <QTcpServer>
 #include <QTcpSocket>
 #include <QTest>

@@ -61,8 +61,7 @@ private Q_SLOTS:
         QTRY_VERIFY(one.knows(two.server()));
     }
 
-    /// A dial to an address that swallows everything lasts for five pings; the peer itself says sooner that
-    /// it is there.
+    /// A dial to a black hole lasts for five pings. The peer's own incoming link cuts that short.
     void aPeerThatMovedAndCallsIsDialledAtOnce()
     {
         constexpr Milliseconds ping{1500};

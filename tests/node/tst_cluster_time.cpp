@@ -227,7 +227,7 @@ private Q_SLOTS:
                             [&](const Result<ActiveFault>& fault) { injected = fault.ok(); });
         QTRY_VERIFY(injected);
         QTRY_VERIFY_WITH_TIMEOUT(trio.findings.clusterTimes > 600, 60'000);
-        // What was exchanged before the fault counts for a while.
+        // Samples from before the fault still count for a while.
         QTRY_VERIFY_WITH_TIMEOUT(percentile(trio.findings.bounds, 75) > 25ms, 60'000);
         QCOMPARE(trio.findings.wrong, QStringList());
     }

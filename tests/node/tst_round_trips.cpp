@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a node says of links that are slow for its election timeout.
+// The warning about links that are too slow for the election timeout.
 #include <QTest>
 
 #include "core/node/RoundTrips.h"

@@ -48,7 +48,7 @@ private Q_SLOTS:
         QVERIFY(!decodeConfiguration(whole + '\0').ok());
     }
 
-    /// As they are in logs.
+    /// The bytes as logs hold them.
     void storedConfigurationsAreRead()
     {
         const QByteArray cluster(32, '1');

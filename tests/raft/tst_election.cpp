@@ -166,7 +166,7 @@ private Q_SLOTS:
         QCOMPARE(server.role(), Role::Leader);
     }
 
-    /// Round trips longer than the election timeout: another campaign would make each answer void before it
+    /// Round trips longer than the election timeout: another campaign would invalidate each answer before it
     /// comes.
     void aCandidateWaitsForVotesOverSlowLinks()
     {

@@ -42,7 +42,7 @@ inline raft::Restored threeMembers()
     return restored;
 }
 
-/// A follower stays one.
+/// Settings with which a follower never campaigns.
 inline Settings withoutElections()
 {
     Settings settings;

@@ -42,7 +42,7 @@ public:
         replica_.passed(ServerId(from), encode(message));
         replica_.endTurn();
     }
-    /// To the last request.
+    /// Answers the last request.
     void answer(std::uint64_t from, LeaderAnswer told, LogIndex applied = {})
     {
         receive(from, ForwardedAnswer{requests.back().id, std::move(told), applied});

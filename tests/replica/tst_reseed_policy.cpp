@@ -98,7 +98,7 @@ private Q_SLOTS:
         }
     }
 
-    /// An entry that only this node had was never acknowledged, and a later leader has gone another way.
+    /// An entry that only this node had was never acknowledged, and a later leader has a different log.
     void whatNoMajorityHadIsNotWaitedFor()
     {
         QVERIFY(!waits(own(4, 103, 4), healthy()));

@@ -20,15 +20,16 @@ class NodeLife
 public:
     explicit NodeLife(std::uint64_t seed);
 
-    /// So many steps, or up to the first that fails. A full disk is no end: a node waits.
+    /// Runs `steps` steps, or until one fails. A full disk does not end the run, because a node waits for
+    /// space.
     Result<void> work(int steps);
     void kill();
     void cutPower();
     void stop();
     Result<void> start() { return storage_.start(); }
 
-    /// After a start: an error where something cannot be read, else what is wrong, in words. Empty:
-    /// everything that must be there is there, and nothing else.
+    /// Call after a start. Describes how the data differs from the record; empty: it matches. An error: the
+    /// data cannot be read.
     Result<std::string> trouble();
     /// What `dsmsg verify` finds wrong; the node must not run.
     std::string verified();

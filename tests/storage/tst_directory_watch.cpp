@@ -65,7 +65,7 @@ private Q_SLOTS:
         QVERIFY2(!append(*log, 2).ok(), "nothing more is taken");
     }
 
-    /// As `cp` does it: the names and the files stay, what is in them is of yesterday.
+    /// Like `cp`, this keeps the names and inodes, and replaces the content with an older one.
     void anOlderCopyOverItIsNoticedAtTheNextWrite()
     {
         Place place;

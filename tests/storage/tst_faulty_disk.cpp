@@ -30,7 +30,7 @@ void forEachSeed(std::uint64_t count, const Live& live, std::initializer_list<st
     }
 }
 
-/// Empty: it starts, and everything is there.
+/// Empty if the node starts and has all its data.
 std::string startedWell(NodeLife& life)
 {
     const auto started = life.start();

@@ -128,7 +128,7 @@ QString bitsWithOtherFate(const Place& place, const QString& name, int first, in
     return wrong.join(QLatin1Char('\n'));
 }
 
-/// But for the lock, and for the empty files that SQLite makes beside a database.
+/// The directory's files, except the lock and the empty files that SQLite makes beside a database.
 QMap<QString, QByteArray> storedFiles(const Place& place)
 {
     QMap<QString, QByteArray> files;

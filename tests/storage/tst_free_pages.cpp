@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Free pages go back to the file system, and no row is the worse for it: not beside writes, not for a reader
-// that is behind, and not after a power cut.
+// Returning free pages to the file system damages no row: not during writes, not for a lagging reader, and
+// not after a power cut.
 #include <sys/stat.h>
 
 #include <QFile>

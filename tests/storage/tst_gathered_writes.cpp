@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Writes that wait for the next one: few reach the system, and every connection, and whoever opens the files
-// later, finds what is committed.
+// Buffered writes of SQLite: they need few system calls, and every connection, also a later one, sees all
+// commits.
 #include <QTest>
 
 #include "app/sim/disk/DiskMount.h"
@@ -85,7 +85,7 @@ private Q_SLOTS:
         }
     }
 
-    /// What did not fit into its cache is in the log already, and belongs to no transaction.
+    /// Pages that SQLite spilled from its cache are already in the WAL when the transaction is rolled back.
     void whatWasGivenUpComesNeverBack()
     {
         constexpr int smallCache = 64 * 1024;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The stored samples of what release 1.1 adds to queues: the options of a job, its story, its flags, and
+// The stored samples of what release 1.1 adds to queues: the options of a job, its history, its flags, and
 // endpoints.
 #include "core/messaging/Snapshot.h"
 #include "core/messaging/SnapshotSource.h"

@@ -156,7 +156,7 @@ private Q_SLOTS:
         }
     }
 
-    /// What only one read got wrong must be there for the next.
+    /// After a transient read error, the data must still be there for the next read.
     void aLogThatIsRefusedStaysAsItIs()
     {
         for (std::uint64_t index = 1; index <= 30; ++index)
@@ -166,7 +166,7 @@ private Q_SLOTS:
         const qint64 place = QFileInfo(wal).size() - 20 * walFrame + 1000;
         damage(wal, place);
         QCOMPARE(openError(*copy).kind, Error::Kind::Corrupt);
-        damage(wal, place); // as it was
+        damage(wal, place); // flips it back
         QCOMPARE(copy->openLog()->takeRestored().lastIndex, LogIndex(30));
     }
 

@@ -123,7 +123,7 @@ private Q_SLOTS:
         QVERIFY(tokens[0].administers());
     }
 
-    /// And as the first with queues did.
+    /// state.db as the first version with queues left it.
     void aStoredPartIsFound()
     {
         {
@@ -141,7 +141,7 @@ private Q_SLOTS:
         QCOMPARE(parts, (std::vector<messaging::StatePart>{{"k", "v"}}));
     }
 
-    /// And as the first that marks tombstones did.
+    /// state.db as the first version with marked tombstones left it.
     void aStoreThatMarksTombstonesGoesOnWithIt()
     {
         {
@@ -159,7 +159,7 @@ private Q_SLOTS:
         QCOMPARE(chunk.tombstones, messaging::TombstoneForm::Marked);
     }
 
-    /// And as the first with leaves did: a ledger and its index.
+    /// state.db as the first version with leaves left it: a ledger and its index.
     void aStoreWithLeavesHasItsQueue()
     {
         {

@@ -69,7 +69,7 @@ private Q_SLOTS:
         QCOMPARE(why, QByteArray("2023-11-14T22:13:20.000Z\na bit fell over\n"));
     }
 
-    /// Where the directory is a disk of its own, the system has something in it that is not the node's.
+    /// A directory that is a mount point has lost+found, which is not the node's.
     void whatBelongsToTheDiskStaysWhereItIs()
     {
         QVERIFY(QDir(place_->path()).mkdir(QStringLiteral("lost+found")));

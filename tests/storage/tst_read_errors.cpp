@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A disk that cannot be read for a while holds what it held: no store may take that for damage, and all is
-// there afterwards. SQLite's own VFS meets the errors here, in its system calls (sqlite.org/c3ref/vfs.html,
-// xSetSystemCall), or DiskFaults make them above it.
+// Transient read errors lose no data, and no store may report them as damage. SQLite's own VFS meets the
+// errors here, in its system calls (sqlite.org/c3ref/vfs.html, xSetSystemCall), or DiskFaults make them above
+// it.
 #include <atomic>
 #include <cerrno>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The log of a database is copied back while the database is written: nothing that is said to be durable may
-// be missing in the file, and the log may not grow without end.
+// Checkpoints run while the database is written. All that is reported durable must be in the file, and the
+// WAL must stay bounded.
 #include <QFile>
 #include <QFileInfo>
 #include <QTest>
@@ -89,7 +89,7 @@ private Q_SLOTS:
         QVERIFY(QFileInfo(file() + QStringLiteral("-wal")).size() < 20 << 20);
     }
 
-    /// Much came during a pass, and too little since for the next one.
+    /// Much was written during a pass, and too little afterwards to start the next one.
     void theBoundHoldsBetweenTwoPasses()
     {
         constexpr std::uint64_t megabyte = 1u << 20;

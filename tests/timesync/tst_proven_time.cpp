@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// By what time messages are removed for their age, in the lives that machines have: with and without NTP, off
-// for weeks, with clocks that leap ahead, fall back, or are wrong all together.
+// The time that removal by age uses: with and without NTP, after weeks of downtime, and with clocks that leap
+// ahead, fall back, or are all wrong.
 #include <QTest>
 
 #include "core/timesync/ProvenTime.h"
@@ -16,7 +16,7 @@ namespace {
 constexpr UnixTime noon{std::chrono::hours(24 * 365 * 50)};
 constexpr Duration day = 24h;
 
-/// A machine whose wall clock and boot-time clock go right, but for what a test does to them.
+/// A machine whose wall clock and boot-time clock are accurate unless a test changes them.
 struct Machine
 {
     ProvenTime proven;

@@ -69,7 +69,7 @@ public:
         : http_(baseUrl, authority)
     {
     }
-    /// As HttpClient has it.
+    /// See HttpClient::setToken().
     void setToken(const QByteArray& token) { http_.setToken(token); }
 
     SendReply send(const QJsonObject& message, Milliseconds patience = sendPatience);

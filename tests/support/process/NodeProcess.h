@@ -31,7 +31,7 @@ public:
     explicit NodeProcess(Launch launch);
     ~NodeProcess();
 
-    /// From its next start on.
+    /// Takes effect at the next start.
     void setProgram(const QString& program) { program_ = program; }
     bool start();
     void kill();   ///< SIGKILL, and waits until it is gone

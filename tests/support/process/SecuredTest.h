@@ -14,7 +14,7 @@ namespace dsmsg::test {
 class SecuredTest : public ClusterTest
 {
 protected:
-    /// Of an administrator.
+    /// An administrator's token.
     static constexpr const char* token = "a-token-for-tests-0123456789";
 
     bool startSecured(ClusterOptions options = {})
