@@ -70,6 +70,7 @@ public:
 
 private:
     friend class Connection;
+    friend class Deliverer;
     using ConnectionPtr = std::shared_ptr<Connection>;
 
     // --- for connections ---

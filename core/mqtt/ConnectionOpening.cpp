@@ -23,45 +23,30 @@ int auditStatusOf(front::Code code)
 
 void Connection::handle(const Connect& packet)
 {
-    using enum PropertyId;
-    const Properties& properties = packet.properties;
-    const bool isFifth = version_ == Version::V5;
     state_ = State::Authenticating;
-    isBridge_ = packet.isBridge;
-    wantsReasons_ = properties.number(RequestProblemInformation) != 0U;
-    clientPacketMax_ = properties.number(MaximumPacketSize).value_or(clientPacketMax_);
-    clientReceiveMax_ = properties.number(ReceiveMaximum).value_or(clientReceiveMax_);
-    clientAliasesMax_ = static_cast<std::uint16_t>(
-        std::min<std::uint32_t>(properties.number(TopicAliasMaximum).value_or(0), aliasesMax));
-    keepAlive_ = askedKeepAlive_ = packet.keepAlive;
-    if (const std::uint16_t most = broker_.settings_.keepAliveMax;
-        isFifth && most > 0 && (keepAlive_ == 0 || keepAlive_ > most))
-        keepAlive_ = most;
-    expiry_ = std::chrono::seconds(isFifth        ? properties.number(SessionExpiry).value_or(0)
-                                   : packet.clean ? 0
-                                                  : UINT32_MAX);
-    if (properties.find(AuthenticationMethod) != nullptr)
+    client_.negotiate(packet, broker_.settings_.keepAliveMax);
+    if (packet.properties.find(PropertyId::AuthenticationMethod) != nullptr)
         return close(
             Reason::BadAuthenticationMethod,
             "this node knows no method of authentication; give a user name and a password, or a token");
     if (packet.client.size() > broker_.front_.limits().nameBytesMax ||
-        (packet.client.empty() && !isFifth && !packet.clean))
+        (packet.client.empty() && client_.version != Version::V5 && !packet.clean))
         return close(Reason::ClientIdInvalid, "a client id has at most " +
                                                   std::to_string(broker_.front_.limits().nameBytesMax) +
                                                   " bytes, and a lasting session needs one");
-    hasAssignedId_ = packet.client.empty();
-    clientId_ = hasAssignedId_ ? "auto-" + newUuid() : std::string(packet.client);
+    client_.hasAssignedId = packet.client.empty();
+    client_.clientId = client_.hasAssignedId ? "auto-" + newUuid() : std::string(packet.client);
 
-    messaging::steps::Connect connect{clientId_, {}, packet.clean, expiry_};
+    messaging::steps::Connect connect{client_.clientId, {}, packet.clean, client_.expiry};
     std::optional<replica::Draft> will;
     if (packet.will) {
-        will = draftOf(*packet.will, packet.will->topic, clientId_);
-        connect.will =
-            messaging::Will{{},
-                            packet.will->retain,
-                            std::chrono::seconds(packet.will->properties.number(WillDelay).value_or(0))};
+        will = draftOf(*packet.will, packet.will->topic, client_.clientId);
+        connect.will = messaging::Will{
+            {},
+            packet.will->retain,
+            std::chrono::seconds(packet.will->properties.number(PropertyId::WillDelay).value_or(0))};
     }
-    user_ = utf8Prefix(packet.user, broker_.front_.limits().nameBytesMax);
+    client_.user = utf8Prefix(packet.user, broker_.front_.limits().nameBytesMax);
     const auto decided = [weak = weak_from_this()](const front::Outcome<front::Client>& decision) {
         const auto self = weak.lock();
         if (!self || self->state_ != State::Authenticating)
@@ -70,13 +55,13 @@ void Connection::handle(const Connect& packet)
         if (const auto* failure = std::get_if<front::Failure>(&decision))
             return self->close(refusalOf(*failure).reason, failure->text);
         // A device that has given up may be connected anew, and must not lose its session to this connection.
-        if (self->writer_ == nullptr && self->input_.empty())
+        if (self->output_.writer == nullptr && self->input_.empty())
             return self->leave({});
         self->authenticated(std::get<front::Client>(decision), std::move(opening->connect),
                             std::move(opening->will));
     };
     const auto login = std::make_shared<front::Login>(
-        front::Login{carrier_, user_, std::string(packet.password), clientId_, decided});
+        front::Login{carrier_, client_.user, std::string(packet.password), client_.clientId, decided});
     opening_ = std::make_unique<Opening>(Opening{login, std::move(connect), std::move(will)});
     broker_.front_.logIn(login);
 }
@@ -99,7 +84,7 @@ void Connection::authenticated(const front::Client& client, messaging::steps::Co
                                std::optional<replica::Draft> will)
 {
     front::Client admitted = client.forwarded();
-    if (const auto failure = admitted.admitSession({"MQTT", "CONNECT", auditStatusOf}, clientId_))
+    if (const auto failure = admitted.admitSession({"MQTT", "CONNECT", auditStatusOf}, client_.clientId))
         return close(refusalOf(*failure).reason, refusalOf(*failure).why);
     if (const auto refusal = will ? checkTopic(will->recipient) : std::nullopt)
         return close(refusal->reason, refusal->why);
@@ -116,10 +101,10 @@ void Connection::authenticated(const front::Client& client, messaging::steps::Co
     session_ = std::get<0>(std::move(session));
     state_ = State::Joining;
     if (const messaging::TokenPtr& token = client.principal().token())
-        user_ = token->userName();
-    if (writer_ != nullptr)
+        client_.user = token->userName();
+    if (output_.writer != nullptr)
         admitted.guard(weak_from_this());
-    awaitStep(0, [this](const Confirmation& confirmation) {
+    steps_.add(0, [this](const Confirmation& confirmation) {
         connectedAt_ = confirmation.base;
         if (const auto& failure = confirmation.failure)
             close(statusOf(failure->code) == statusOf(Code::Unavailable) ? Reason::ServerBusy
@@ -128,47 +113,18 @@ void Connection::authenticated(const front::Client& client, messaging::steps::Co
     });
 }
 
-/// The properties of CONNACK.
-std::string Connection::terms(Duration keep) const
-{
-    using enum PropertyId;
-    constexpr std::size_t packetMax = 268'435'455; // that the protocol can state
-    std::string properties;
-    appendProperty(properties, {ReceiveMaximum, receiveMax});
-    appendProperty(properties, {TopicAliasMaximum, aliasesMax});
-    appendProperty(properties,
-                   {MaximumPacketSize, static_cast<std::uint32_t>(std::min(packetBytesMax(), packetMax))});
-    if (hasAssignedId_)
-        appendProperty(properties, {AssignedClientId, 0, clientId_});
-    if (keepAlive_ != askedKeepAlive_)
-        appendProperty(properties, {ServerKeepAlive, keepAlive_});
-    if (expiry_ > keep)
-        appendProperty(properties,
-                       {SessionExpiry, static_cast<std::uint32_t>(keep / std::chrono::seconds(1))});
-    return properties;
-}
-
 void Connection::opened(const messaging::FoundSession& session, Duration keep)
 {
     if (state_ != State::Joining)
         return;
     state_ = State::Connected;
-    broker_.incidents_.admitted(hasAssignedId_ ? "" : clientId_);
+    broker_.incidents_.admitted(client_.hasAssignedId ? "" : client_.clientId);
     heard_ = broker_.front_.clock().now();
-    appendConnAck(out_, version_, Reason::Success, session.resumed, terms(keep));
-    inflow_.begin(clientId_, connectedAt_,
-                  session.resumed ? std::optional(session.progress.cursor) : std::nullopt);
-    outbox_.begin(expiry_ > Duration::zero(), clientReceiveMax_, session.progress.open);
+    appendConnAck(output_.bytes, client_.version, Reason::Success, session.resumed,
+                  client_.connAckProperties(packetBytesMax(), keep));
     for (const std::uint32_t packetId : session.unreleased)
         unreleased_.insert(static_cast<std::uint16_t>(packetId));
-    // A subscription that the token no longer allows stays in the session, but delivers nothing.
-    for (const messaging::Subscription& subscription : session.subscriptions) {
-        if (session_->resume(subscription.name))
-            continue;
-        enter(subscription);
-        shares_.confirm(subscription.name);
-        inflow_.confirm(subscription.name, subscription.after, subscription.owesRetained);
-    }
+    deliverer_.begin(*session_, session, connectedAt_);
     broker_.serveSoon(*this);
 }
 

@@ -12,8 +12,8 @@ std::optional<std::string_view> Connection::topicOf(const Publish& packet)
     const auto alias = packet.properties.number(PropertyId::TopicAlias);
     if (!alias)
         return packet.topic;
-    if (*alias == 0 || *alias > aliasesMax) {
-        close(Reason::TopicAliasInvalid, "a topic alias must be from 1 to " + std::to_string(aliasesMax));
+    if (*alias == 0 || *alias > nodeAliasesMax) {
+        close(Reason::TopicAliasInvalid, "a topic alias must be from 1 to " + std::to_string(nodeAliasesMax));
         return std::nullopt;
     }
     std::string& topic = topicsByAlias_[*alias];
@@ -39,7 +39,7 @@ bool Connection::isUnstored(const Publish& packet) const
 bool Connection::mustWait(const Packet& packet)
 {
     const auto* publish = std::get_if<Publish>(&packet);
-    if (publish != nullptr && (!awaited_.empty() || !session_->hasRoomToRelay()) && isUnstored(*publish)) {
+    if (publish != nullptr && (!steps_.isEmpty() || !session_->hasRoomToRelay()) && isUnstored(*publish)) {
         broker_.awaitTail(*this);
         return true;
     }
@@ -55,7 +55,7 @@ void Connection::relay(const Publish& packet, std::string_view topic)
         if (property.id != PropertyId::TopicAlias)
             appendProperty(properties, property);
     }
-    const auto failure = session_->relay({topic, clientId_, properties, packet.payload});
+    const auto failure = session_->relay({topic, client_.clientId, properties, packet.payload});
     answerPublish(0, 0, failure ? std::optional(refusalOf(*failure)) : std::nullopt);
 }
 
@@ -68,11 +68,12 @@ void Connection::handle(const Publish& packet)
     const std::uint8_t qos = packet.qos;
     const std::uint16_t packetId = packet.packetId;
     if (qos == 2 && !unreleased_.insert(packetId).second)
-        return afterSteps(
-            [this, packetId](const Confirmation&) { appendAck(out_, version_, Type::PubRec, packetId); });
-    if (version_ == Version::V5 && unreleased_.size() > receiveMax)
+        return steps_.afterAll([this, packetId](const Confirmation&) {
+            appendAck(output_.bytes, client_.version, Type::PubRec, packetId);
+        });
+    if (client_.version == Version::V5 && unreleased_.size() > nodeReceiveMax)
         return close(Reason::ReceiveMaximumExceeded,
-                     "it has more than " + std::to_string(receiveMax) + " messages of QoS 2 in flight");
+                     "it has more than " + std::to_string(nodeReceiveMax) + " messages of QoS 2 in flight");
     std::optional<Refusal> refusal = checkTopic(*topic);
     if (const std::size_t most = broker_.front_.limits().payloadBytesMax;
         !refusal && (packet.bytesCut > 0 || packet.payload.size() > most))
@@ -82,16 +83,16 @@ void Connection::handle(const Publish& packet)
                    true};
     if (!refusal && isUnstored(packet))
         return relay(packet, *topic);
-    const bool isStored = qos == 2 && expiry_ > Duration::zero();
+    const bool isStored = qos == 2 && client_.isLasting();
     const auto step = refusal ? std::size_t{0}
-                              : session_->publish(draftOf(packet, *topic, clientId_),
+                              : session_->publish(draftOf(packet, *topic, client_.clientId),
                                                   {packet.retain, isStored ? packetId : std::uint16_t{0}});
     if (const auto* failure = std::get_if<front::Failure>(&step))
         refusal = refusalOf(*failure);
     if (refusal)
-        return afterSteps(
+        return steps_.afterAll(
             [this, qos, packetId, refusal](const Confirmation&) { answerPublish(qos, packetId, refusal); });
-    awaitStep(std::get<0>(step), [this, qos, packetId](const Confirmation& confirmation) {
+    steps_.add(std::get<0>(step), [this, qos, packetId](const Confirmation& confirmation) {
         answerPublish(qos, packetId,
                       confirmation.failure ? std::optional(refusalOf(*confirmation.failure)) : std::nullopt);
     });
@@ -105,14 +106,15 @@ void Connection::answerPublish(std::uint8_t qos, std::uint16_t packetId,
     ++(refusal ? broker_.counts_.refusedMessages : broker_.counts_.published);
     const Type type = qos == 1 ? Type::PubAck : Type::PubRec;
     if (!refusal)
-        return qos > 0 ? appendAck(out_, version_, type, packetId) : void();
-    if (qos > 0 && version_ != Version::V5 && !refusal->isFinal)
+        return qos > 0 ? appendAck(output_.bytes, client_.version, type, packetId) : void();
+    if (qos > 0 && client_.version != Version::V5 && !refusal->isFinal)
         return close(refusal->reason, refusal->why);
     report("a message", *refusal);
     if (qos == 2)
         unreleased_.erase(packetId);
     if (qos > 0)
-        appendAck(out_, version_, type, packetId, refusal->reason, reasonProperties(refusal->why, false));
+        appendAck(output_.bytes, client_.version, type, packetId, refusal->reason,
+                  client_.reasonProperties(refusal->why, false));
 }
 
 /// After PUBCOMP the client may use the packet id again, so every node must know by then that it is free.
@@ -120,39 +122,20 @@ void Connection::release(std::uint16_t packetId)
 {
     const bool isKnown = unreleased_.erase(packetId) > 0;
     const auto complete = [this, packetId, isKnown](const Confirmation&) {
-        appendAck(out_, version_, Type::PubComp, packetId,
+        appendAck(output_.bytes, client_.version, Type::PubComp, packetId,
                   isKnown ? Reason::Success : Reason::PacketIdNotFound);
     };
-    if (isKnown && expiry_ > Duration::zero())
-        awaitStep(session_->add(messaging::steps::Release{packetId}), complete);
+    if (isKnown && client_.isLasting())
+        steps_.add(session_->add(messaging::steps::Release{packetId}), complete);
     else
-        afterSteps(complete);
+        steps_.afterAll(complete);
 }
 
 void Connection::handle(const Ack& packet)
 {
     if (packet.type == Type::PubRel)
         return release(packet.packetId);
-    std::optional<Job> done;
-    if (!outbox_.acknowledged(packet, done) && packet.type == Type::PubRec && !packet.refuses)
-        appendAck(out_, version_, Type::PubRel, packet.packetId, Reason::PacketIdNotFound);
-    if (done)
-        settle(*done, replica::SettleAction::Done);
-}
-
-void Connection::enter(const messaging::Subscription& subscription)
-{
-    if (subscription.isShared())
-        shares_.subscribe(subscription);
-    else
-        inflow_.subscribe(subscription, *messaging::filterOfSubscription(subscription.name));
-}
-
-bool Connection::drop(const std::string& name)
-{
-    shares_.unsubscribe(name);
-    inflow_.unsubscribe(name);
-    return session_->drop(name);
+    deliverer_.acknowledged(packet);
 }
 
 /// The filter gathers messages at once. The cluster's confirmation names the seq after which they count.
@@ -161,15 +144,15 @@ void Connection::subscribe(const Subscribe::Entry& entry, std::uint32_t id,
 {
     messaging::Subscription subscription{std::string(entry.filter), entry.qos, entry.noLocal,
                                          entry.keepsRetain,         id,        Seq(UINT64_MAX)};
-    if (isBridge_ && !subscription.isShared())
+    if (client_.isBridge && !subscription.isShared())
         subscription.noLocal = subscription.keepsRetain = true;
     // A job goes to another member when its client is gone, which QoS 2 forbids.
     subscription.qos = std::min<std::uint8_t>(entry.qos, subscription.isShared() ? 1 : 2);
-    const auto before = inflow_.interests().find(entry.filter);
-    const bool isNew = before == inflow_.interests().end();
+    const auto before = deliverer_.inflow().interests().find(entry.filter);
+    const bool isNew = before == deliverer_.inflow().interests().end();
     const bool withRetained = entry.retained == Subscribe::Retained::Always ||
                               (entry.retained == Subscribe::Retained::IfNew && isNew);
-    subscription.owesRetained = expiry_ > Duration::zero() && !subscription.isShared() &&
+    subscription.owesRetained = client_.isLasting() && !subscription.isShared() &&
                                 (withRetained || (!isNew && before->second.subscription.owesRetained));
     const auto refuse = [this, grants, place = grants->reasons.size()](const Refusal& refusal) {
         // The conformance suite of Paho, whose client is anonymous, reads no other refusal.
@@ -187,20 +170,17 @@ void Connection::subscribe(const Subscribe::Entry& entry, std::uint32_t id,
     if (const auto* failure = std::get_if<front::Failure>(&step))
         return refuse(failure->code == front::Code::Invalid ? Refusal{Reason::FilterInvalid, failure->text}
                                                             : refusalOf(*failure));
-    enter(subscription);
-    ++subscribing_;
-    awaitStep(std::get<0>(step),
-              [this, name = subscription.name, withRetained, refuse](const Confirmation& confirmation) {
-                  --subscribing_;
-                  if (confirmation.failure) {
-                      drop(name);
-                      return refuse(refusalOf(*confirmation.failure));
-                  }
-                  shares_.confirm(name);
-                  inflow_.confirm(name, confirmation.base, withRetained);
-                  if (withRetained && name.starts_with(systemPrefix))
-                      offerSystemTopics(name, confirmation.base, true);
-              });
+    deliverer_.subscribe(subscription);
+    steps_.add(std::get<0>(step),
+               [this, name = subscription.name, withRetained, refuse](const Confirmation& confirmation) {
+                   deliverer_.confirm(name, confirmation, withRetained);
+                   if (confirmation.failure)
+                       return refuse(refusalOf(*confirmation.failure));
+                   if (withRetained && name.starts_with(systemPrefix)) {
+                       deliverer_.offerSystemTopics(name, confirmation.base, true);
+                       broker_.serveSoon(*this);
+                   }
+               });
 }
 
 void Connection::handle(const Subscribe& packet)
@@ -208,9 +188,9 @@ void Connection::handle(const Subscribe& packet)
     const auto grants = std::make_shared<Grants>();
     for (const Subscribe::Entry& entry : packet.entries)
         subscribe(entry, packet.id, grants);
-    afterSteps([this, grants, packetId = packet.packetId](const Confirmation&) {
-        appendReasons(out_, version_, Type::SubAck, packetId, grants->reasons,
-                      reasonProperties(grants->why, false));
+    steps_.afterAll([this, grants, packetId = packet.packetId](const Confirmation&) {
+        appendReasons(output_.bytes, client_.version, Type::SubAck, packetId, grants->reasons,
+                      client_.reasonProperties(grants->why, false));
     });
 }
 
@@ -219,24 +199,24 @@ void Connection::handle(const Unsubscribe& packet)
     std::vector<Reason> reasons;
     for (const std::string_view filter : packet.filters) {
         const std::string name(filter);
-        reasons.push_back(drop(name) ? Reason::Success : Reason::NoSubscriptionExisted);
+        reasons.push_back(deliverer_.drop(name) ? Reason::Success : Reason::NoSubscriptionExisted);
         if (name.size() <= messaging::filterBytesMax &&
-            (expiry_ > Duration::zero() || name.starts_with(messaging::sharePrefix)))
-            awaitStep(session_->add(messaging::steps::Unsubscribe{name}));
+            (client_.isLasting() || name.starts_with(messaging::sharePrefix)))
+            steps_.add(session_->add(messaging::steps::Unsubscribe{name}));
     }
-    afterSteps([this, reasons = std::move(reasons), packetId = packet.packetId](const Confirmation&) {
-        appendReasons(out_, version_, Type::UnsubAck, packetId, reasons, {});
+    steps_.afterAll([this, reasons = std::move(reasons), packetId = packet.packetId](const Confirmation&) {
+        appendReasons(output_.bytes, client_.version, Type::UnsubAck, packetId, reasons, {});
     });
 }
 
 void Connection::handle(const Ping&)
 {
-    appendPingResp(out_);
+    appendPingResp(output_.bytes);
 }
 
 void Connection::handle(const Disconnect& packet)
 {
-    if (packet.sessionExpiry > 0U && expiry_ == Duration::zero())
+    if (packet.sessionExpiry > 0U && client_.expiry == Duration::zero())
         return close(Reason::ProtocolError,
                      "a session that ends with its connection cannot get an expiry at its end");
     note("left", "it has sent a DISCONNECT", false);
