@@ -25,7 +25,7 @@ dsmsg_sim_part(dsmsg_sim
           world/EdgeTimes.h world/EventQueue.cpp world/EventQueue.h world/FaultPlan.cpp world/FaultPlan.h world/Faults.cpp
           world/FaultsOfClocks.cpp world/FaultsOfLinks.cpp
           world/FaultsOfData.cpp world/Judge.cpp world/Judge.h world/Lab.h world/PeerLinks.cpp world/PeerLinks.h world/QueueCaller.cpp
-          world/QueueCaller.h world/QueueManager.cpp world/QueueManager.h world/QueueSights.cpp world/QueueSights.h
+          world/QueueCaller.h world/QueueManager.cpp world/QueueManager.h world/QueueViews.cpp world/QueueViews.h
           world/ReadingClient.cpp world/ReadingClient.h world/RetentionClient.cpp world/RetentionClient.h world/SetBack.cpp
           world/SimClock.cpp world/SimClock.h world/SimDisk.cpp world/SimDisk.h world/SimNetwork.cpp world/SimNetwork.h world/SimNode.cpp
           world/SimNode.h world/SimClients.cpp world/SimPorts.cpp world/SimProcess.cpp world/SimProcess.h world/SimTime.cpp

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The memory that a node spends on large answers: jobs that were read for takes, and all answers that clients
-// have not read yet. Takes and pages get shorter as it runs out. Any thread.
+// have not read yet. Takes and pages get shorter as it runs out. Thread-safe.
 #pragma once
 
 #include <algorithm>

@@ -44,7 +44,7 @@ public:
 
 private:
     std::unordered_map<Key, std::deque<Item>> waiting_; ///< none is empty
-    std::deque<Key> turns_;                             ///< each of waiting_ once
+    std::deque<Key> turns_;                             ///< each key of waiting_, once
     std::size_t size_ = 0;
 };
 

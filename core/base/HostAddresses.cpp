@@ -16,7 +16,7 @@ namespace {
 constexpr std::size_t hostsMax = 256; ///< whose addresses a client remembers
 constexpr Milliseconds clientTimeout{5000};
 
-/// Empty: there are none.
+/// Empty if the host has no address.
 std::vector<std::string> resolve(const std::string& host, int flags)
 {
     addrinfo hints{};

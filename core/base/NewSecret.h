@@ -5,10 +5,10 @@
 
 namespace dsmsg {
 
-/// 256 bits that nobody can guess, written for people and for programs that look for leaked secrets:
+/// 256 random bits, with a prefix that scanners for leaked secrets can recognize:
 /// "dsmsg_" and 43 characters of base64url.
 std::string newSecret();
-/// The same as Standard Webhooks write it: "whsec_" and base64.
+/// A secret in the format of Standard Webhooks: "whsec_" and base64.
 std::string newWebhookSecret();
 
 } // namespace dsmsg

@@ -43,7 +43,7 @@ Result<std::string> fromUtf16(std::string_view units, QStringConverter::Encoding
     return text.toStdString();
 }
 
-/// How many of the bytes are whole letters: a pair of surrogates may come in two pieces.
+/// How many of the bytes are whole characters: a surrogate pair may span two pieces.
 std::size_t wholeLetters(std::string_view bytes, QStringConverter::Encoding encoding)
 {
     const std::size_t size = bytes.size() - bytes.size() % 2;
@@ -99,7 +99,7 @@ bool isMarked(std::string_view bytes)
 
 Result<std::string> PlainTextPieces::add(std::string_view piece)
 {
-    constexpr std::size_t telling = 4; // bytes: a mark, and a letter
+    constexpr std::size_t telling = 4; // bytes for a byte-order mark and one character
     untold_ += piece;
     const bool atEnd = piece.empty();
     if (!begun_) {

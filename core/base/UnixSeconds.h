@@ -9,7 +9,7 @@
 namespace dsmsg {
 
 /// Why this is no time in seconds since the epoch: "in the year 58932: send seconds, not milliseconds".
-/// Empty: it may be one.
+/// Empty if the number is plausible.
 std::string whyNotSeconds(double sinceEpoch);
 
 } // namespace dsmsg

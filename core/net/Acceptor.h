@@ -78,7 +78,7 @@ public:
     static Result<std::unique_ptr<QTcpServer>> listen(const QString& host, std::uint16_t port);
 
     /// In the accept thread, which needs an event loop. `server` must be listening and live in that thread.
-    /// Its children accept, too; on another port than its own, they take only MQTT.
+    /// Child servers accept, too. A child on another port than its parent serves only MQTT.
     Acceptor(std::unique_ptr<QTcpServer> server, AcceptorOptions options, Destination http, Destination peer,
              Destination mqtt);
     ~Acceptor() override;

@@ -26,7 +26,7 @@ public:
         std::function<void(std::string_view)> take; ///< instead of readyRead()
     };
 
-    /// `socket` outlives this, and lives in this thread. With TLS there is no shortcut.
+    /// `socket` outlives this, and lives in this thread. A TLS socket is never accessed directly.
     DirectSocketIo(QTcpSocket& socket, Reader reader);
 
     /// Writes what the kernel accepts at once, without bytesWritten(). Returns the rest, which the caller
@@ -38,7 +38,7 @@ private:
     bool isOpen() const;
 
     QTcpSocket& socket_;
-    QPointer<QSocketNotifier> readable_; ///< the socket's own; null: there is no shortcut
+    QPointer<QSocketNotifier> readable_; ///< the socket's own; null: no direct access
     const Reader reader_;
 };
 

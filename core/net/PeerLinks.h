@@ -24,7 +24,7 @@ namespace dsmsg::net {
 inline constexpr std::string_view otherSecret =
     "the cluster secret differs. Give both nodes the same --cluster-secret-file";
 
-/// Both nodes of such a link say this, in every version.
+/// How every version refuses a node of another cluster.
 inline constexpr std::string_view otherCluster = "it belongs to another cluster";
 
 /// The link that this node dials and sends on. Goes on dialling, with back-off, until it is destroyed.

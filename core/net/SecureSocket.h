@@ -25,7 +25,7 @@ public:
     /// Continues the handshake with the bytes that have arrived. True if the handshake is complete and
     /// application data can be read.
     bool advance();
-    /// Of the application data, once advance() was true.
+    /// The first byte of application data. Valid once advance() has returned true.
     char firstByte() const { return firstByte_; }
     /// See certifiedNameOf().
     std::string certifiedName() const;

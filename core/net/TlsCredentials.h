@@ -23,9 +23,9 @@ struct TlsFlaw
     {
         Ended,
         NotBegun,
-        Untrusted, ///< by the authorities
+        Untrusted, ///< no configured authority has signed it
         Misnamed,
-        Damaged, ///< a part of the authorities' file
+        Damaged, ///< part of the authorities' file cannot be read
     };
     Kind kind;
     std::string text; ///< what is wrong and what to do, without a full stop

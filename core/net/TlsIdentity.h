@@ -41,7 +41,7 @@ struct TlsFiles
     std::string passphrase{}; ///< its first line opens encrypted keys
     std::string host{};       ///< that the node advertises; empty: unknown
     bool hasPeers = false;    ///< other nodes will verify the certificate
-    /// Of the certificates that clients may show at the ports for MQTT; empty: they are not asked.
+    /// The authority of client certificates at the MQTT ports; empty: clients are not asked for one.
     std::string mqttClientAuthority{};
     std::string mqttClientRevocations{};
 

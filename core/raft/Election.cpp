@@ -213,7 +213,7 @@ void Raft::Impl::becomeLeader()
     DSMSG_ASSERT(hardState.votedFor == identity.server, "a leader must have voted for itself");
     role = Role::Leader;
     leaderId = identity.server;
-    // The first answers to a leader take as long as its votes did.
+    // Allow the first replies of followers as much time as the votes took.
     leaderSince = isLoneVoter() ? now : now + (now - votesAskedAt);
     nextHeartbeat = now + settings.heartbeatInterval;
     uncommittedBytes = 0;

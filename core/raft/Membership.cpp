@@ -288,7 +288,7 @@ const PeerIdentified* Raft::Impl::linkTo(ServerId server) const
     return found == identified.end() ? nullptr : &found->second;
 }
 
-/// With the modes of this node and of the members that it has links to. The others keep theirs.
+/// `members` with the current replication modes of this node and its connected peers.
 Configuration Raft::Impl::withModes(Configuration members) const
 {
     if (members.level < levelOf(Release::V1_2))
@@ -315,7 +315,7 @@ void Raft::Impl::noteModes()
         changeMembers(config(), "a member has another replication mode");
 }
 
-/// A link tells of a mode before the log does, and during an upgrade instead of it.
+/// Also uses the modes from the links: the log lags behind them, and has no modes during an upgrade.
 bool Raft::Impl::anySyncs() const
 {
     return identity.syncs || std::ranges::any_of(config().members, [this](const Member& member) {

@@ -49,7 +49,8 @@ bool Progress::acknowledged(LogIndex match)
 
 bool Progress::refused(LogIndex rejected, LogIndex next)
 {
-    // At or below what it acknowledged no search can help: the refusal is late, or the follower was set back.
+    // A refusal at or below the acknowledged index is late, or the follower lost data. Backtracking cannot
+    // help.
     const bool stale = rejected <= match_ || (state_ != State::Replicate && rejected.next() != next_);
     if (stale)
         return false;

@@ -64,7 +64,7 @@ public:
     /// The next entry is compacted: the follower gets the state instead, until snapshotInstalled().
     void startSnapshot();
     void askedForPosition();
-    /// Whether the piece from there on should be read for it: one at a time, and each once. A repeated answer
+    /// Whether to read the snapshot piece at `position`: one at a time, and each once. A repeated answer
     /// would else bring a second piece, that one a second answer, and so on until the end.
     /// A piece counts as lost only when it is overdue, or a slow link would carry little but repetitions.
     bool wantsPiece(std::uint64_t position, Instant now);

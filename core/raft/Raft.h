@@ -96,7 +96,7 @@ struct PeerIdentified
     ClusterId cluster;
     std::uint8_t level = nodeLevel;
     bool syncs = false;       ///< see Identity
-    std::uint64_t quorum = 0; ///< its setting
+    std::uint64_t quorum = 0; ///< the peer's --quorum
 };
 
 /// The link to this server broke: what was in flight may be lost.
@@ -344,7 +344,7 @@ struct PeerStatus
     SnapshotProgress snapshot{}; ///< in State::Snapshot
     bool hasAnswered = true;     ///< in this term, and since its link last broke
     bool forgetful = false;      ///< it has lost entries, and counts for no quorum
-    std::uint64_t quorum = 0;    ///< its setting; 0: it has no link
+    std::uint64_t quorum = 0;    ///< the peer's --quorum; 0: it has no link
 
     /// The entries up to `last` that the peer lacks; none: it has not told this leader yet.
     std::optional<std::uint64_t> lag(LogIndex last) const

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The status reports of bridges go through the log, so that every node shows it, and a new leader keeps the
+// The status reports of bridges go through the log, so that every node shows them, and a new leader keeps the
 // messages that a bridge still needs.
 #pragma once
 

@@ -7,7 +7,7 @@ namespace dsmsg::replica {
 
 namespace {
 
-/// Empty: the user is sound.
+/// Why the user is invalid; empty if it is valid.
 std::string_view flawOfUser(const messaging::Token& user)
 {
     const bool hasPassword = !user.passwordHash.empty();
@@ -26,7 +26,7 @@ Error userError(Error::Kind kind, const std::string& name, std::string_view flaw
     return {kind, "the user \"" + name.substr(messaging::userPrefix.size()) + "\" " + std::string(flaw)};
 }
 
-/// A new way to log in brings a new salt, which closes the connections of the old one.
+/// Changed credentials get a new salt, which closes the connections that used the old ones.
 Result<messaging::Token> changedUser(const messaging::TokenPtr& known, const ChangeUsers::User& change,
                                      const std::string& salt, UnixTime now)
 {

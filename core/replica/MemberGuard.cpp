@@ -71,7 +71,7 @@ std::optional<Error> MemberGuard::objectionToLeader(const raft::Member& successo
     const raft::PeerStatus* peer = progressOf(*this, successor);
     const std::string_view why = obstacleAt(*this, successor);
     if (peer == nullptr || !peer->voter || why == isNotHeard)
-        return std::nullopt; // the core refuses those, whatever is forced
+        return std::nullopt; // the core refuses these targets, even with --force
     if (!why.empty() && hasRoom)
         return wouldStop(successor.id + ' ' + std::string(why) + ". Name another node");
     const auto under = [this](std::size_t setting) {

@@ -19,7 +19,7 @@ struct MemberGuard
     bool syncs = false;     ///< acknowledgements await a quorum, so the setting of the quorum counts
     std::size_t quorum = 0; ///< its own setting
     Duration silenceMax{};
-    /// Since the command came. A voter that has not answered since may have died just before it.
+    /// The time since the command came. A voter that has not answered since may have died just before it.
     std::optional<Duration> waited{};
 
     /// Refused: the cluster would stop with these members. Busy: that depends on a voter which may answer in

@@ -86,7 +86,7 @@ public:
     /// Moves the next messages out of the queue, into the pipeline. The host proposes them (or has them
     /// admitted first) and reports with admitted(), proposed() or refused(), batches in order.
     Batch takeBatch();
-    /// For the oldest batch without an admission, whose messages these are.
+    /// Reports the predicted seqs of `messages`, which are the oldest batch that was not admitted yet.
     void admitted(std::vector<Foreseen> foreseen, const std::vector<messaging::Message>& messages);
     void proposed(raft::Proposed at);     ///< for the oldest batch that was not proposed
     void refused(const Unavailable& why); ///< for the same: answered, forgotten

@@ -29,9 +29,9 @@ public:
 
     /// Takes a read; returns what the core must be asked first, if anything.
     std::optional<raft::ReadIndex> add(const ReadBarrier& wish, Answer answer, Instant now);
-    /// Repeats the questions of all reads that have one, and forgets the answers.
+    /// Returns a new ReadIndex request for each read that needs one, and discards earlier answers.
     std::vector<raft::ReadIndex> askAll(Instant now);
-    /// Repeats the questions that have had no answer for `timeout`.
+    /// Repeats the ReadIndex requests that have had no answer for `timeout`.
     std::vector<raft::ReadIndex> askUnanswered(Duration timeout, Instant now);
     void indexKnown(const raft::ReadReady& ready);
     void applied(LogIndex index, Seq seq);

@@ -22,12 +22,12 @@ Reads::Reads(Engine& engine, const Settings& settings)
     waits_.applied(engine.applied().index, engine.applied().lastSeq);
 }
 
-void Reads::handle(const ReadBarrier& wish, AnswerTo<ReadBarrier> answer)
+void Reads::handle(const ReadBarrier& barrier, AnswerTo<ReadBarrier> answer)
 {
     if (engine_.stopped())
         return answer(Error{Error::Kind::Busy, engine_.whyStopped()});
     engine_.used();
-    if (const auto question = waits_.add(wish, std::move(answer), engine_.now()))
+    if (const auto question = waits_.add(barrier, std::move(answer), engine_.now()))
         ask(*question);
     engine_.wake();
 }
@@ -54,7 +54,7 @@ void Reads::stepped(const raft::Ready& ready)
     }
 }
 
-/// The index that a former leader has named may lie beyond the new leader's log, so those reads ask, too.
+/// Reads that already have an index ask again, too: it may lie beyond the new leader's log.
 void Reads::settle()
 {
     if (!std::exchange(hasNewLeader_, false))

@@ -16,7 +16,7 @@ class Reads final : public Part
 public:
     Reads(Engine& engine, const Settings& settings);
 
-    void handle(const ReadBarrier& wish, AnswerTo<ReadBarrier> answer);
+    void handle(const ReadBarrier& barrier, AnswerTo<ReadBarrier> answer);
     std::size_t size() const { return waits_.size(); }
     std::uint64_t refused() const { return waits_.refused(); }
 

@@ -222,7 +222,7 @@ struct NoteBridge
     Need need() const { return messaging::needOfRecord(order); }
 };
 
-/// The bridges, as applied here.
+/// Lists the bridges in this node's applied state.
 struct GetBridges
 {
     using Answer = std::shared_ptr<const messaging::BridgeRegistry::Bridges>;

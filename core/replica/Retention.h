@@ -14,7 +14,7 @@ namespace dsmsg::replica {
 class Retention final : public Part
 {
 public:
-    /// `forgetsNothing` is called when ids that the state has found are not proposed.
+    /// `forgetsNothing` is called when the state has chosen ids to forget, but no entry is proposed for them.
     Retention(Engine& engine, Leadership& leadership, Orders& orders, const Settings& settings,
               std::function<std::string()> whyLate, std::function<void()> forgetsNothing)
         : engine_(engine)

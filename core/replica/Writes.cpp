@@ -107,7 +107,7 @@ void Writes::offer(Proposals::Batch batch)
 {
     if (settings_.mode != ReplicationMode::Async)
         return propose(batch);
-    // A batch that cannot be foreseen asks about no id, and only keeps its place behind the others.
+    // A batch whose seqs cannot be predicted looks up no ids. It queues only to stay in order.
     for (const messaging::Message& message :
          std::span(batch.messages).first(batch.isForeseeable ? batch.messages.size() : 0))
         batch.ids.push_back(messaging::hashMessageId(message.msgId, message.idSpace));

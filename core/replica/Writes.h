@@ -34,7 +34,7 @@ public:
         Sessions
     };
     /// Another part has messages to propose. An asynchronous leader foresees no more seqs until goOnAfter().
-    /// True: none is foreseen for a message that is not proposed yet.
+    /// True: the caller may propose now, because no batch is being admitted.
     bool hold(Holder holder);
     /// The stamp of the next proposed message: no later than those of the messages that already wait.
     UnixTime nextStamp() const { return proposals_.nextStamp().value_or(leadership_.stamp()); }

@@ -115,13 +115,13 @@ void ScenariosSetBack::aLateRefusalProvesNothing()
     QCOMPARE(trio.log(3), trio.log(1));
     for (const raft::Message& late : refusals)
         trio.inject(3, 1, late);
-    QVERIFY(!trio.underWay(1, 3).empty()); // it asks
+    QVERIFY(!trio.underWay(1, 3).empty()); // the leader probes
     trio.settle();
     QVERIFY(!trio.saw(1, Event::Kind::SetBack));
     QVERIFY(trio.damage(3).empty());
     trio.propose(1);
     trio.settle({1, 3});
-    QCOMPARE(trio.commit(1), trio.status(1).last.value); // it counts
+    QCOMPARE(trio.commit(1), trio.status(1).last.value); // node 3 counts for the quorum
     CLEAN(trio);
 }
 

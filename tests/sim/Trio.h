@@ -100,7 +100,7 @@ public:
         testing::MemoryStore state;
     };
     Copy copyOf(int node) const;
-    /// A crash after which the disk holds what it held then.
+    /// Crashes the node, and replaces its disk with an earlier copy.
     void setBack(int node, const Copy& copy);
 
     // --- orders and reads ---

@@ -46,7 +46,7 @@ struct Workshop : Drawing
         node(0).state.applied.index = index;
         for (Checker* checker : std::initializer_list<Checker*>{&committed, &removals, &jobs, &limits, &order,
                                                                 &counts, &ticks}) {
-            checker->onTurn(cluster, {index, Term(1), index.previous(), now, {"q"}});
+            checker->onBatch(cluster, {index, Term(1), index.previous(), now, {"q"}});
             checker->onWrite(cluster, node(0), write);
             checker->onStep(cluster, node(0));
         }
@@ -210,7 +210,7 @@ private Q_SLOTS:
     {
         Workshop shop;
         shop.send({{}, {}});
-        LedgerSight ledger;
+        LedgerView ledger;
         ledger.queues["q"].jobs[Seq(2)].open = true;
         shop.counts.onLedger(shop.cluster, shop.node(0), ledger);
         HOLDS(shop.counts);

@@ -46,7 +46,7 @@ void Simulator::aSeedReplays()
     }
 }
 
-/// On its own databases, through crashes and power cuts; and that replays, too.
+/// Runs on the product's databases through crashes and power cuts, and is still deterministic.
 void Simulator::theProductStoresTheSame()
 {
     for (std::uint64_t seed = 7101; seed < 7104; ++seed) {

@@ -16,7 +16,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// Longer than day/main.py waits for what is in flight.
-constexpr Milliseconds rolePatience{180'000};
+constexpr Milliseconds roleTimeout{180'000};
 constexpr int workers = 2;
 
 QByteArray contentOf(const QString& path)
@@ -33,7 +33,7 @@ Result<test::ClusterOptions> Applications::secure(test::ClusterOptions cluster, 
     const QString program = options.programs + u"/dsmsg"_s;
     test::NodeProcess certs(
         {.arguments = {u"certs"_s, folder.path(), u"localhost,127.0.0.1"_s}, .program = program});
-    if (!certs.start() || certs.exitCode(rolePatience) != 0)
+    if (!certs.start() || certs.exitCode(roleTimeout) != 0)
         return Error{Error::Kind::Invalid,
                      program.toStdString() + " makes no certificates. " + certs.errorText().toStdString()};
     cluster.token = "the-administrator-of-the-day";
@@ -132,7 +132,7 @@ std::unique_ptr<test::NodeProcess> Applications::play(const QStringList& role)
 
 bool Applications::endsWell(test::NodeProcess& process, const QString& name)
 {
-    const bool well = process.exitCode(rolePatience) == 0;
+    const bool well = process.exitCode(roleTimeout) == 0;
     if (!well)
         findings_ << name + u" has failed; see its log"_s;
     return well;

@@ -67,7 +67,7 @@ LedgerReport checkLedger(const QByteArray& ledger, const QByteArrayList& flows)
         else if (!line.isEmpty())
             report.findings << QStringLiteral("unreadable: the ledger has ") + QString::fromUtf8(line);
     }
-    // A repeated finding must not hide a loss, so those are added behind the cut.
+    // A repeated finding must not hide a loss, so losses are added after the list is truncated.
     report.findings = report.findings.mid(0, ledgerFindingsMax);
     for (const auto& [name, lane] : lanes) {
         std::vector<int> lost = lane.acknowledged;

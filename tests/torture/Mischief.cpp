@@ -261,7 +261,7 @@ void Mischief::lookAt(int node)
     checkCaughtUp(node, *status);
 }
 
-/// Disks that fail for a while hold what they held.
+/// A temporary disk failure loses no data.
 void Mischief::checkNothingDiscarded()
 {
     for (int node = 0; node < cluster_.size(); ++node) {

@@ -14,7 +14,7 @@ namespace dsmsg::torture {
 namespace {
 
 constexpr Milliseconds exitPatience{20'000};
-constexpr Milliseconds loadPatience{5'000};
+constexpr Milliseconds loadTimeout{5'000};
 
 /// Flips bits of `count` bytes somewhere in the file; false when it is missing or empty.
 bool damageFile(const QString& path, Random& random)
@@ -163,7 +163,7 @@ void Mischief::restartInTurn()
 void Mischief::restart(int node)
 {
     // A process that has only just been started has no handler for the signal yet.
-    test::await(loadPatience, [&] {
+    test::await(loadTimeout, [&] {
         return !cluster_.process(node).running() || cluster_.client(node).status(orderPatience);
     });
     health(node).down = true;

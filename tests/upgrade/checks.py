@@ -27,8 +27,8 @@ def new_id(prefix: str) -> str:
 def lease_at(node: Node, queue: str, token: str = ADMIN) -> Any:
     """The `results` that settle a new job."""
     node.do("POST /send", {"recipient": queue, "msg_id": new_id("job")}, token=token)
-    wish = {"wait": 10, "lease": 600, "take_id": new_id("take")}
-    job = node.do(f"POST /queue/{queue}/take", wish, token=token)["messages"][0]
+    options = {"wait": 10, "lease": 600, "take_id": new_id("take")}
+    job = node.do(f"POST /queue/{queue}/take", options, token=token)["messages"][0]
     return [{"lease": job["lease"], "do": "done"}]
 
 
@@ -59,7 +59,7 @@ class Checks:
     def expect(self, holds: Any, node: Node, rule: str, seen: Any) -> None:
         if not holds:
             self.faults += 1
-            print(f"  FAULT at {node.name}: {rule}: {seen}\n", end="")  # one write: threads
+            print(f"  FAULT at {node.name}: {rule}: {seen}\n", end="")  # one write, for threads
 
     def give_narrow_token(self, node: Node) -> None:
         token = {"name": "narrow", "allow": ["send:mine", "consume:mine", "read:mine"]}

@@ -38,7 +38,7 @@ CHANGING = {"works", "lag", "stored", "last_stored", "next", "last"}
 
 
 def deliver_event(node: Node, event: str) -> Answer:
-    """As GitHub does. One attempt."""
+    """Posts a signed webhook as GitHub does, without a retry."""
     body = json.dumps({"event": event}).encode()
     signature = hmac.new(HOOK_SECRET.encode(), body, hashlib.sha256).hexdigest()
     headers = {"X-Hub-Signature-256": f"sha256={signature}", "X-GitHub-Delivery": event}
@@ -99,7 +99,7 @@ def fill_as_1_1(node: Node) -> None:
 
 
 def fill(node: Node, release: str) -> dict[str, Any]:
-    """Returns what the node shows afterwards. Nothing of it ends, because samples get old."""
+    """Returns what the node shows afterwards. Nothing expires, since samples are kept for years."""
     for since, step in zip(RELEASES, (fill_as_0_1, fill_as_0_2, fill_as_1_0, fill_as_1_1)):
         if since <= release:
             step(node)

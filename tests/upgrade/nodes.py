@@ -84,7 +84,7 @@ def await_one_state(nodes: "list[Node]") -> None:
 
 
 def older_programs(commit: str, folder: Path) -> Path:
-    """Builds them in `folder`, unless they are there."""
+    """Builds the commit's programs in `folder`, unless they are there."""
     script = Path(__file__).with_name("build-older.sh")
     subprocess.run([script, commit, folder, "dsmsg-node", "dsmsg"], check=True)
     return (folder / commit / "build/bin").resolve()

@@ -109,7 +109,7 @@ struct LeaseTold
 };
 
 /// What a leader knew of its queues when it decided on an entry.
-struct TurnSight
+struct BatchView
 {
     LogIndex index; ///< of the entry
     Term term;      ///< same
@@ -121,7 +121,7 @@ struct TurnSight
 };
 
 /// The logical contents of a node's ledger and schedules.
-struct LedgerSight
+struct LedgerView
 {
     struct Kept
     {
@@ -143,7 +143,7 @@ struct LedgerSight
 using Address = std::pair<std::string, std::string>;
 
 /// What a node's replica would tell its front about tokens.
-struct TokenSight
+struct TokenView
 {
     LogIndex applied;
     bool current = false; ///< replica::TokenKnowledge::Current
@@ -175,11 +175,11 @@ public:
     virtual void onForesee(const ClusterView&, const NodeView&, const Acknowledgement&) {}
     /// A client begins to send a message of which nobody has heard before.
     virtual void onSubmit(const ClusterView&, const std::string& /*msgId*/) {}
-    /// A node is given a message, for the first time or again.
+    /// A client submits a message to a node, or repeats it.
     virtual void onSubmission(const ClusterView&, const replica::Submission&) {}
     /// The node that received the message answers.
     virtual void onOutcome(const ClusterView&, const Address&, const replica::SendResult&) {}
-    virtual void onTokens(const ClusterView&, const NodeView&, const TokenSight&) {}
+    virtual void onTokens(const ClusterView&, const NodeView&, const TokenView&) {}
     virtual void onReadBegun(const ClusterView&, const ReadDemand&) {}
     virtual void onReadServed(const ClusterView&, const NodeView&, const ServedRead&) {}
     /// The node tells a consumer where its cursor is, after it asked to move it.
@@ -192,17 +192,17 @@ public:
     /// A leader answers a take, with or without messages.
     virtual void onTakeAnswered(const ClusterView&, const std::string& /*queue*/) {}
     virtual void onLeaseTold(const ClusterView&, const LeaseTold&) {}
-    virtual void onTurn(const ClusterView&, const TurnSight&) {}
-    /// As a client gets it, or as a node's own index would give it.
+    virtual void onBatch(const ClusterView&, const BatchView&) {}
+    /// A report on queues, from an answer to a client or from a node's own index.
     virtual void onQueueReport(const ClusterView&, const NodeView&, const replica::QueueReport&) {}
     virtual void onJobReport(const ClusterView&, const replica::JobReport&) {}
-    virtual void onLedger(const ClusterView&, const NodeView&, const LedgerSight&) {}
+    virtual void onLedger(const ClusterView&, const NodeView&, const LedgerView&) {}
     /// A worker is about to report that it has finished the job of that lease.
     virtual void onJobDone(const ClusterView&, const std::string& /*queue*/, Seq, std::uint64_t /*lease*/,
                            const std::string& /*result*/)
     {
     }
-    /// A worker was told whether this message went with its results.
+    /// A worker was told whether this follow-up message was stored with its results.
     virtual void onJobMessage(const ClusterView&, const std::string& /*msgId*/, bool /*sent*/) {}
     /// The node's TimeView was brought up to date.
     virtual void onTime(const ClusterView&, const NodeView&) {}

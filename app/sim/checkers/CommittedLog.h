@@ -43,7 +43,7 @@ public:
     /// Null while no committed entry carries the message. Of several copies the one with `seq`, or else the
     /// last.
     const Placed* find(const std::string& msgId, Seq seq = {}) const;
-    /// From then on the id may have several seqs.
+    /// Once an id has been forgotten, it may have several seqs.
     bool wasForgotten(const std::string& msgId) const;
     /// The messages that were stored under a forgotten id.
     std::uint64_t storedAgain() const { return lastSeq_.value - places_.size(); }
@@ -62,7 +62,7 @@ public:
 
 private:
     void add(const NodeView& node, const raft::EntryPtr& entry);
-    /// `yielded`: the ids that have yielded in this entry.
+    /// `yielded`: the ids of this entry that were not stored, because an open job has their unique name.
     Seq place(messaging::Message message, const messaging::Batch& batch, LogIndex index,
               std::map<std::string, Seq>& yielded);
     void forget(const messaging::Batch& batch);

@@ -20,8 +20,8 @@ void IdConflicts::onOutcome(const ClusterView&, const Address& address, const re
         if (accepted->committed)
             return checkAcknowledged(address);
         foreseen_.emplace(accepted->receipt.index, std::pair(accepted->receipt.term, address));
-    } else if (const auto* verdict = std::get_if<replica::Unavailable>(&result)) {
-        if (verdict->fate == replica::Unavailable::Fate::Committed)
+    } else if (const auto* failure = std::get_if<replica::Unavailable>(&result)) {
+        if (failure->fate == replica::Unavailable::Fate::Committed)
             checkAcknowledged(address);
     } else if (const auto* denied = std::get_if<replica::Denied>(&result)) {
         if (denied->cause == replica::Denied::Cause::Conflict && !committed_.wasForgotten(address.first) &&

@@ -27,9 +27,9 @@ void JobChecker::onStep(const ClusterView& cluster, const NodeView&)
 void JobChecker::show(const ClusterView& cluster, const raft::Entry& entry, messaging::JobChange change)
 {
     Step step{entry, change, model().at(change.queue, seen_.previous()), model().at(change.queue, seen_), {}};
-    step.tellsStories = turnOf(entry).isUpgraded;
+    step.tellsStories = batchOf(entry).isUpgraded;
     const auto isVoid = [&](Seq seq) {
-        return model().replacedAt(seq) > turnOf(entry).applied && model().replacedAt(seq) <= seen_;
+        return model().replacedAt(seq) > batchOf(entry).applied && model().replacedAt(seq) <= seen_;
     };
     std::erase_if(change.settled, isVoid);
     std::erase_if(change.notes, [&](const messaging::JobNote& note) { return isVoid(note.seq); });

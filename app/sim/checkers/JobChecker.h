@@ -15,7 +15,10 @@ public:
     {
     }
     void onStep(const ClusterView& cluster, const NodeView&) final;
-    void onTurn(const ClusterView&, const TurnSight& turn) final { turns_[{turn.index, turn.term}] = turn; }
+    void onBatch(const ClusterView&, const BatchView& batch) final
+    {
+        batches_[{batch.index, batch.term}] = batch;
+    }
 
 protected:
     /// What one entry does to the jobs of one queue.
@@ -25,8 +28,8 @@ protected:
         const messaging::JobChange& change;
         const ModelQueue& before;
         const ModelQueue& after;
-        std::vector<const messaging::Job*> leases; ///< those that begin, in the order of their turns
-        bool tellsStories = false;                 ///< see TurnSight::isUpgraded
+        std::vector<const messaging::Job*> leases; ///< the new leases, in the order of dispatch
+        bool tellsStories = false;                 ///< see BatchView::isUpgraded
         bool hadVoidLease = false; ///< `change` lacks a lease whose job was replaced meanwhile
     };
     virtual void onCommand(const raft::Entry&, const messaging::Batch&) {}
@@ -36,13 +39,13 @@ protected:
     const CommittedLog& committed() const { return committed_; }
     const JobModel& model() const { return committed_.queues(); }
     /// What the leader knew when it decided on the entry.
-    const TurnSight& turnOf(const raft::Entry& entry) { return turns_[{entry.index, entry.term}]; }
+    const BatchView& batchOf(const raft::Entry& entry) { return batches_[{entry.index, entry.term}]; }
 
 private:
     void show(const ClusterView& cluster, const raft::Entry& entry, messaging::JobChange change);
 
     const CommittedLog& committed_;
-    std::map<std::pair<LogIndex, Term>, TurnSight> turns_;
+    std::map<std::pair<LogIndex, Term>, BatchView> batches_;
     LogIndex seen_;
 };
 

@@ -108,7 +108,7 @@ void JobCounts::onJobReport(const ClusterView&, const replica::JobReport& report
          static_cast<int>(report.status), " after ", report.job.attempts, " attempts, and it never was so");
 }
 
-void JobCounts::onLedger(const ClusterView&, const NodeView& node, const LedgerSight& ledger)
+void JobCounts::onLedger(const ClusterView&, const NodeView& node, const LedgerView& ledger)
 {
     const LogIndex index = node.state.applied.index;
     std::size_t existing = 0;
@@ -129,7 +129,7 @@ void JobCounts::onLedger(const ClusterView&, const NodeView& node, const LedgerS
 }
 
 /// The next leader relies on the ledger.
-void JobCounts::compareJobs(const NodeView& node, const std::string& name, const LedgerSight::Queue& queue)
+void JobCounts::compareJobs(const NodeView& node, const std::string& name, const LedgerView::Queue& queue)
 {
     const LogIndex index = node.state.applied.index;
     const ModelQueue& expected = model().at(name, index);

@@ -16,10 +16,10 @@ public:
     std::string name() const override { return "JobCounts"; }
     void onQueueReport(const ClusterView&, const NodeView& node, const replica::QueueReport& report) override;
     void onJobReport(const ClusterView&, const replica::JobReport& report) override;
-    void onLedger(const ClusterView&, const NodeView& node, const LedgerSight& ledger) override;
+    void onLedger(const ClusterView&, const NodeView& node, const LedgerView& ledger) override;
 
 private:
-    void compareJobs(const NodeView& node, const std::string& name, const LedgerSight::Queue& queue);
+    void compareJobs(const NodeView& node, const std::string& name, const LedgerView::Queue& queue);
 };
 
 } // namespace dsmsg::sim

@@ -60,7 +60,7 @@ void JobLimits::checkTimes(const Step& step)
         if (most == Duration::zero())
             continue;
         const bool extends = before->is(messaging::JobState::Leased);
-        const Duration used = extends ? turnOf(step.entry).stamp - before->record->at : Duration::zero();
+        const Duration used = extends ? batchOf(step.entry).stamp - before->record->at : Duration::zero();
         const Duration left = most - used;
         // An extension never takes away time that the worker has already.
         if (left <= Duration::zero() || job.time > (extends ? std::max(left, before->record->time) : left))

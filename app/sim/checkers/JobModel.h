@@ -35,7 +35,7 @@ struct ModelJob
     messaging::Suspicion suspicion() const { return record ? record->suspicion : messaging::Suspicion::None; }
     int priority() const { return message->priority.value_or(0); }
     bool isStopping() const { return record && record->stopping; }
-    /// Its own setting, or else that of its queue.
+    /// The job's own setting, or else that of its queue.
     template <class Value>
     Value setting(std::optional<Value> messaging::JobOptions::*own, Value ofQueue) const
     {
@@ -45,7 +45,7 @@ struct ModelJob
     UnixTime firstDue() const { return std::max(message->receiveTs, message->at.value_or(UnixTime::min())); }
 };
 
-/// Every recipient has one, whether or not its queue exists.
+/// The jobs of a recipient, whether or not its queue exists.
 struct ModelQueue
 {
     bool exists = false;
@@ -55,7 +55,7 @@ struct ModelQueue
     std::set<Seq> cancelled;
     std::map<std::string, messaging::Schedule> schedules;
 
-    /// Null: it is not open.
+    /// Null if the job is not open.
     const ModelJob* find(Seq seq) const;
     /// The statuses of all open jobs, ascending.
     std::vector<std::pair<const ModelJob*, messaging::JobStatus>> statuses(UnixTime now) const;
@@ -68,7 +68,7 @@ class JobModel
 public:
     using History = std::map<LogIndex, ModelQueue>; ///< at the entries that changed it
 
-    /// The open job to whose unique name the message yields; 0: none.
+    /// The open job whose unique name keeps the message from being stored; 0: none.
     Seq holderOfName(const messaging::Message& message, const messaging::Batch& batch, LogIndex index);
     /// Gives the message the next seq.
     void add(messaging::Message message, LogIndex index);
@@ -79,7 +79,7 @@ public:
     const std::map<std::string, History>& all() const { return queues_; }
     const messaging::Message& message(Seq seq) const { return messages_[seq.value - 1]; }
     Seq lastSeq() const { return Seq(messages_.size()); }
-    /// The entry from which on a later job of its name has cancelled the job; 0: none did.
+    /// The entry in which a later job of the same unique name replaced this one; 0: none did.
     LogIndex replacedAt(Seq seq) const;
     /// Empty after the message is removed.
     const messaging::JobStory& story(Seq seq, LogIndex index) const;

@@ -10,8 +10,8 @@ using messaging::Suspicion;
 void JobOrder::onChange(const ClusterView&, const Step& step)
 {
     checkSuspects(step);
-    const TurnSight& turn = turnOf(step.entry);
-    if (const std::pair opening(turn.term, turn.closings); std::exchange(opening_, opening) != opening)
+    const BatchView& batch = batchOf(step.entry);
+    if (const std::pair opening(batch.term, batch.closings); std::exchange(opening_, opening) != opening)
         debts_.clear();
     if (step.change.anew || step.hadVoidLease)
         debts_.erase(step.change.queue);
@@ -28,11 +28,11 @@ void JobOrder::onChange(const ClusterView&, const Step& step)
 std::map<Seq, const ModelJob*> JobOrder::choiceOf(const Step& step)
 {
     std::map<Seq, const ModelJob*> choice;
-    const TurnSight& turn = turnOf(step.entry);
-    if (!turn.exact.contains(step.change.queue))
+    const BatchView& batch = batchOf(step.entry);
+    if (!batch.exact.contains(step.change.queue))
         return choice;
-    const ModelQueue& seen = model().at(step.change.queue, turn.applied);
-    for (const Seq seq : seen.ready(turn.stamp)) {
+    const ModelQueue& seen = model().at(step.change.queue, batch.applied);
+    for (const Seq seq : seen.ready(batch.stamp)) {
         const ModelJob& job = *seen.find(seq);
         const ModelJob* before = step.before.find(seq);
         const ModelJob* after = step.after.find(seq);

@@ -6,7 +6,7 @@
 // a worker has only one of those that are kept apart.
 //
 // A job counts as passed over only if the leader could have chosen it: it was ready in the state that the
-// leader had applied, the leader's index was exact, and no turn in between has touched it.
+// leader had applied, the leader's index was exact, and no batch in between has touched it.
 #pragma once
 
 #include "app/sim/checkers/JobChecker.h"

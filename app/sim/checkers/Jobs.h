@@ -45,12 +45,12 @@ private:
     std::set<std::string> sent_;
     std::set<std::string> refused_;
     std::set<LeaseName> given_;
-    std::set<LeaseName> done_;                             ///< as reported by their holders
-    std::map<LeaseName, SimTime> promised_;                ///< until when
+    std::set<LeaseName> done_;                             ///< as reported by workers
+    std::map<LeaseName, SimTime> promised_;                ///< the end that the worker was told
     std::map<LeaseName, SimTime> ended_;                   ///< when a leader wrote that it is over
     std::map<std::pair<LogIndex, Term>, SimTime> written_; ///< when each entry was first written
     std::set<std::pair<std::string, Seq>> settled_;
-    std::set<std::string> forgotten_; ///< queues, at any time
+    std::set<std::string> forgotten_; ///< queues that were ever forgotten
 };
 
 } // namespace dsmsg::sim

@@ -8,10 +8,10 @@ void KnownTokens::onStart(const ClusterView&, const NodeView& node)
     beganLater_.try_emplace(node.server, tokens_.hasTokens());
 }
 
-void KnownTokens::onTokens(const ClusterView&, const NodeView& node, const TokenSight& sight)
+void KnownTokens::onTokens(const ClusterView&, const NodeView& node, const TokenView& view)
 {
-    if (sight.current && sight.open && beganLater_[node.server])
-        fail(nameOfSlot(node.slot), " takes the cluster for open at applied index ", sight.applied,
+    if (view.current && view.open && beganLater_[node.server])
+        fail(nameOfSlot(node.slot), " takes the cluster for open at applied index ", view.applied,
              ", but it began empty after entry ", tokens_.versions()[1].since, " had made the first token");
 }
 

@@ -19,7 +19,7 @@ public:
     }
     std::string name() const override { return "KnownTokens"; }
     void onStart(const ClusterView&, const NodeView& node) override;
-    void onTokens(const ClusterView&, const NodeView& node, const TokenSight& sight) override;
+    void onTokens(const ClusterView&, const NodeView& node, const TokenView& view) override;
 
 private:
     const TokenHistory& tokens_;

@@ -169,7 +169,7 @@ bool Removals::allowed(const Known& message, Seq seq, const Written& written)
         ++causes_.ttl;
         return true;
     }
-    if (job != nullptr && job->isRerun) // whatever the leader saw before
+    if (job != nullptr && job->isRerun) // even if the leader saw it as done
         return false;
     if (isDoneLongEnough(message, seq, written)) {
         ++causes_.done;

@@ -19,11 +19,11 @@ class SessionModel
 public:
     using Link = std::pair<std::uint64_t, std::uint64_t>; ///< run and connection
 
-    /// The entries after which a message is the retained one of its topic.
+    /// The range of log entries during which a message is retained for its topic.
     struct Tenure
     {
         LogIndex from;
-        LogIndex until{UINT64_MAX}; ///< the first after which it is not
+        LogIndex until{UINT64_MAX}; ///< exclusive
     };
 
     /// The entry as a command with just the messages that it stores. Any other entry stays as it is.
@@ -55,7 +55,7 @@ private:
         std::optional<messaging::Will> will{};
         UnixTime offlineSince{};
         messaging::FoundSession kept{};
-        std::uint64_t succeededAt = 0; ///< the next batch of its run, when its will came again from another
+        std::uint64_t succeededAt = 0; ///< its run's next batch number when another run set the same will
 
         UnixTime ends() const { return offlineSince + expiry; }
         UnixTime due() const { return will ? std::min(ends(), offlineSince + will->delay) : ends(); }

@@ -44,7 +44,7 @@ void Ticks::check(const raft::Entry& entry, const messaging::SetSchedule& order,
                   const std::vector<UnixTime>& sent)
 {
     constexpr Duration grace = std::chrono::seconds(60);
-    const UnixTime now = turnOf(entry).stamp;
+    const UnixTime now = batchOf(entry).stamp;
     const messaging::Schedule& after = *order.schedule;
     const auto& schedules = model().at(order.queue, entry.index.previous()).schedules;
     const auto known = schedules.find(order.name);

@@ -21,11 +21,11 @@ void TokenHistory::onStep(const ClusterView&, const NodeView&)
     }
 }
 
-void TokenHistory::onTokens(const ClusterView&, const NodeView& node, const TokenSight& sight)
+void TokenHistory::onTokens(const ClusterView&, const NodeView& node, const TokenView& view)
 {
     if (node.role != raft::Role::Leader)
         return;
-    while (inForce_ + 1 < versions_.size() && versions_[inForce_ + 1].since <= sight.applied)
+    while (inForce_ + 1 < versions_.size() && versions_[inForce_ + 1].since <= view.applied)
         ++inForce_;
 }
 

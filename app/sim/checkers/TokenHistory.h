@@ -28,7 +28,7 @@ public:
     }
     std::string name() const override { return "TokenHistory"; }
     void onStep(const ClusterView&, const NodeView&) override;
-    void onTokens(const ClusterView&, const NodeView& node, const TokenSight& sight) override;
+    void onTokens(const ClusterView&, const NodeView& node, const TokenView& view) override;
 
     /// Oldest first; the first has no token.
     std::span<const Version> versions() const { return versions_; }

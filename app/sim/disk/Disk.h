@@ -26,7 +26,7 @@ public:
     Disk(const Disk&) = delete;
     Disk& operator=(const Disk&) = delete;
 
-    /// Null: there is none.
+    /// Null if no file has that name.
     File find(const std::string& name) const;
     std::vector<std::string> names() const;
     File create(const std::string& name);
@@ -50,7 +50,7 @@ public:
 
     /// Serves this many more reads; all later ones fail.
     void failReadsAfter(std::uint64_t reads) { readsLeft_ = reads; }
-    /// Same; a sync and a change of a name are writes, too.
+    /// The same for writes, which include syncs and changes of names.
     void failWritesAfter(std::uint64_t writes) { writesLeft_ = writes; }
     /// Lets all files together grow by this many more bytes.
     void leaveBytes(std::uint64_t bytes) { bytesLeft_ = bytes; }

@@ -121,7 +121,7 @@ private:
     Mutable& change();
     const Batch& batchOf(Seq seq) const;
     std::vector<messaging::StateSegment> segmentsOf(const Batch& batch) const;
-    std::string remnantOf(Seq seq) const;
+    std::string tombstoneOf(Seq seq) const;
     messaging::MessageView whole(Seq seq) const;
     bool isRemoved(Seq seq) const { return now_->removed.contains(seq) || now_->forgotten.contains(seq); }
 

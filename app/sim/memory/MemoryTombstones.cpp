@@ -64,7 +64,7 @@ Result<messaging::TombstonePage> MemoryStore::tombstones(messaging::SeqRange ran
     page.gaps = known.missing({&range, 1});
     for (auto seq = now_->removed.lower_bound(range.first); seq != now_->removed.end() && *seq < range.end();
          ++seq) {
-        const messaging::MessageView tombstone = *messaging::decodeMessage(remnantOf(*seq));
+        const messaging::MessageView tombstone = *messaging::decodeMessage(tombstoneOf(*seq));
         const auto& marks = tombstone.tombstoneMarks;
         page.tombstones.push_back({*seq, marks ? std::optional(marks->recipient) : std::nullopt,
                                    tombstone.removedAt, tombstone.idNeededUntil()});
@@ -91,7 +91,7 @@ Result<std::vector<messaging::DeliveryRun>> MemoryStore::deliveredAfter(Delivery
     return runs;
 }
 
-std::string MemoryStore::remnantOf(Seq seq) const
+std::string MemoryStore::tombstoneOf(Seq seq) const
 {
     const Batch& batch = batchOf(seq);
     if (whole(seq).remnantOf) // of a snapshot
@@ -119,7 +119,7 @@ std::vector<messaging::StateSegment> MemoryStore::segmentsOf(const Batch& batch)
             segments.push_back(messaging::StateSegment::gap({next, piece.first - next}));
         std::vector<std::string> encoded;
         for (next = piece.first; next < piece.end(); ++next)
-            encoded.push_back(isRemoved(next) ? remnantOf(next)
+            encoded.push_back(isRemoved(next) ? tombstoneOf(next)
                                               : std::string(batch.kept[next - batch.firstSeq]));
         const std::vector<std::string_view> messages(encoded.begin(), encoded.end());
         segments.push_back({piece.first,

@@ -2,7 +2,7 @@
 //
 // Gives orders to whoever leads: changes of members in every shape, and transfers. Sees to one thing only,
 // that of the voters it leaves behind a majority can still come back; a disk that was wiped cannot. All else
-// is the cluster's affair. Half of the orders are forced; the others must not cost the majority.
+// is the cluster's affair. Half of the commands are forced; the others must not cost the majority.
 #pragma once
 
 #include <memory>

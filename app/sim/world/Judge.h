@@ -47,16 +47,16 @@ public:
     {
         each(&Checker::onOutcome, address, result);
     }
-    void tokens(const NodeView& node, const TokenSight& sight) { each(&Checker::onTokens, node, sight); }
+    void tokens(const NodeView& node, const TokenView& view) { each(&Checker::onTokens, node, view); }
     void takeAnswered(const std::string& queue) { each(&Checker::onTakeAnswered, queue); }
     void leaseTold(const LeaseTold& lease) { each(&Checker::onLeaseTold, lease); }
-    void turn(const TurnSight& sight) { each(&Checker::onTurn, sight); }
+    void batch(const BatchView& view) { each(&Checker::onBatch, view); }
     void queueReport(const NodeView& node, const replica::QueueReport& report)
     {
         each(&Checker::onQueueReport, node, report);
     }
     void jobReport(const replica::JobReport& report) { each(&Checker::onJobReport, report); }
-    void ledger(const NodeView& node, const LedgerSight& sight) { each(&Checker::onLedger, node, sight); }
+    void ledger(const NodeView& node, const LedgerView& view) { each(&Checker::onLedger, node, view); }
     void jobDone(const std::string& queue, Seq seq, std::uint64_t lease, const std::string& result)
     {
         each(&Checker::onJobDone, queue, seq, lease, result);

@@ -155,16 +155,16 @@ void SimProcess::judgeOwn(const replica::Accepted& accepted, replica::AckLevel a
                                            leaderAlone ? LogIndex{} : replica_->applied().index});
 }
 
-void SimProcess::giveUp(const Submitted& submitted, const replica::Unavailable& verdict)
+void SimProcess::giveUp(const Submitted& submitted, const replica::Unavailable& failure)
 {
     using Fate = replica::Unavailable::Fate;
-    if (verdict.fate == Fate::Committed && verdict.seq) {
+    if (failure.fate == Fate::Committed && failure.seq) {
         lab_.coverage.seen(Kind::CommittedTooFew);
-        const bool yielded = lab_.judge.committed().yieldedTo(submitted.msgId).contains(*verdict.seq);
+        const bool yielded = lab_.judge.committed().yieldedTo(submitted.msgId).contains(*failure.seq);
         return submitted.answer(
-            {yielded ? Reply::Kind::Yielded : Reply::Kind::Acknowledged, *verdict.seq, -1});
+            {yielded ? Reply::Kind::Yielded : Reply::Kind::Acknowledged, *failure.seq, -1});
     }
-    if (verdict.fate == Fate::Unknown) {
+    if (failure.fate == Fate::Unknown) {
         lab_.coverage.seen(Kind::OutcomeUnknown);
         return submitted.answer({Reply::Kind::Unknown, Seq{}, -1});
     }
@@ -173,7 +173,7 @@ void SimProcess::giveUp(const Submitted& submitted, const replica::Unavailable& 
                                   std::pair(raft::Refusal::DiskFull, Kind::RefusedDiskFull),
                                   std::pair(raft::Refusal::HandingOver, Kind::RefusedHandingOver)};
     for (const auto& [refusal, kind] : refusals) {
-        if (verdict.reason == replica::Leadership::inWords(refusal).reason)
+        if (failure.reason == replica::Leadership::inWords(refusal).reason)
             lab_.coverage.seen(kind);
     }
     submitted.answer({Reply::Kind::Rejected, Seq{}, -1});
@@ -193,9 +193,9 @@ void SimProcess::deny(const Submitted& submitted, const replica::Denied& denied)
 void SimProcess::read(const ReadDemand& demand, ReadAnswer answer)
 {
     tell([this, demand, answer = std::move(answer)](replica::Replica& replica) {
-        const replica::ReadBarrier wish{demand.level, demand.minSeq,
-                                        milliseconds(random_.between(100, 2000))};
-        replica.handle(wish, [this, demand, answer](const Result<void>& verdict) {
+        const replica::ReadBarrier barrier{demand.level, demand.minSeq,
+                                           milliseconds(random_.between(100, 2000))};
+        replica.handle(barrier, [this, demand, answer](const Result<void>& verdict) {
             if (!verdict) {
                 lab_.coverage.seen(Kind::ReadRefused);
                 return answer(std::nullopt);
@@ -214,9 +214,9 @@ void SimProcess::read(const ReadDemand& demand, ReadAnswer answer)
 void SimProcess::readInbox(const InboxDemand& demand, InboxAnswer answer)
 {
     tell([this, demand, answer = std::move(answer)](replica::Replica& replica) {
-        const replica::ReadBarrier wish{raft::ReadLevel::Linearizable, Seq{},
-                                        milliseconds(random_.between(100, 2000))};
-        replica.handle(wish, [this, demand, answer](const Result<void>& verdict) {
+        const replica::ReadBarrier barrier{raft::ReadLevel::Linearizable, Seq{},
+                                           milliseconds(random_.between(100, 2000))};
+        replica.handle(barrier, [this, demand, answer](const Result<void>& verdict) {
             if (!verdict)
                 return answer(std::nullopt);
             messaging::MessageReader& reader = machine_.state->reader();
@@ -359,11 +359,11 @@ void SimProcess::judgeReports(const replica::LeaderAnswer& told)
     }
 }
 
-void SimProcess::countRefusal(const replica::LeaderRequest& wish, const Error& why)
+void SimProcess::countRefusal(const replica::LeaderRequest& request, const Error& why)
 {
-    if (std::holds_alternative<replica::SettleJobs>(wish) && why.kind == Error::Kind::Invalid)
+    if (std::holds_alternative<replica::SettleJobs>(request) && why.kind == Error::Kind::Invalid)
         lab_.coverage.seen(Kind::JobsSendInvalid);
-    if (std::holds_alternative<replica::TakeJobs>(wish) && why.kind == Error::Kind::LimitReached)
+    if (std::holds_alternative<replica::TakeJobs>(request) && why.kind == Error::Kind::LimitReached)
         lab_.coverage.seen(Kind::JobsNoRoom);
 }
 
@@ -375,22 +375,22 @@ void SimProcess::tellLease(const std::string& queue, const replica::Lease& lease
     lab_.judge.leaseTold({queue, lease.seq, lease.number, lab_.events.now() + left - left / 1000});
 }
 
-void SimProcess::tellLeases(const replica::TakeJobs& wish, const replica::TakenJobs& taken)
+void SimProcess::tellLeases(const replica::TakeJobs& request, const replica::TakenJobs& taken)
 {
-    if (!wish.cancelled) // such a take may never have reached the dispatcher
-        lab_.judge.takeAnswered(wish.queue);
+    if (!request.cancelled) // such a take may never have reached the dispatcher
+        lab_.judge.takeAnswered(request.queue);
     for (const replica::LeasedMessage& message : taken.messages)
-        tellLease(wish.queue, message.lease, message.until);
+        tellLease(request.queue, message.lease, message.until);
 }
 
-void SimProcess::tellExtensions(const replica::SettleJobs& wish, const replica::SettledJobs& settled)
+void SimProcess::tellExtensions(const replica::SettleJobs& request, const replica::SettledJobs& settled)
 {
     for (std::size_t i = 0; i < settled.results.size(); ++i) {
         if (settled.results[i].state == messaging::JobState::Leased)
-            tellLease(wish.queue, wish.results[i].lease, settled.results[i].until);
+            tellLease(request.queue, request.results[i].lease, settled.results[i].until);
     }
     for (const replica::LeasedMessage& message : settled.taken.messages)
-        tellLease(wish.queue, message.lease, message.until);
+        tellLease(request.queue, message.lease, message.until);
 }
 
 void SimProcess::operate()

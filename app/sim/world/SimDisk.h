@@ -62,7 +62,7 @@ public:
     Duration readDelay();
 
     void setSpeed(Speed speed) { speed_ = speed; }
-    /// The product's store then finds no room for a group, and some when it tries again.
+    /// On a full disk, the product's store fails to write a group, and succeeds on its retry.
     void setFull(bool full) { full_ = full; }
     /// Nothing is finished before `until`.
     void stall(SimTime until);

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "app/sim/world/Describe.h"
-#include "app/sim/world/QueueSights.h"
+#include "app/sim/world/QueueViews.h"
 #include "app/sim/world/SimProcess.h"
 #include "core/messaging/Snapshot.h"
 
@@ -279,14 +279,14 @@ void SimProcess::ask(std::function<Result<Then>(replica::State&)> work)
             return lab_.judge.condemn({"State", then.error().text});
         const std::optional<replica::QueueTime> time = state_->dispatcher().time();
         closings_ += time ? 0U : 1U;
-        const TurnSight turn{{},
-                             {},
-                             machine_.view.state.applied.index,
-                             time ? time->stamp : UnixTime(),
-                             exactQueues(*state_),
-                             closings_,
-                             time && time->isUpgraded};
-        fromState([this, turn, then = std::move(*then)] { reportTurn(turn, then); });
+        const BatchView batch{{},
+                              {},
+                              machine_.view.state.applied.index,
+                              time ? time->stamp : UnixTime(),
+                              exactQueues(*state_),
+                              closings_,
+                              time && time->isUpgraded};
+        fromState([this, batch, then = std::move(*then)] { reportBatch(batch, then); });
     });
 }
 

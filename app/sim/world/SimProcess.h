@@ -34,7 +34,7 @@ struct Reply
     {
         Acknowledged, ///< or committed, though on fewer disks than asked for
         Foreseen,     ///< on the leader's disk alone, with the seq that it will have if that disk stays
-        Yielded,      ///< not stored, for the open job of its unique name
+        Yielded,      ///< not stored, because an open job has its unique name
         Redirected,
         Rejected, ///< nothing was appended
         Unknown,  ///< may still be committed
@@ -201,11 +201,11 @@ public:
 private:
     void queueAnswered(const replica::LeaderRequest& request, const replica::LeaderAnswer& told, bool ledHere,
                        const JobsAnswer& answer);
-    void countRefusal(const replica::LeaderRequest& wish, const Error& why);
+    void countRefusal(const replica::LeaderRequest& request, const Error& why);
     void judgeReports(const replica::LeaderAnswer& told);
     void tellLease(const std::string& queue, const replica::Lease& lease, Instant until);
-    void tellLeases(const replica::TakeJobs& wish, const replica::TakenJobs& taken);
-    void tellExtensions(const replica::SettleJobs& wish, const replica::SettledJobs& settled);
+    void tellLeases(const replica::TakeJobs& request, const replica::TakenJobs& taken);
+    void tellExtensions(const replica::SettleJobs& request, const replica::SettledJobs& settled);
     struct Submitted
     {
         std::string msgId;
@@ -276,14 +276,14 @@ private:
     void takeCensus();
     void reportIndex();
     void reportLedger();
-    /// Runs what follows from a piece of work in the state, and tells the judge about the entries that it
+    /// Runs the continuation of a query to the state, and tells the judge about the entries that it
     /// writes.
-    void reportTurn(TurnSight turn, const Then& then);
+    void reportBatch(BatchView batch, const Then& then);
 
     void outcome(const replica::Outcome& outcome);
     void acknowledge(const Submitted& submitted, const replica::Accepted& accepted);
     void judgeOwn(const replica::Accepted& accepted, replica::AckLevel ack);
-    void giveUp(const Submitted& submitted, const replica::Unavailable& verdict);
+    void giveUp(const Submitted& submitted, const replica::Unavailable& failure);
     void deny(const Submitted& submitted, const replica::Denied& denied);
     int slotOf(const replica::Redirected& elsewhere) const;
     template <class Value>
@@ -319,7 +319,7 @@ private:
     Term snapshotTerm_;                   ///< in which the first piece of the staged snapshot came
 
     bool upkeepDue_ = false;
-    std::uint64_t closings_ = 0; ///< see TurnSight
+    std::uint64_t closings_ = 0; ///< see BatchView
 
     replica::CorrelationId lastToken_ = 0;
     std::map<replica::CorrelationId, Submitted> submitted_;

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "app/sim/world/Describe.h"
-#include "app/sim/world/QueueSights.h"
+#include "app/sim/world/QueueViews.h"
 #include "app/sim/world/SimProcess.h"
 
 namespace dsmsg::sim {
@@ -180,17 +180,17 @@ void SimProcess::reportLedger()
 {
     if (lab_.judge.removals().isAmidRemoval(machine_.view))
         return;
-    lab_.judge.ledger(machine_.view, ledgerSight(*state_, machine_.state->reader()));
+    lab_.judge.ledger(machine_.view, ledgerView(*state_, machine_.state->reader()));
 }
 
-void SimProcess::reportTurn(TurnSight turn, const Then& then)
+void SimProcess::reportBatch(BatchView batch, const Then& then)
 {
     const DiskImage& log = machine_.disk->view().written;
-    turn.index = log.lastIndex().next();
+    batch.index = log.lastIndex().next();
     then();
-    for (; turn.index <= log.lastIndex(); ++turn.index) {
-        turn.term = log.termAt(turn.index);
-        lab_.judge.turn(turn);
+    for (; batch.index <= log.lastIndex(); ++batch.index) {
+        batch.term = log.termAt(batch.index);
+        lab_.judge.batch(batch);
     }
 }
 

@@ -172,7 +172,7 @@ Result<void> TwinStore::putLeaf(const messaging::Leaf& leaf)
 {
     if (real_ == nullptr)
         return MemoryStore::putLeaf(leaf);
-    (void)MemoryStore::markTombstones(); // as a leaf does
+    (void)MemoryStore::markTombstones(); // a side effect of storing a leaf
     return real_->state().putLeaf(leaf);
 }
 

@@ -68,7 +68,7 @@ replica::Settings drawSettings(Random& random, int nodes)
     settings.batchMessagesMax = 1 + random.below(20);
     settings.entriesInFlightMax = 1 + random.below(4);
     settings.bytesInFlightMax = 4 * settings.batchBytesMax;
-    if (random.chance(1, 2)) // simulated turns never have hundreds of jobs
+    if (random.chance(1, 2)) // simulated batches never have hundreds of jobs
         settings.queueTurnLarge = 1;
     if (random.chance(1, 2)) // traffic is never steady for long, and clients use every node
         settings.applying = {Milliseconds(random.between(1, 30)), Milliseconds(random.between(0, 20)),
@@ -209,11 +209,11 @@ void World::addClients()
 void World::addConsumers()
 {
     const auto calls = [this](auto order) {
-        return [this, order](int slot, const auto& wish, const OrderAnswer& answer) {
+        return [this, order](int slot, const auto& request, const OrderAnswer& answer) {
             callForOrder(
                 slot,
-                [order, wish](SimProcess& process, OrderAnswer told) {
-                    (process.*order)(wish, std::move(told));
+                [order, request](SimProcess& process, OrderAnswer told) {
+                    (process.*order)(request, std::move(told));
                 },
                 answer);
         };
@@ -240,8 +240,8 @@ void World::addConsumers()
     worker.nodes = count_;
     worker.edges = edges_;
     worker.pause = milliseconds(random_.between(30, 1500));
-    const auto call = [this](int slot, const replica::LeaderRequest& wish, const JobsAnswer& answer) {
-        callForJobs(slot, wish, answer);
+    const auto call = [this](int slot, const replica::LeaderRequest& request, const JobsAnswer& answer) {
+        callForJobs(slot, request, answer);
     };
     for (worker.number = 1; worker.number <= 4; ++worker.number)
         workers_.push_back(std::make_unique<JobWorker>(lab_, worker, call));

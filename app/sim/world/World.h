@@ -80,7 +80,7 @@ private:
     /// `order` is an acknowledgement of an inbox, a rule of retention or a change of tokens.
     void callForOrder(int slot, std::function<void(SimProcess&, OrderAnswer)> order,
                       const OrderAnswer& answer);
-    void callForJobs(int slot, const replica::LeaderRequest& wish, const JobsAnswer& answer);
+    void callForJobs(int slot, const replica::LeaderRequest& request, const JobsAnswer& answer);
     void checkpointLater(SimNode& node);
     void lookAtClocksLater();
     void operateLater(SimNode& node);

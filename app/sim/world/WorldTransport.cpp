@@ -228,14 +228,14 @@ void World::callForOrder(int slot, std::function<void(SimProcess&, OrderAnswer)>
     });
 }
 
-void World::callForJobs(int slot, const replica::LeaderRequest& wish, const JobsAnswer& answer)
+void World::callForJobs(int slot, const replica::LeaderRequest& request, const JobsAnswer& answer)
 {
     if (random_.chance(1, 100))
         return;
-    lab_.events.after(Duration(random_.between(100, 3000)), [this, slot, wish, answer] {
+    lab_.events.after(Duration(random_.between(100, 3000)), [this, slot, request, answer] {
         if (!node(slot).up())
             return;
-        node(slot).process()->askQueue(wish, [this, answer](const JobsReply& reply) {
+        node(slot).process()->askQueue(request, [this, answer](const JobsReply& reply) {
             if (!random_.chance(1, 50))
                 lab_.events.after(Duration(random_.between(100, 3000)), [answer, reply] { answer(reply); });
         });

@@ -32,7 +32,7 @@ struct BriefSession final : SessionListener
     {
         end(Failure{Code::Unavailable, why + "; repeat the request"});
     }
-    // It has no subscriptions.
+    // A brief session has no subscriptions.
     void opened(const messaging::FoundSession&, Duration) override {}
     void offered(const messaging::StoredMessage&) override {}
     void offered(const UnstoredMessage&) override {}

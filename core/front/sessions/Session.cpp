@@ -9,7 +9,7 @@ namespace dsmsg::front {
 
 namespace {
 
-/// Of one connection. A lasting session has the lower messaging::sessionFiltersMax.
+/// The limits of one connection. A persistent session has the lower messaging::sessionFiltersMax.
 constexpr std::size_t filtersMax = 20'000;
 constexpr std::size_t sharesMax = 100;
 

@@ -53,11 +53,11 @@ public:
     bool isUnstored(std::string_view topic) const;
     /// False: wait until Sessions::Pacer::tailMoved is called.
     bool hasRoomToRelay() const;
-    /// It adds no step, and overtakes those of this session that are not confirmed.
+    /// Sends an unstored message. It adds no step, so it overtakes this session's unconfirmed steps.
     std::optional<Failure> relay(const UnstoredMessage& message);
-    /// Also to store a changed subscription. Its filter counts at once; drop() it if the step is refused.
+    /// Adds or changes a subscription. Its filter applies at once; drop() it if the step is refused.
     Outcome<std::size_t> subscribe(const messaging::Subscription& subscription);
-    /// For a subscription that the session had before. It is not refused for a limit of the token, because
+    /// Restores a subscription of a resumed session. It is not refused for a limit of the token, because
     /// its messages would then be skipped.
     std::optional<Failure> resume(const std::string& subscription)
     {
@@ -65,7 +65,7 @@ public:
     }
     /// Ends a subscription on this node. False: there is none of that name.
     bool drop(const std::string& subscription);
-    /// A step that needs no right.
+    /// Adds a step that needs no authorization.
     template <class What>
     requires std::same_as<What, messaging::steps::Release> ||
         std::same_as<What, messaging::steps::Unsubscribe> || std::same_as<What, messaging::steps::Progress>
@@ -78,7 +78,7 @@ public:
 
     /// Takes jobs of a shared subscription. If `then` returns false, the jobs are returned to the queue.
     void take(const replica::TakeJobs& request, std::function<bool(const replica::TakenJobs*)> then) const;
-    /// If it fails, the lease ends by itself.
+    /// Settles a job without awaiting the answer. If that fails, the lease expires.
     void settle(const std::string& queue, replica::JobResult result) const;
     /// The listener is not called after this. Without `how`, the cluster learns of it only by the end of this
     /// node's run, which gives the client time to come back.
@@ -106,7 +106,7 @@ private:
     SessionListener* listener_ = nullptr;
     bool resumes_ = false; ///< it asks for the session that its client id has
     bool lasts_ = false;
-    bool isContinued_ = false;     ///< by a new connection, so it leaves no will
+    bool isContinued_ = false;     ///< a new connection took over, so no will is published
     std::uint64_t relayedIn_ = 0;  ///< the number of the batch that has its last unstored message
     std::size_t relayedBytes_ = 0; ///< in that batch
     std::map<std::string, Entered> subscriptions_;

@@ -21,7 +21,7 @@ public:
     struct Pacer
     {
         std::function<bool()> isReady; ///< false: offer nothing until resume()
-        std::function<void()> tailMoved; ///< or there is room for unstored messages again
+        std::function<void()> tailMoved; ///< also called when unstored messages have room again
     };
 
     /// All arguments outlive it.
@@ -33,7 +33,7 @@ public:
     Seq tail() const { return tail_; }
     std::size_t opened() const { return byClient_.size(); }
     std::size_t subscriptions() const { return subscriptions_; }
-    /// Of the cluster, as the leader has last said.
+    /// The counts of the whole cluster, from the leader's last answer.
     const messaging::SessionCounts& counts() const { return counts_; }
     /// 0: this node has no open session of that id.
     ConnectionId connectionOf(const std::string& clientId) const;

@@ -49,9 +49,9 @@ public:
 
     virtual ~ClientSocket() = default;
 
-    /// Once, before any other call. `listener` outlives the socket.
+    /// Call this once, before any other function. `listener` outlives the socket.
     virtual void start(Listener& listener) = 0;
-    /// 0: nothing waits.
+    /// Returns 0 if no bytes are available.
     virtual std::size_t read(std::span<char> to) = 0;
     virtual void dropInput() = 0;
     /// Acknowledges what has arrived. A client may hold the end of a request back until then, as Qt's does,
@@ -65,7 +65,7 @@ public:
     /// vanished sends no FIN.
     virtual void setStallTime(Milliseconds time) = 0;
 
-    /// Ends this direction; the client may go on sending.
+    /// Half-closes the connection; the client may go on sending.
     virtual void endWriting() = 0;
     /// Closes when everything is written.
     virtual void close() = 0;

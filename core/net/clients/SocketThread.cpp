@@ -8,7 +8,7 @@
 
 namespace dsmsg::net {
 
-/// Stands for a socket of the worker.
+/// A proxy for a socket that lives in the worker's thread.
 class SocketThread::Remote final : public ClientSocket
 {
 public:

@@ -43,7 +43,7 @@ private:
     struct Served
     {
         Requester requester;
-        std::shared_ptr<std::atomic<bool>> cancelled; ///< null: it is no take
+        std::shared_ptr<std::atomic<bool>> cancelled; ///< null unless the request is a take
     };
     struct Peer
     {

@@ -27,7 +27,7 @@ std::size_t bytesOfStep(const messaging::Step& step)
     return least + (progress != nullptr ? 16 * progress->open.size() : 0);
 }
 
-/// The others are heartbeats.
+/// Whether the batch goes into the log. Any other batch is only a heartbeat.
 bool isWritten(const messaging::SessionSteps& batch)
 {
     return batch.number == 0 || !batch.steps.empty();
@@ -128,7 +128,7 @@ void Uplink::failed(std::uint64_t number, Instant now)
     }
 }
 
-/// A batch before that of the report had no refusal, or the next one would not have been applied.
+/// Only the reported batch can have refused steps: a batch that follows a refusal is not applied.
 void Uplink::confirm(const messaging::SessionSteps& batch, const messaging::RunReport& report,
                      std::vector<Confirmation>& confirmations)
 {

@@ -72,7 +72,7 @@ private:
 
     ExchangeSessions gather();
     bool wantsBatch(Instant now) const;
-    /// Null: it has been answered.
+    /// Null if the batch with that number has been answered.
     Flight* flight(std::uint64_t number);
     void confirm(const messaging::SessionSteps& batch, const messaging::RunReport& report,
                  std::vector<Confirmation>& confirmations);

@@ -41,7 +41,7 @@ def read():
 
 
 def messages_of(client):
-    """By seq, without the members that change when a message is delivered."""
+    """The messages by seq, without the fields that change when a message is delivered."""
     found, after = {}, 0
     while True:
         path = f"/messages?limit=1000&consistency=linearizable&after={after}"
@@ -55,7 +55,7 @@ def messages_of(client):
 
 
 def restored_messages(backup):
-    """Of a new node that is made from the backup, read with a token from the backup."""
+    """Restores the backup to a new node, and reads its messages with a token from the backup."""
     with Node(scene.FOLDER, f"restored-{backup}") as node:
         place = ("--data-dir", node.data, "--id", node.name, "--url", node.url)
         scene.dsmsg("restore", backup, *place)

@@ -14,7 +14,7 @@ from scene import dsmsg
 from sources import SECRET
 
 RIGHTS = {
-    "auditor": "administer",  # the first token must
+    "auditor": "administer",  # the first token must be an administrator's
     "worker": "consume:orders,send:shop/*",
     "device": "send:devices/*",
     "dashboard": "read:devices/*,read:devices",

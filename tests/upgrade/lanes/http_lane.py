@@ -48,8 +48,8 @@ def send() -> None:
 
 def work() -> None:
     while True:
-        wish = {"wait": 30, "lease": 10, "take_id": str(uuid.uuid4())}
-        for job in do(f"POST /queue/jobs.{lane}/take", wish)["messages"]:
+        options = {"wait": 30, "lease": 10, "take_id": str(uuid.uuid4())}
+        for job in do(f"POST /queue/jobs.{lane}/take", options)["messages"]:
             body = base64.b64encode(NO_TEXT + job["msg_id"].encode()).decode()
             assert job["payload"] == {"content_type": "image/png", "base64": body}, job
             settle = {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/sim/world/QueueSights.h"
+#include "app/sim/world/QueueViews.h"
 
 namespace dsmsg::sim {
 
@@ -49,13 +49,13 @@ std::set<std::string> exactQueues(const replica::State& state)
     return names;
 }
 
-LedgerSight ledgerSight(const replica::State& state, messaging::MessageReader& reader)
+LedgerView ledgerView(const replica::State& state, messaging::MessageReader& reader)
 {
     constexpr std::uint32_t messagesMax = 1000; // of one page; few seeds send more to one queue
     const messaging::QueueState& queues = state.machine().queues();
-    LedgerSight sight;
+    LedgerView view;
     for (const auto& [name, head] : queues.ledger().all()) {
-        LedgerSight::Queue& queue = sight.queues[name];
+        LedgerView::Queue& queue = view.queues[name];
         queue.rule = head.rule;
         queue.totals = head.totals;
         for (const auto& [schedule, known] : queues.schedules().of(name))
@@ -67,7 +67,7 @@ LedgerSight ledgerSight(const replica::State& state, messaging::MessageReader& r
                                       queues.ledger().job(head, stored.seq),
                                       queues.ledger().stories().find(name, stored.seq)};
     }
-    return sight;
+    return view;
 }
 
 } // namespace dsmsg::sim

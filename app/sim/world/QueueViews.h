@@ -12,6 +12,6 @@ namespace dsmsg::sim {
 std::vector<replica::QueueReport> indexReports(const replica::State& state);
 /// The names of those queues.
 std::set<std::string> exactQueues(const replica::State& state);
-LedgerSight ledgerSight(const replica::State& state, messaging::MessageReader& reader);
+LedgerView ledgerView(const replica::State& state, messaging::MessageReader& reader);
 
 } // namespace dsmsg::sim
