@@ -2,52 +2,26 @@
 #include "app/cli/calls/EachNode.h"
 
 #include <algorithm>
-#include <memory>
 
-#include <QJsonDocument>
+#include <QCoreApplication>
 
 #include "app/cli/output/Texts.h"
 
 namespace dsmsg::cli {
 
-QJsonObject NodeAnswer::object() const
+QList<NodeAnswer> askEachNode(client::Client& client, const client::Call::Request& request)
 {
-    return QJsonDocument::fromJson(body).object();
-}
-
-QString NodeAnswer::address() const
-{
-    return url.toString(QUrl::RemoveScheme).mid(2);
-}
-
-void askEachNode(client::Client& client, const client::Call::Request& request,
-                 std::function<void(QList<NodeAnswer>)> done)
-{
-    struct Asked
-    {
-        QList<NodeAnswer> answers;
-        qsizetype missing = 0;
-        std::function<void(QList<NodeAnswer>)> done;
+    NodePoller poller(client, request);
+    poller.onChange = [&poller](const PolledNode&) {
+        if (std::ranges::none_of(poller.nodes(), &PolledNode::asking))
+            QCoreApplication::exit();
     };
-    const auto asked = std::make_shared<Asked>();
-    asked->missing = client.endpoints().size();
-    asked->done = std::move(done);
-    for (const QUrl& url : client.endpoints()) {
-        const qsizetype at = asked->answers.size();
-        asked->answers.append({url, false, {}, {}});
-        client.requestFrom(url, request, [asked, at](const Result<QByteArray>& body) {
-            NodeAnswer& answer = asked->answers[at];
-            answer.body = body ? *body : QByteArray();
-            answer.answered = !answer.object().isEmpty();
-            answer.refused = !body && exitCodeOf(body.error()) == ExitCode::Refused;
-            if (!body)
-                answer.problem = QString::fromStdString(body.error().text);
-            else if (!answer.answered)
-                answer.problem = answer.address() + ": the answer is not a dsmsg node's"_L1;
-            if (--asked->missing == 0)
-                asked->done(asked->answers);
-        });
-    }
+    poller.askAll();
+    QCoreApplication::exec();
+    QList<NodeAnswer> answers;
+    for (const NodeAnswer& answer : poller.nodes())
+        answers.append(answer);
+    return answers;
 }
 
 ExitCode failureOf(const QList<NodeAnswer>& answers)

@@ -8,30 +8,15 @@
 
 #include <QJsonObject>
 
+#include "app/cli/calls/NodePoller.h"
 #include "app/cli/output/Console.h"
 #include "app/cli/process/ExitCode.h"
-#include "core/client/Client.h"
 
 namespace dsmsg::cli {
 
-struct NodeAnswer
-{
-    QUrl url;
-    bool answered = false;
-    QByteArray body;      ///< when it answered: a JSON object
-    QString problem{};    ///< when it did not
-    bool refused = false; ///< the node answered, but with a refusal
-
-    /// Empty when the body is no JSON object.
-    QJsonObject object() const;
-    /// host:port
-    QString address() const;
-};
-
-/// One attempt each, within the attempt limit; `done` is called once, in this thread, with an answer for each
-/// of the client's endpoints in their order. `client` outlives that.
-void askEachNode(client::Client& client, const client::Call::Request& request,
-                 std::function<void(QList<NodeAnswer>)> done);
+/// Runs the event loop for one attempt at each node. Returns the answers in the order of the client's
+/// endpoints.
+QList<NodeAnswer> askEachNode(client::Client& client, const client::Call::Request& request);
 
 /// Refused when every node refuses, else Unreachable.
 ExitCode failureOf(const QList<NodeAnswer>& answers);
@@ -51,6 +36,3 @@ void printTable(const QList<NodeAnswer>& answers, const QList<Table::Column>& co
 QString milliseconds(const QJsonValue& seconds);
 
 } // namespace dsmsg::cli
-
-// A QList may move it as bytes, so no member may point into itself, as a std::string does.
-Q_DECLARE_TYPEINFO(dsmsg::cli::NodeAnswer, Q_RELOCATABLE_TYPE);

@@ -8,19 +8,24 @@
 
 namespace dsmsg::cli {
 
-QString PolledNode::address() const
+QJsonObject NodeAnswer::object() const
+{
+    return QJsonDocument::fromJson(body).object();
+}
+
+QString NodeAnswer::address() const
 {
     return url.toString(QUrl::RemoveScheme).mid(2);
 }
 
-NodePoller::NodePoller(client::Client& client, QString path, Milliseconds every)
+NodePoller::NodePoller(client::Client& client, client::Call::Request request, Milliseconds every)
     : client_(client)
-    , path_(std::move(path))
+    , request_(std::move(request))
     , every_(every)
 {
     clock_.start();
     for (const QUrl& url : client.endpoints())
-        nodes_.append(PolledNode(url));
+        nodes_.emplace_back().url = url;
     timer_.setTimerType(Qt::PreciseTimer);
     connect(&timer_, &QTimer::timeout, this, &NodePoller::askAll);
 }
@@ -47,11 +52,11 @@ void NodePoller::askAll()
         if (nodes_[i].asking)
             continue;
         nodes_[i].asking = true;
-        const client::Call::Request request{client::HttpRequest::Method::Get, path_, QString(), {}};
-        client_.requestFrom(nodes_[i].url, request, [this, i](const Result<QByteArray>& body) {
+        client_.requestFrom(nodes_[i].url, request_, [this, i](const Result<QByteArray>& body) {
             PolledNode& node = nodes_[i];
             node.asking = false;
             const QJsonObject object = body ? QJsonDocument::fromJson(*body).object() : QJsonObject();
+            node.answered = !object.isEmpty();
             node.problem.clear();
             node.refused = !body && exitCodeOf(body.error()) == ExitCode::Refused;
             if (!body) {

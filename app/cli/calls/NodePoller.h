@@ -14,22 +14,27 @@
 
 namespace dsmsg::cli {
 
-struct PolledNode
+struct NodeAnswer
 {
-    explicit PolledNode(QUrl address)
-        : url(std::move(address))
-    {
-    }
-
     QUrl url;
-    QByteArray body;                     ///< of the last answer; empty: none yet
-    QJsonObject last, beforeLast;        ///< the same as values
+    bool answered = false;
+    QByteArray body;      ///< when it answered: a JSON object
+    QString problem{};    ///< when it did not
+    bool refused = false; ///< the node answered, but with a refusal
+
+    /// Empty when the body is no JSON object.
+    QJsonObject object() const;
+    /// host:port
+    QString address() const;
+};
+
+/// The outcome of the last request. After a failure, `body` and `last` keep the answer before it.
+struct PolledNode : NodeAnswer
+{
+    QJsonObject last, beforeLast;        ///< the last two answers, parsed
     qint64 lastMs = 0, beforeLastMs = 0; ///< when they came, on NodePoller::now()
-    QString problem;                     ///< why the last question was not answered; empty when it was
-    bool refused = false;                ///< the node answered, but with a refusal
     bool asking = false;
 
-    QString address() const;
     bool answeredEver() const { return !last.isEmpty(); }
 };
 
@@ -37,11 +42,13 @@ class NodePoller : public QObject
 {
 public:
     /// `client` outlives this.
-    NodePoller(client::Client& client, QString path, Milliseconds every);
+    NodePoller(client::Client& client, client::Call::Request request, Milliseconds every = {});
 
     /// Asks at once, then every so often.
     void start();
     void stop();
+    /// Asks each node once, unless a request to it is still in flight.
+    void askAll();
     const QList<PolledNode>& nodes() const { return nodes_; }
     /// Milliseconds since this was made.
     qint64 now() const { return clock_.elapsed(); }
@@ -51,10 +58,8 @@ public:
     std::function<void(const PolledNode&)> onChange; ///< an answer came, or did not
 
 private:
-    void askAll();
-
     client::Client& client_;
-    const QString path_;
+    const client::Call::Request request_;
     const Milliseconds every_;
     QList<PolledNode> nodes_;
     QElapsedTimer clock_;
@@ -63,5 +68,6 @@ private:
 
 } // namespace dsmsg::cli
 
-// A QList may move it as bytes, so no member may point into itself, as a std::string does.
+// A QList may move these as bytes, so no member may point into itself, as a std::string does.
+Q_DECLARE_TYPEINFO(dsmsg::cli::NodeAnswer, Q_RELOCATABLE_TYPE);
 Q_DECLARE_TYPEINFO(dsmsg::cli::PolledNode, Q_RELOCATABLE_TYPE);

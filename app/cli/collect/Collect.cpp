@@ -16,6 +16,7 @@
 #include "app/cli/output/Progress.h"
 #include "app/cli/output/Texts.h"
 #include "app/cli/process/StopSignal.h"
+#include "core/client/Route.h"
 
 namespace dsmsg::cli {
 
@@ -51,7 +52,7 @@ class Collector : public QObject
 public:
     Collector(client::Client& client, Milliseconds duration)
         : client_(client)
-        , poller_(client, u"/status"_s, every)
+        , poller_(client, client::Route("showStatus").request(), every)
         , durationMs_(duration.count())
     {
         report_.begin = QDateTime::currentDateTimeUtc();

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/hook/HookList.h"
 
-#include <QCoreApplication>
 #include <QJsonArray>
 #include <QJsonDocument>
 
@@ -135,14 +134,9 @@ int showHooks(const QList<NodeAnswer>& answers, const CommandLine& line)
 
 int listHooks(client::Client& client, const CommandLine& line)
 {
-    QList<NodeAnswer> all;
-    askEachNode(client, {client::HttpRequest::Method::Get, QStringLiteral("/cluster/hooks"), {}, {}},
-                [&all](const QList<NodeAnswer>& answers) {
-                    all = answers;
-                    QCoreApplication::exit();
-                });
-    QCoreApplication::exec();
-    return showHooks(all, line);
+    return showHooks(
+        askEachNode(client, {client::HttpRequest::Method::Get, QStringLiteral("/cluster/hooks"), {}, {}}),
+        line);
 }
 
 } // namespace dsmsg::cli

@@ -13,7 +13,7 @@
 #include "app/cli/calls/Members.h"
 #include "app/cli/output/Console.h"
 #include "app/cli/output/Texts.h"
-#include "app/soak/LeaderWatch.h"
+#include "app/cli/soak/LeaderWatch.h"
 #include "app/soak/Load.h"
 #include "app/soak/Verifier.h"
 
@@ -54,7 +54,7 @@ public:
         , load_(settings)
         , asJson_(asJson)
     {
-        watch_.onChange = [this](const soak::LeaderWatch::Change& change) {
+        watch_.onChange = [this](const LeaderWatch::Change& change) {
             say(filled("%1 leads in term %2, %3 ms after %4 was last seen leading", printable(change.to),
                        change.term, change.without.count(), printable(change.from)));
         };
@@ -144,7 +144,7 @@ private:
     QByteArray json(const soak::Verifier::Verdict& verdict, bool clean) const
     {
         QJsonArray changes;
-        for (const soak::LeaderWatch::Change& change : watch_.changes())
+        for (const LeaderWatch::Change& change : watch_.changes())
             changes.append(objectWith({{"from", change.from},
                                        {"to", change.to},
                                        {"term", double(change.term)},
@@ -172,7 +172,7 @@ private:
     }
 
     client::Client::Options options_;
-    soak::LeaderWatch watch_;
+    LeaderWatch watch_;
     soak::Load load_;
     bool asJson_;
     std::unique_ptr<client::Client> client_;

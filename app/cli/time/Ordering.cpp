@@ -4,7 +4,6 @@
 // which the leader carries out on all of them.
 #include <algorithm>
 
-#include <QCoreApplication>
 #include <QJsonDocument>
 
 #include "app/cli/Commands.h"
@@ -87,11 +86,7 @@ int run(const CommandLine& line)
     client::Client client(*options);
     if (forces)
         return runForce(client, line.isSet("json"));
-    askEachNode(client, {Method::Get, u"/ordering/status"_s, QString(), QByteArray()},
-                [asJson = line.isSet("json")](const QList<NodeAnswer>& answers) {
-                    QCoreApplication::exit(showStatus(answers, asJson));
-                });
-    return QCoreApplication::exec();
+    return showStatus(askEachNode(client, {Method::Get, u"/ordering/status"_s, {}, {}}), line.isSet("json"));
 }
 
 } // namespace orderingParts

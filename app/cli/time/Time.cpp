@@ -4,7 +4,6 @@
 // asked for itself, because each has a clock of its own.
 #include <algorithm>
 
-#include <QCoreApplication>
 #include <QJsonDocument>
 
 #include "app/cli/Commands.h"
@@ -153,13 +152,10 @@ int run(const CommandLine& line)
         return runCorrect(client, line, timestamp);
 
     const bool asks = action == "status"_L1;
-    askEachNode(client,
-                {asks ? Method::Get : Method::Post, asks ? u"/clock"_s : "/time/"_L1 + action, QString(),
-                 asks ? QByteArray() : QByteArrayLiteral("{}")},
-                [asks, asJson = line.isSet("json")](const QList<NodeAnswer>& answers) {
-                    QCoreApplication::exit(asks ? showStatus(answers, asJson) : showDone(answers, asJson));
-                });
-    return QCoreApplication::exec();
+    const auto answers =
+        askEachNode(client, {asks ? Method::Get : Method::Post, asks ? u"/clock"_s : "/time/"_L1 + action,
+                             QString(), asks ? QByteArray() : QByteArrayLiteral("{}")});
+    return asks ? showStatus(answers, line.isSet("json")) : showDone(answers, line.isSet("json"));
 }
 
 } // namespace timeParts

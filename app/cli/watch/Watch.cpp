@@ -21,6 +21,7 @@
 #include "app/cli/process/ReaderWatch.h"
 #include "app/cli/process/StopSignal.h"
 #include "app/cli/watch/Screen.h"
+#include "core/client/Route.h"
 
 namespace dsmsg::cli {
 
@@ -84,7 +85,7 @@ class Watch : public QObject
 {
 public:
     Watch(client::Client& client, Milliseconds every, quint64 most, bool asJson)
-        : poller_(client, u"/status"_s, every)
+        : poller_(client, client::Route("showStatus").request(), every)
         , most_(most)
         , asJson_(asJson)
     {

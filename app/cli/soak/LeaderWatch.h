@@ -7,18 +7,12 @@
 
 #include <functional>
 
-#include <QElapsedTimer>
-#include <QObject>
-#include <QTimer>
+#include "app/cli/calls/NodePoller.h"
 
-#include "core/client/Client.h"
+namespace dsmsg::cli {
 
-namespace dsmsg::soak {
-
-class LeaderWatch : public QObject
+class LeaderWatch
 {
-    Q_OBJECT
-
 public:
     struct Change
     {
@@ -31,29 +25,24 @@ public:
 
     explicit LeaderWatch(const client::Client::Options& options);
 
-    void start();
-    void stop();
+    void start() { poller_.start(); }
+    void stop() { poller_.stop(); }
 
     const QList<Change>& changes() const { return changes_; }
     /// The slowest change; 0 when there was none.
     Milliseconds slowest() const;
-    QString leader() const { return leader_; }
-    quint64 term() const { return term_; }
 
     std::function<void(const Change&)> onChange;
 
 private:
-    void askAll();
     void heard(const client::NodeStatus& status);
 
     client::Client client_;
-    QTimer timer_;
-    QElapsedTimer clock_;
-    QList<bool> asking_; ///< one question at a time for each node
+    NodePoller poller_;
     QString leader_;     ///< node id of the last one seen leading
     quint64 term_ = 0;
-    Milliseconds lastSeenLeading_{0}; ///< on clock_
+    Milliseconds lastSeenLeading_{0}; ///< on NodePoller::now()
     QList<Change> changes_;
 };
 
-} // namespace dsmsg::soak
+} // namespace dsmsg::cli

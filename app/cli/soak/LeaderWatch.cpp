@@ -1,28 +1,23 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/soak/LeaderWatch.h"
+#include "app/cli/soak/LeaderWatch.h"
 
 #include <algorithm>
 
-namespace dsmsg::soak {
+#include "core/client/Answers.h"
+#include "core/client/Route.h"
+
+namespace dsmsg::cli {
 
 LeaderWatch::LeaderWatch(const client::Client::Options& options)
     : client_(options)
+    , poller_(client_, client::Route("showStatus").request(), interval)
 {
-    asking_.fill(false, options.endpoints.size());
-    timer_.setTimerType(Qt::PreciseTimer);
-    timer_.setInterval(interval);
-    connect(&timer_, &QTimer::timeout, this, &LeaderWatch::askAll);
-}
-
-void LeaderWatch::start()
-{
-    clock_.start();
-    timer_.start();
-}
-
-void LeaderWatch::stop()
-{
-    timer_.stop();
+    poller_.onChange = [this](const PolledNode& node) {
+        if (!node.answered)
+            return;
+        if (const auto status = client::readStatus(node.body))
+            heard(*status);
+    };
 }
 
 Milliseconds LeaderWatch::slowest() const
@@ -33,25 +28,11 @@ Milliseconds LeaderWatch::slowest() const
     return slowest;
 }
 
-void LeaderWatch::askAll()
-{
-    for (qsizetype i = 0; i < asking_.size(); ++i) {
-        if (asking_[i])
-            continue;
-        asking_[i] = true;
-        client_.status(client_.endpoints()[i], [this, i](const Result<client::NodeStatus>& status) {
-            asking_[i] = false;
-            if (status)
-                heard(*status);
-        });
-    }
-}
-
 void LeaderWatch::heard(const client::NodeStatus& status)
 {
     if (status.role != QLatin1String("Leader") || status.term < term_)
         return;
-    const Milliseconds now(clock_.elapsed());
+    const Milliseconds now(poller_.now());
     if (status.term > term_) {
         const bool isFirst = term_ == 0;
         const Change change{leader_, status.nodeId, status.term, now - lastSeenLeading_};
@@ -66,6 +47,4 @@ void LeaderWatch::heard(const client::NodeStatus& status)
     lastSeenLeading_ = now;
 }
 
-} // namespace dsmsg::soak
-
-#include "moc_LeaderWatch.cpp"
+} // namespace dsmsg::cli
