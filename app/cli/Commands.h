@@ -30,7 +30,7 @@ struct CommandGroup
 std::vector<CommandGroup> commandGroups();
 /// All of them, in the order of the help page.
 std::vector<const Command*> commands();
-/// By its name, in the singular or the plural. Null when there is none.
+/// Finds a command by its name, in the singular or the plural. Null when there is none.
 const Command* findCommand(const QString& name);
 
 extern const Command sendCommand;

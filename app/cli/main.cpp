@@ -58,7 +58,7 @@ QString commandFor(const QString& word)
     return word;
 }
 
-/// `known`: what the first of `words` might have been meant to be.
+/// Reports that the first of `words` is no command, and suggests the closest of `known`.
 int unknownCommand(const QStringList& words, const QStringList& known)
 {
     const QString& name = words.first();

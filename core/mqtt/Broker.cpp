@@ -62,7 +62,7 @@ void Broker::drain(std::function<void()> done)
     front_.sessions().announceStop();
 }
 
-/// It ends one sweep after the last client, whose last packets have then left.
+/// Draining ends one sweep after the last client is closed, so that its last packets have left.
 void Broker::sweepDraining(Duration since)
 {
     if (drained_ && (connections_.empty() || since >= drainTimeMax))

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The MQTT clients of a node. Each reaches the cluster through its front::Session; the broker only decides
-// whose turn it is. It lives in the thread of the front, and works in turns of bounded time.
+// The MQTT clients of a node. Each reaches the cluster through its front::Session; the broker only schedules
+// them. It lives in the thread of the front, and works for a bounded time in each turn of the event loop.
 #pragma once
 
 #include <QTimer>
@@ -49,7 +49,7 @@ struct BrokerCounts
 class Broker final : public QObject
 {
 public:
-    /// `front` outlives it, but not by a turn of the event loop.
+    /// `front` outlives the broker, but the event loop must not run between their destructions.
     Broker(front::Front& front, Settings settings);
     ~Broker() override;
 
@@ -81,7 +81,7 @@ private:
     /// Serves the connection when the tail has moved.
     void awaitTail(Connection& connection);
     Seq tail() const { return front_.sessions().tail(); }
-    /// Logs the first of its `kind` in a while.
+    /// Logs a warning, throttled for each `kind`.
     void warn(const std::string& kind, const std::string& text);
 
     void tailMoved();
@@ -98,12 +98,12 @@ private:
     const Settings settings_;
     const Instant started_ = front_.clock().now();
     std::unordered_map<front::ConnectionId, ConnectionPtr> connections_;
-    ItemPtr prepared_;             ///< the last one
-    std::uint64_t preparedNumber_ = 0; ///< 0: it is a stored one
+    ItemPtr prepared_;                 ///< the message that was prepared last
+    std::uint64_t preparedNumber_ = 0; ///< its number if it is unstored; else 0
     std::size_t offeredBytes_ = 0; ///< since the round began
 
-    // Connections that wait to be served. Those that read the disk take turns by themselves, so that they do
-    // not hold up the tail, which goes on with each round.
+    // Connections that wait to be served. Those that read the disk have a queue of their own, so that they do
+    // not delay new messages, which are offered once a round.
     std::deque<front::ConnectionId> round_;
     std::deque<front::ConnectionId> nextRound_;
     std::deque<front::ConnectionId> reading_;

@@ -212,7 +212,7 @@ void Connection::close(Reason reason, const std::string& why)
 {
     if (state_ == State::Closed)
         return;
-    // MQTT.js never tries again after a CONNACK that refuses it, so a passing trouble only closes.
+    // MQTT.js never retries after a CONNACK that refuses it, so a temporary failure sends none.
     const bool willPass = reason == Reason::ServerUnavailable || reason == Reason::ServerBusy;
     const bool isViolation =
         reason == Reason::Malformed || reason == Reason::ProtocolError || reason == Reason::PacketTooLarge;

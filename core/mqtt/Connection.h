@@ -51,7 +51,7 @@ public:
     void shutDown();
 
     // (ConnectionDelivery.cpp)
-    /// Reads its packets, and writes what may go. `mayRead`: also one page from the disk.
+    /// Handles the client's packets, and writes the output. `mayRead`: it may read one page from the disk.
     Inflow::Need serve(bool mayRead);
     /// Asks for the next page of its retained messages, and calls `done` when that has come or failed.
     void lookUp(std::function<void()> done);
@@ -82,7 +82,7 @@ private:
         bool isFinal = false; ///< the same packet would be refused again
     };
     using Confirmation = front::Confirmation;
-    /// What waits for the decision on the login.
+    /// The parts of CONNECT that are kept while the login is checked.
     struct Opening
     {
         std::shared_ptr<front::Login> login;
@@ -120,7 +120,7 @@ private:
     void handle(const Unsubscribe& packet);
     void handle(const Ping& packet);
     void handle(const Disconnect& packet);
-    /// None: the connection is closed.
+    /// Resolves a topic alias. None: the alias is invalid, and the connection was closed.
     std::optional<std::string_view> topicOf(const Publish& packet);
     bool isUnstored(const Publish& packet) const;
     /// Whether the packet cannot be handled yet. The connection is served again when it can.
@@ -139,7 +139,7 @@ private:
     bool inputEnded_ = false;
     bool isDraining_ = false; ///< further input is dropped
     bool isShutDown_ = false;
-    bool isPausing_ = false; ///< until the next sweep
+    bool isPausing_ = false; ///< rate limit or failed lookup; until the next sweep
     bool isHeldUp_ = false;  ///< its next packet must wait
     bool isBlocked_ = false; ///< it waits for the client to read
     http::InputBuffer input_;

@@ -254,7 +254,7 @@ bool Deliverer::send(const Outgoing& outgoing, std::uint16_t packetId, bool agai
                                   " bytes, which is beyond its Maximum Packet Size.");
         return false;
     }
-    constexpr std::size_t aliasBytesMax = 5; // with what it may add to two lengths
+    constexpr std::size_t aliasBytesMax = 5; // 3 for the property, and two length fields may grow
     const auto alias = aliasesByTopic_.find(item.topic);
     if (bytes + aliasBytesMax <= client_.packetMax &&
         (alias != aliasesByTopic_.end() || aliasesByTopic_.size() < client_.aliasesMax)) {
@@ -289,7 +289,7 @@ void Deliverer::save(PendingSteps& steps, bool lazily)
         if (const auto step = session_->subscribe(subscription); step.index() == 0)
             steps.add(std::get<0>(step));
     }
-    // An idle session moves on, too, or its next node would search all that others have published. With many
+    // The cursor of an idle session is saved, too, or its next node would scan all messages since. With many
     // sessions the distance grows, so that these steps stay fewer than the messages.
     if (lazily)
         outbox_.passed(cursor(), 1024 + 4 * broker_.connections_.size());

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// How the bytes of MQTT travel: as they are, or in the binary messages of a WebSocket, whose borders mean
-// nothing.
+// Carries the byte stream of MQTT directly, or in binary WebSocket messages. Their boundaries need not be
+// those of packets.
 #pragma once
 
 #include <memory>

@@ -22,8 +22,8 @@ struct Incident
     std::string reason;
     UnixTime at;
     Instant when;
-    /// Incidents of its kind that have followed each other closely. 0: it is no fault, or the client has got
-    /// in since.
+    /// The number of incidents of this kind in quick succession. 0: it is no fault, or the client has
+    /// connected since.
     std::uint64_t streak = 1;
     std::uint64_t count = 1; ///< in a row with this reason
     Duration pause{};        ///< since the one before
@@ -31,7 +31,7 @@ struct Incident
     /// Client libraries wait up to two minutes before they try again.
     static constexpr std::chrono::seconds pauseMax{150};
     static constexpr auto streakLastsMax = 4 * pauseMax;
-    /// Whether, at the client's pace, the next one is still to be expected.
+    /// Whether the client seems to be still retrying, judging by its last pause.
     bool goesOn(Instant now) const
     {
         return now - when <= std::max<Duration>(4 * pause, std::chrono::seconds(15));

@@ -37,12 +37,12 @@ public:
     /// Starts the subscription after `after`, unless it has started earlier. `withRetained`: it first gets
     /// the retained messages up to there.
     void confirm(std::string_view name, Seq after, bool withRetained);
-    /// The subscriptions whose `owesRetained` was cleared since the last call.
+    /// Once all retained messages are sent, clears `owesRetained` and returns the subscriptions that had it.
     std::vector<messaging::Subscription> takeRepaid();
 
     /// A new message that a filter matches.
     void offer(const ItemPtr& item);
-    /// False: it is dropped, because the unstored messages that wait have `bytesMax`.
+    /// False: the message is dropped, because `bytesMax` of unstored messages are waiting already.
     bool offerUnstored(const ItemPtr& item, std::size_t bytesMax);
 
     // Below, `tail` is the last message that the broker has offered to any client.
@@ -75,7 +75,7 @@ private:
     {
         Interest interest;
         Seq through;
-        std::optional<std::string> from{""}; ///< none: all are looked up
+        std::optional<std::string> from{""}; ///< where the next page begins; none: no page is left
         std::vector<Seq> seqs{};             ///< that are not read yet, the next one last
         std::vector<ItemPtr> items{};        ///< same order
         bool isAsking = false;
@@ -95,7 +95,7 @@ private:
     Interests interests_;
     messaging::FilterTree<const Interest*> tree_;
     std::deque<Owed> owed_;
-    std::set<std::string> owing_; ///< names of subscriptions
+    std::set<std::string> owing_; ///< the subscriptions that have `owesRetained`
     std::deque<ItemPtr> pending_;
     std::size_t pendingBytes_ = 0;
     std::list<ItemPtr> unstored_;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Between a PUBLISH and a message. The topic is the recipient, and the properties are headers (MQTT.md).
+// Converts between a PUBLISH and a message. The topic is the recipient, and the properties are headers
+// (MQTT.md).
 #pragma once
 
 #include <memory>
@@ -11,7 +12,7 @@
 
 namespace dsmsg::mqtt {
 
-/// Without its id and its sender. `topic`: with the alias resolved.
+/// The draft has no id and no sender yet. `topic` has its alias resolved.
 replica::Draft draftOf(const Publish& publish, std::string_view topic, std::string_view client);
 
 /// A message, prepared once for all its subscribers.
@@ -20,7 +21,7 @@ struct Item
     explicit Item(const messaging::StoredMessage& stored);
     explicit Item(const front::UnstoredMessage& message);
 
-    Seq seq; ///< of an unstored one: that of the message before it
+    Seq seq; ///< an unstored message has the seq of the stored one before it
     std::string topic;
     std::string payload;
     std::string properties; ///< encoded

@@ -42,7 +42,7 @@ public:
         Later,
         Never ///< the message is gone, or the client cannot get it
     };
-    /// Calls one of the two for each packet that may go now, in order.
+    /// Calls `publish` or `release` for each packet that may go now, in order.
     void sendDue(const std::function<Sent(Delivery&)>& publish,
                  const std::function<void(std::uint16_t)>& release);
     /// PUBACK, PUBREC or PUBCOMP. False: no delivery waits for it. `done` gets the job of one that has ended.
@@ -54,13 +54,13 @@ public:
     {
         return !saving_ && version_ > saved_ && (lazily || needed_ > saved_);
     }
-    /// Counts it as a change if `cursor` is more than `distance` beyond the saved one.
+    /// Makes a lazy save due if `cursor` is more than `distance` beyond the saved one.
     void passed(Seq cursor, std::uint64_t distance)
     {
         version_ += lasts_ && cursor > savedCursor_ + distance ? 1U : 0U;
     }
     messaging::steps::Progress progress(Seq cursor) const;
-    /// Answer with saved().
+    /// Begins a save. Call saved() when the cluster has confirmed the step.
     messaging::steps::Progress save(Seq cursor);
     void saved() { saved_ = std::exchange(saving_, std::nullopt).value_or(saved_); }
 

@@ -30,7 +30,7 @@ public:
     }
     void expire(Steady::time_point now)
     {
-        // A client that still sends has not read to the end, where it learns why it is closed.
+        // Input extends the linger: a client that still sends has not yet read why it is closed.
         const bool isStalled = now - active_ > server_.timeouts_.stall;
         if (state_ == State::Lingering
                 ? isStalled || now - std::max(active_, dropped_) > server_.timeouts_.linger

@@ -21,7 +21,7 @@ public:
         Milliseconds linger; ///< for a client to close after the node has closed
     };
 
-    /// The first three outlive it.
+    /// `front`, `sockets` and `broker` outlive the server.
     Server(front::Front& front, net::SocketThreads& sockets, Broker& broker, Timeouts timeouts);
     ~Server() override;
 

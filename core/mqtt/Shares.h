@@ -20,7 +20,7 @@ public:
     void subscribe(const messaging::Subscription& subscription);
     /// Called when the subscription's queue exists.
     void confirm(const std::string& name);
-    /// Cancels its take. Jobs that are here still go to the client.
+    /// Cancels the subscription's take. Jobs that are taken already still go to the client.
     void unsubscribe(const std::string& name);
     /// Cancels all takes.
     void end();
@@ -31,7 +31,7 @@ public:
     std::vector<replica::TakeJobs> takes(std::size_t room, const std::string& worker);
     /// Null `jobs`: the take failed, and waits for retry(). False: these jobs are no longer wanted.
     bool taken(const replica::TakeJobs& take, const replica::TakenJobs* jobs);
-    /// True: a take is due again.
+    /// Allows failed takes again. False: none had failed.
     bool retry();
 
     const Outgoing* peek() const { return jobs_.empty() ? nullptr : &jobs_.front(); }

@@ -56,7 +56,7 @@ public:
         QStringList choices;
         bool repeats = false;
         QStringList otherNames{}; ///< its letter, and what other commands call it
-        bool isShared = false;    ///< it says how to ask or to print, and so fits every verb
+        bool isShared = false;    ///< an option of all commands, such as --node; it fits every verb
     };
 
     /// What a subcommand works on.
@@ -90,10 +90,10 @@ public:
     /// The value of an option with choices; `otherwise` when it is not given.
     QString choice(const char* option, const char* otherwise) const;
     QStringList positional() const { return positional_; }
-    /// The verb of the form that was typed (words/Forms.h); empty: the command's own words were.
+    /// The verb that was typed, if the command line matches a Form (words/Forms.h); else empty.
     const QString& verb() const { return verb_; }
 
-    /// These three replace a form by what it means.
+    /// rephrase() uses these three to rewrite a Form into the command's own actions and options.
     void setWords(const QString& verb, const QStringList& positional);
     void set(const QString& option, const QString& value) { given_.insert(option, {value}); }
     void unset(const QString& option) { given_.remove(option); }
@@ -147,7 +147,7 @@ private:
     QMap<QString, QStringList> given_; ///< by the first name of each option
     QStringList positional_;
     QString verb_;
-    /// Made once, because a token's file may be a pipe.
+    /// Cached, because a token's file may be a pipe, which can be read only once.
     mutable std::optional<client::Client::Options> clientOptions_;
 };
 

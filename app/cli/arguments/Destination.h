@@ -30,7 +30,7 @@ struct Destination
 
 inline constexpr const char* defaultNodes = "http://127.0.0.1:8000,8001,8002";
 
-/// Complains of a file with a token that others may read.
+/// Warns if other users may read the token's file.
 Result<Destination> findDestination(const Named& named);
 
 } // namespace dsmsg::cli

@@ -9,7 +9,7 @@ namespace dsmsg::cli {
 
 inline constexpr CommandLine::Option searchOption{"search", "TEXT", "list only names that contain TEXT"};
 inline constexpr CommandLine::Option offsetOption{"offset", "N", "leave out the first N of the list"};
-/// Whether one of these is given, or --sort.
+/// Whether one of these options or --sort is given.
 bool hasListOptions(const CommandLine& line);
 /// Complains and returns nothing when --offset is wrong.
 std::optional<quint64> listOffset(const CommandLine& line);

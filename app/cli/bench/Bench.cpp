@@ -69,7 +69,7 @@ CommandLine commandLine()
     return CommandLine(page, {options});
 }
 
-/// Every node's status at once; in the order of the endpoints. `problem`: why one did not answer.
+/// Fetches the status of all nodes, in the order of the endpoints. `problem` gets the last failure.
 std::vector<std::optional<client::NodeStatus>> askAll(client::Client& client, std::optional<Error>& problem)
 {
     std::vector<std::optional<client::NodeStatus>> statuses(std::size_t(client.endpoints().size()));

@@ -22,7 +22,7 @@ public:
 
     static constexpr std::size_t digits = 12;
     static const std::string sender;    ///< of all messages
-    static const std::string recipient; ///< same; not a real inbox
+    static const std::string recipient; ///< of all messages; not a real inbox
 
 private:
     std::string head_;

@@ -20,7 +20,7 @@ namespace dsmsg::bench {
 class TlsContext
 {
 public:
-    /// None: the authorities of the system.
+    /// Without authorities, those of the system are trusted.
     explicit TlsContext(const QList<QSslCertificate>& authorities);
     ~TlsContext();
     TlsContext(const TlsContext&) = delete;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Reads and writes the members of JSON objects by one call each, without temporary keys and values.
+// Accessors for the members of JSON objects. They spare their callers temporary keys and values.
 #pragma once
 
 #include <QJsonArray>

@@ -79,9 +79,9 @@ Certified pemOf(X509* certificate, EVP_PKEY* key)
 
 } // namespace
 
-Result<Authority> Authority::make(Holder holder, KeyKind kind, int days)
+Result<Authority> Authority::make(SubjectKind subject, KeyKind kind, int days)
 {
-    const QString name = holder == Holder::Node ? u"dsmsg authority"_s : u"dsmsg device authority"_s;
+    const QString name = subject == SubjectKind::Node ? u"dsmsg authority"_s : u"dsmsg device authority"_s;
     const Key key = newKey(kind);
     const Certificate certificate = key ? blank(name, key.get(), days) : nullptr;
     if (!certificate)
@@ -111,9 +111,10 @@ Result<Authority> Authority::read(const Certified& pem)
     return Authority(certificate, key);
 }
 
-Result<Certified> Authority::certify(Holder holder, const QStringList& names, KeyKind kind, int days) const
+Result<Certified> Authority::certify(SubjectKind subject, const QStringList& names, KeyKind kind,
+                                     int days) const
 {
-    const bool isNode = holder == Holder::Node;
+    const bool isNode = subject == SubjectKind::Node;
     // In the RSA key exchange of TLS 1.2, the client encrypts to the server's key.
     const char* const usage = isNode && kind == KeyKind::Rsa ? "critical,digitalSignature,keyEncipherment"
                                                              : "critical,digitalSignature";

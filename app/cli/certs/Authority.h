@@ -33,7 +33,7 @@ enum class KeyKind
 };
 
 /// For whom an authority issues certificates.
-enum class Holder
+enum class SubjectKind
 {
     Node,
     Device
@@ -42,12 +42,12 @@ enum class Holder
 class Authority
 {
 public:
-    static Result<Authority> make(Holder holder, KeyKind kind, int days);
+    static Result<Authority> make(SubjectKind subject, KeyKind kind, int days);
     static Result<Authority> read(const Certified& pem);
 
     /// Issues a certificate whose common name is the first of `names`. That of a node is valid for all of
     /// them.
-    Result<Certified> certify(Holder holder, const QStringList& names, KeyKind kind, int days) const;
+    Result<Certified> certify(SubjectKind subject, const QStringList& names, KeyKind kind, int days) const;
     bool signsWithRsa() const { return EVP_PKEY_base_id(key_.get()) == EVP_PKEY_RSA; }
     Result<Certified> pem() const;
 

@@ -51,14 +51,14 @@ QByteArray readFile(const QString& path)
 bool writeKey(const QString& path, const QByteArray& key)
 {
     QFile file(path);
-    if (!QFile::exists(path) && file.open(QIODevice::WriteOnly)) // before anything is in it
+    if (!QFile::exists(path) && file.open(QIODevice::WriteOnly)) // to restrict it while it is empty
         file.setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner);
     file.close();
     return writeFile(path, key) &&
            QFile::setPermissions(path, QFileDevice::ReadOwner | QFileDevice::WriteOwner);
 }
 
-Result<Authority> authorityIn(const QDir& folder, Holder holder, KeyKind kind)
+Result<Authority> authorityIn(const QDir& folder, SubjectKind subject, KeyKind kind)
 {
     const QString certificate = folder.filePath(u"ca.pem"_s);
     const QString key = folder.filePath(u"ca-key.pem"_s);
@@ -72,14 +72,14 @@ Result<Authority> authorityIn(const QDir& folder, Holder holder, KeyKind kind)
         }
         auto found = Authority::read(pem);
         // A device verifies the signature on a node's certificate, but not that on its own.
-        if (found && holder == Holder::Node && kind == KeyKind::Rsa && !found->signsWithRsa())
+        if (found && subject == SubjectKind::Node && kind == KeyKind::Rsa && !found->signsWithRsa())
             return Error{
                 Error::Kind::Invalid,
                 certificate.toStdString() +
                     " has no RSA key, so a device with only RSA could not verify its certificates. For a new authority give another DIR"};
         return found;
     }
-    auto made = Authority::make(holder, kind, authorityDays);
+    auto made = Authority::make(subject, kind, authorityDays);
     if (!made)
         return made;
     const auto pem = made->pem();
@@ -105,7 +105,7 @@ int run(const CommandLine& line)
     if (nodes.size() < 2)
         return line.wrongUsage(u"give a DIR, and the names of at least one node or device"_s);
     const bool forDevices = line.isSet("device");
-    const Holder holder = forDevices ? Holder::Device : Holder::Node;
+    const SubjectKind subject = forDevices ? SubjectKind::Device : SubjectKind::Node;
     const KeyKind kind = line.isSet("rsa") ? KeyKind::Rsa : KeyKind::Curve;
     const QDir given(nodes.takeFirst());
     const QDir folder = forDevices ? QDir(given.filePath(u"devices"_s)) : given;
@@ -125,7 +125,7 @@ int run(const CommandLine& line)
     };
     if (!folder.mkpath(u"."_s))
         return fail(filled("cannot make the folder %1", folder.path()));
-    const auto authority = authorityIn(folder, holder, kind);
+    const auto authority = authorityIn(folder, subject, kind);
     if (!authority)
         return fail(QString::fromStdString(authority.error().text));
     const QLatin1String useOfAuthority(
@@ -137,7 +137,7 @@ int run(const CommandLine& line)
                           "%2\n  for nobody: keep it where you make certificates\n",
                           folder.filePath(u"ca.pem"_s), folder.filePath(u"ca-key.pem"_s), useOfAuthority);
     for (const QStringList& names : std::as_const(named)) {
-        const auto made = authority->certify(holder, names, kind, int(*days));
+        const auto made = authority->certify(subject, names, kind, int(*days));
         if (!made)
             return fail(filled("%1: %2", names.first(), made.error().text));
         const QString certificate = folder.filePath(names.first() + u".pem"_s);

@@ -47,7 +47,7 @@ QString name(const Command& command)
     return QLatin1String(command.name);
 }
 
-/// Its singular and its plural.
+/// The command's name in the singular and the plural.
 QStringList spellings(const Command& command)
 {
     const QString own = name(command);
@@ -56,7 +56,7 @@ QStringList spellings(const Command& command)
     return all;
 }
 
-/// Its options, once by each of their names.
+/// The command's options, once for each of their names.
 std::vector<CommandLine::Described> byEachName(const CommandLine& line)
 {
     std::vector<CommandLine::Described> all;

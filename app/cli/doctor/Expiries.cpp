@@ -14,7 +14,7 @@ namespace dsmsg::doctor {
 
 namespace {
 
-/// What the nodes report for one kind.
+/// The earliest expiry and the nodes' warnings for one kind: certificates, authorities or tokens.
 struct KindOfExpiry
 {
     double first = 0;

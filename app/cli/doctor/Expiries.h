@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Reports when the nodes' certificates, their authorities and the tokens end, and what the nodes warn of.
+// Reports when the nodes' certificates, their authorities and the tokens expire, with the nodes' warnings.
 #pragma once
 
 #include "app/cli/doctor/Finding.h"

@@ -229,7 +229,7 @@ private:
         return ExitCode::Ok;
     }
 
-    /// A secret that the user does not have yet is alone on stdout, so that a script can keep it.
+    /// Prints a generated secret alone on stdout, so that a script can capture it.
     int tellSecret(const QString& news) const
     {
         if (line_.isSet("json") || line_.isSet("secret-file"))

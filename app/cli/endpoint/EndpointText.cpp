@@ -14,7 +14,7 @@ namespace dsmsg::cli::endpointParts {
 
 namespace {
 
-/// Of a duration, or of a list of them.
+/// Formats a duration, or a list of durations.
 QString durationCell(const QJsonObject& entry, const char* key)
 {
     QStringList lengths;
@@ -52,7 +52,7 @@ QString waitingCell(const QJsonObject& entry, const char* /*key*/)
     return QString::number(count);
 }
 
-/// With its id space, as `attempts` and `replay` take it.
+/// The event's id with its id space, as `attempts` and `replay` take it.
 QString idCell(const QJsonObject& attempt, const char* key)
 {
     client::Message event;

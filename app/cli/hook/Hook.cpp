@@ -111,7 +111,7 @@ std::optional<QJsonObject> settingsIn(const CommandLine& line)
     return body;
 }
 
-/// Empty: the options fit the action.
+/// Describes why the options do not fit the action; empty: they fit.
 QString misfit(const QString& action, const QJsonObject& body)
 {
     if (action == u"list" || action == u"show" || action == u"remove")

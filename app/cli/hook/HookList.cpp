@@ -24,7 +24,7 @@ void addHookCounts(QJsonObject& sum, const QJsonObject& hook)
         sum[u"last_refusal"] = hook[u"last_refusal"];
 }
 
-/// `counted` gets the ids of the nodes: two addresses may lead to one.
+/// Adds up the nodes' counts. `counted` gets their ids, so that a node with two addresses counts once.
 QJsonArray summedHooks(const QList<NodeAnswer>& answers, QStringList& counted)
 {
     QMap<QString, QJsonObject> byName;

@@ -8,7 +8,7 @@
 
 namespace dsmsg::cli {
 
-/// Runs the event loop until all nodes have answered; the exit code.
+/// Runs the event loop until all nodes have answered, and returns the exit code.
 int listHooks(client::Client& client, const CommandLine& line);
 
 } // namespace dsmsg::cli

@@ -27,7 +27,7 @@ public:
         QString command;                ///< for /bin/sh
         bool json = false;              ///< its input is the whole message
         std::optional<quint64> retries; ///< none: unlimited
-        std::uint64_t seed = 0;         ///< of the pauses
+        std::uint64_t seed = 0;         ///< for the jitter of the backoff
         Reply reply{};                  ///< none: the commands' output is printed
         Milliseconds timeMax{0};        ///< of one run of the command; 0: no limit
     };

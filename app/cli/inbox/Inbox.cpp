@@ -91,13 +91,13 @@ CommandLine commandLine()
 /// Describes a conflict between the options; empty: there is none.
 QString contradiction(const CommandLine& line)
 {
-    int orders = 0;
-    for (const char* order : {"ack-through", "rewind", "delete", "list"})
-        orders += line.isSet(order) ? 1 : 0;
+    int operations = 0;
+    for (const char* option : {"ack-through", "rewind", "delete", "list"})
+        operations += line.isSet(option) ? 1 : 0;
     bool reads = false;
     for (const char* option : {"ack", "f", "wait", "exec", "retries", "reply"})
         reads = reads || line.isSet(option);
-    if (orders > 1 || (orders == 1 && reads))
+    if (operations > 1 || (operations == 1 && reads))
         return u"--ack-through, --rewind, --delete and --list print no messages: use only one of them, and "
                "without --ack, -f, --wait, --exec, --retries and --reply"_s;
     if (line.verb() == "set"_L1 && !line.isSet("rewind"))
@@ -158,7 +158,7 @@ std::unique_ptr<Reader> readerFor(const CommandLine& line, const InboxRun::Setti
     return nullptr;
 }
 
-/// Says what a run has left out, or why it has found nothing. The exit code, which was `code` so far.
+/// Says what a run has left out, or why it has found nothing. Returns the exit code, by default `code`.
 int explain(const CommandLine& line, const client::InboxPage& page, int code)
 {
     const auto read = quint64(page.messages.size());

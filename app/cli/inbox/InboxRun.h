@@ -40,7 +40,7 @@ public:
     void interrupt();
     /// The reader of stdout has gone: ends the program once the messages that it read are acknowledged.
     void endWithReader();
-    /// The last one that was read.
+    /// The page that was read last.
     const client::InboxPage& page() const { return page_; }
 
 private:

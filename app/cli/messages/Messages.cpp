@@ -157,7 +157,8 @@ private:
         });
     }
 
-    /// A source shows an id without the space of its hook, and a receiver of webhooks sees "@SPACE/ID".
+    /// Tries the id in the id space of each hook, because the source of a webhook shows ids without a space.
+    /// Also accepts "@SPACE/ID", which the receiver of a webhook sees.
     void findSpacesOfHooks()
     {
         if (const QString id = QUrl::fromPercentEncoding(query_.msgId.toUtf8());

@@ -11,7 +11,7 @@ namespace dsmsg::cli::mqttParts {
 
 struct Account
 {
-    Line line;          ///< the first that names it
+    Line line;          ///< the first line that names the user
     QString hash;       ///< empty: it has no password that a node can check
     QStringList rights; ///< of its `topic` lines
 };

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Mosquitto admits clients by listener, and a cluster admits the same clients at all ports. This chooses the
-// listeners that can become one, and finds whom they admit.
+// listeners that can be merged, and finds which clients they admit.
 #pragma once
 
 #include "app/cli/mqtt/Configuration.h"

@@ -26,7 +26,7 @@ QString nameCell(const QJsonObject& entry, const char* key)
 }
 
 /// The token of a user is named "user:NAME".
-QString holderCell(const QJsonObject& entry, const char* key)
+QString principalCell(const QJsonObject& entry, const char* key)
 {
     const QString token = field(entry, key);
     return token.startsWith(u"user:") ? token.section(u':', 1) : token;
@@ -75,7 +75,7 @@ void show(const CommandLine& line, Remote& remote, const QJsonArray& entries,
         complain(phrase(ifNone));
 }
 
-/// The `clients` of all members that have the member `idKey`, each with its `node`.
+/// The `clients` of all nodes, each with its `node`. Entries without the field `idKey` are left out.
 QJsonArray clientsOfMembers(Remote& remote, const char* path, const QString& query, const char* idKey)
 {
     QJsonArray all;
@@ -134,7 +134,7 @@ void listUsers(const CommandLine& line, const QStringList& words, Remote& remote
 
 void listClients(const CommandLine& line, const QStringList& words, Remote& remote)
 {
-    static constexpr ListColumn columns[] = {{"id", "client_id"},       {"user", "token", holderCell},
+    static constexpr ListColumn columns[] = {{"id", "client_id"},       {"user", "token", principalCell},
                                              {"node", "node"},          {"address", "address"},
                                              {"version", "version"},    {"TLS", "tls"},
                                              {"persistent", "lasting"}, {"filters", "filters"}};

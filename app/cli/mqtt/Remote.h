@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The cluster, asked one request at a time. Each call waits for its answer. A failure is printed and kept as
-// the exit code, so an action reads from top to bottom.
+// Blocking requests to the cluster. A failure is printed and kept as the exit code, so an action needs no
+// callbacks.
 #pragma once
 
 #include <QJsonArray>

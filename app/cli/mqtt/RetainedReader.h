@@ -11,7 +11,7 @@
 
 namespace dsmsg::cli::mqttParts {
 
-/// Entries for POST /retained. A doubt that they are complete is added to `remarks`.
+/// Returns entries for POST /retained. If some may be missing, a warning is added to `remarks`.
 QJsonArray readRetained(BrokerLink& link, const QString& filter, QStringList& remarks);
 
 } // namespace dsmsg::cli::mqttParts

@@ -47,7 +47,7 @@ public:
 
     /// Reports that the line is not honoured. %1 is its key, and %2 is `detail`.
     void remark(const Line& line, const char* format, QStringView detail = {});
-    /// The same for a line without which the import could grant too much.
+    /// Like remark(), and stops the import: ignoring this line could grant too many rights.
     void stop(const Line& line, const char* format, QStringView detail = {});
     bool stopped() const { return stopped_; }
     QStringList remarks() const;

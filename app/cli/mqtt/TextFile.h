@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Reads a file that a person has edited, on whichever system.
+// Reads a text file that may have been edited on another operating system.
 #pragma once
 
 #include <QByteArray>

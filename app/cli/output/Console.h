@@ -52,7 +52,7 @@ enum class Style
 QString styled(const QString& text, Style style);
 
 using app::printable;
-/// Stands where a text is shortened.
+/// Marks the place where a text is truncated.
 inline constexpr QStringView cutMark = u"[…]";
 /// At most the first `charactersMax` of `text`, and then cutMark.
 QString shortened(const QString& text, qsizetype charactersMax);

@@ -17,7 +17,7 @@ struct ListColumn
     CellText* text = field;
 };
 
-/// In the local time zone.
+/// Formats a time in the local time zone.
 CellText timeCell;
 
 /// A row for each entry.

@@ -19,7 +19,7 @@ namespace dsmsg::cli {
 
 namespace {
 
-/// Keeps a variable for each group.
+/// The warden's script. It keeps a shell variable for each process group that it watches.
 constexpr const char* wardenScript = R"(trap '' HUP INT TERM
 while read -r sign group; do
     if [ "$sign" = + ]; then eval "group_$group=1"; else unset "group_$group"; fi

@@ -9,8 +9,8 @@
 
 namespace dsmsg::cli {
 
-/// Takes --reason, --after, --limit and --json from `line`; the limit is for each state. Runs the event loop;
-/// the exit code.
+/// Takes --reason, --after, --limit and --json from `line`; the limit is for each state. Runs the event loop,
+/// and returns the exit code.
 int listJobs(const CommandLine& line, const client::QueueAdmin& queue, const QList<client::JobState>& states);
 
 } // namespace dsmsg::cli

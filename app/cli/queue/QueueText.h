@@ -16,7 +16,7 @@ QStringList queuesInWords(const QList<client::QueueStatus>& queues);
 /// Waiting messages and why they wait, totals, workers, and settings.
 QStringList queueInWords(const client::QueueStatus& queue);
 QStringList settingsInWords(const client::QueueSettings& settings);
-/// A further line for a question: the counts by state in the `status` of a queue or an endpoint.
+/// A line for a confirmation prompt: the counts by state in the `status` of a queue or an endpoint.
 QString countsNow(const Result<QJsonObject>& status);
 
 } // namespace dsmsg::cli

@@ -31,7 +31,7 @@ inline constexpr CommandLine::Option settingOptions[] = {
 bool hasSettingOptions(const CommandLine& line);
 /// Complains and returns false when one is wrong.
 bool readSettingOptions(const CommandLine& line, client::QueueSettings& settings);
-/// The same for those that `dsmsg endpoint` has too.
+/// Reads only the options that `dsmsg endpoint` has too.
 bool readSharedSettings(const CommandLine& line, client::QueueSettings& settings);
 
 } // namespace dsmsg::cli

@@ -34,7 +34,8 @@ QString path()
 }
 
 constexpr QLatin1String forgetName("forget_ids_after");
-/// The longest time that a node takes. A recipient without a time has that of the cluster.
+/// Stands for "never": the longest duration that a node accepts. Without a duration, a recipient would
+/// inherit that of the cluster.
 constexpr double neverSeconds = 5e11;
 
 struct Unit
@@ -216,8 +217,7 @@ QString rulesTable(const QJsonArray& rules)
     return table.lines().join(u'\n');
 }
 
-/// The table of all rules. A rule for some messages looks as if it could keep them longer, so it says when
-/// one tries.
+/// The table of all rules. It warns if an age exceeds that of the general rule, because it has no effect.
 QString rulesInWords(const QJsonObject& status)
 {
     QJsonArray rules = arrayAt(status, "rules");

@@ -13,7 +13,7 @@ inline constexpr CommandLine::Option priorityOption{
     "priority", "N", "workers get messages of a higher priority first, -9 to 9 (0)"};
 inline constexpr CommandLine::Option groupOption{
     "group", "GROUP", "within one priority the groups take turns, such as tenants"};
-/// Reads these three. Complains and returns false when one is wrong.
+/// Reads the three options above. Complains and returns false when one is wrong.
 bool readOrderOptions(const CommandLine& line, client::Draft& draft);
 /// The options that fill client::JobOptions.
 inline constexpr CommandLine::Option jobOptions[] = {

@@ -10,7 +10,7 @@ namespace dsmsg::cli {
 
 namespace {
 
-/// A concern that several nodes have stands once, with the greatest count. Those of one kind stay together.
+/// Lists a concern of several nodes once, with the greatest count. Concerns of one kind stay together.
 void addConcern(QList<QJsonObject>& all, const QJsonObject& concern)
 {
     qsizetype place = all.size();

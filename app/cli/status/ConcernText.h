@@ -7,8 +7,8 @@
 
 namespace dsmsg::cli {
 
-/// The nodes' answers to GET /concerns as one list. It calls the work well only if the leader and all other
-/// nodes that were asked have judged it, and the caller knows of no `gaps` in that.
+/// Merges the nodes' answers to GET /concerns. It reports "no problems" only if the leader and all other
+/// nodes that were asked have checked everything. `gaps`: further reasons why the list may be incomplete.
 QStringList concernsInWords(const QList<NodeAnswer>& answers, QStringList gaps);
 
 } // namespace dsmsg::cli

@@ -51,7 +51,7 @@ QStringList warningsOf(const std::deque<Row>& rows)
     return lines;
 }
 
-/// The nodes by what they say, such as "n1, n2 (A); n3 (B)". Empty: all that say something agree.
+/// Groups the nodes by the value that they report, as "n1, n2 (A); n3 (B)". Empty: all values agree.
 QString disagreementOf(const std::deque<Row>& rows, QString (*saidBy)(const Row&))
 {
     QMap<QString, QStringList> nodes;
@@ -75,7 +75,8 @@ QString versionOf(const Row& row)
     return textAt(row.report, "version");
 }
 
-/// By the node that sees the least: a link between two followers matters as soon as the leader fails.
+/// Says how many nodes may still fail. The most pessimistic node counts, because a broken link between two
+/// followers matters as soon as the leader fails.
 QString redundancyOf(const std::deque<Row>& rows)
 {
     std::optional<QJsonObject> least;
@@ -181,7 +182,7 @@ QString statusTable(const std::deque<StatusRow>& rows)
         if (row.hasConcerns())
             work.append(row.work);
     }
-    // Those nodes may not know of each other.
+    // Nodes of different clusters may not know of each other, so none of them reports this.
     const QStringList gaps =
         clusters.isEmpty() ? QStringList() : QStringList{u"the nodes belong to different clusters"_s};
     if (const QStringList concerns = concernsInWords(work, gaps); !concerns.isEmpty())

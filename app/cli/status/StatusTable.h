@@ -24,7 +24,7 @@ struct StatusRow
     bool refused = false;      ///< the node answered, but with a refusal
     bool unready = false;      ///< it answered that it cannot check tokens yet
     bool damaged = false;      ///< it waits with damaged data, and has only its concern to show
-    NodeAnswer work{};         ///< to GET /concerns
+    NodeAnswer work{};         ///< its answer to GET /concerns
 
     bool hasConcerns() const { return answered || damaged; }
 };

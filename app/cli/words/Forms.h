@@ -10,7 +10,7 @@
 
 namespace dsmsg::cli {
 
-/// `dsmsg NOUN VERB OPERANDS`, which stands for other words of the same command.
+/// An alias: `dsmsg NOUN VERB OPERANDS` stands for actions and options of the same command.
 struct Form
 {
     const char* noun; ///< a command, or "mqtt user"

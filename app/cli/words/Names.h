@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Finds out whether a name exists. A node answers for any queue or inbox, and removes a rule or a bridge that
-// it never had, so a misspelt name would pass for done. These questions only add a remark: each has a short
-// timeout, and one that fails, as with a narrow token, is not reported.
+// it never had, so a command with a misspelt name would seem to succeed. These lookups only add a hint: each
+// has a short timeout, and a failure, such as a missing right, is not reported.
 #pragma once
 
 #include <QJsonObject>
@@ -23,9 +23,9 @@ struct Noun
 };
 
 namespace nouns {
-/// It exists from its first message, worker or setting on.
+/// A queue exists from its first message, worker or setting on.
 inline constexpr Noun queue{"queue", "queue", "/queues", "limit=1000", "queues", "queue"};
-/// It has a cursor, or messages.
+/// An inbox exists if it has a cursor or messages.
 inline constexpr Noun inbox{"inbox", "inbox", "/inboxes", "limit=1000&sort=name", "inboxes", "recipient"};
 inline constexpr Noun cursor{"cursor of", "inbox", inbox.path, inbox.query, inbox.list, inbox.key};
 inline constexpr Noun bridge{"bridge", "bridges", "/bridges", "", "bridges", "name"};
@@ -40,16 +40,16 @@ inline constexpr Noun token{"token", "token", "/tokens", "", "tokens", "name"};
 Result<QJsonObject> lookUp(const CommandLine& line, const QString& path, const QString& query = {});
 Result<bool> exists(const CommandLine& line, const Noun& noun, const QString& name);
 
-/// Says that there is no such name, with the nearest one or else where they are listed.
+/// Reports a missing name, and suggests the closest one or else the command that lists them.
 void tellMissing(const CommandLine& line, const Noun& noun, const QString& name);
-/// The same if the name is known not to exist; whether that is so.
+/// Reports the name and returns true only if it is known not to exist.
 bool tellIfMissing(const CommandLine& line, const Noun& noun, const QString& name);
 /// For a command that creates the name if it does not exist.
 void tellIfNew(const CommandLine& line, const Noun& noun, const QString& name);
 /// For a node that reports a missing name itself: adds the nearest one if `code` is Refused. Returns `code`.
 int withNearest(const CommandLine& line, const Noun& noun, const QString& name, int code);
 
-/// The verb `show` for a noun that the node only lists: prints the entry as JSON or in `words`. The exit
+/// Runs `show` for a noun that the node only lists: prints the entry as JSON or in `words`. Returns the exit
 /// code.
 int showNamed(const CommandLine& line, client::Client& client, const Noun& noun, const QString& name,
               QString (*words)(const QJsonObject& entry));
@@ -57,7 +57,7 @@ int showNamed(const CommandLine& line, client::Client& client, const Noun& noun,
 QJsonObject entryNamed(const QJsonObject& answer, const Noun& noun, const QString& name);
 /// Whether the answer to GET /queue/{name} is of a queue that exists.
 bool isQueue(const QJsonObject& status);
-/// For a path or a query.
+/// Percent-encodes a name for a path or a query.
 QString encoded(const QString& name);
 
 } // namespace dsmsg::cli

@@ -96,7 +96,7 @@ void apply(const Form& form, CommandLine& line, QStringList operands)
     line.setWords(QLatin1String(form.verb), operands);
 }
 
-/// Whether the first word, which could be `list`, names something. In doubt it does.
+/// Whether a queue or inbox is named like the first word, such as `list`. True if no node answers.
 bool isTaken(const CommandLine& line, const Noun& noun)
 {
     const QString name = line.positional().constFirst();
@@ -108,7 +108,7 @@ bool isTaken(const CommandLine& line, const Noun& noun)
     return known ? *known : known.error().kind != Error::Kind::Invalid;
 }
 
-/// For words that are of no form.
+/// Checks the action of a command line that matches no Form.
 std::optional<int> checkAction(CommandLine& line)
 {
     QStringList words = line.positional();

@@ -11,8 +11,8 @@
 
 namespace dsmsg::cli {
 
-/// `line` is parsed, and its command was typed as `noun`. The exit code if its words are wrong, which was
-/// complained of.
+/// Rewrites the parsed `line`, whose command was typed as `noun`. If its words are wrong, prints the error
+/// and returns the exit code.
 std::optional<int> rephrase(CommandLine& line, const QString& noun);
 
 } // namespace dsmsg::cli

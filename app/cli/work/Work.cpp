@@ -129,7 +129,7 @@ int run(const CommandLine& line)
     if (line.isSet("stop-timeout"))
         settings.stopTimeout = *stopTimeout;
     settings.drains = line.isSet("drain");
-    settings.patience = options->limits.total;
+    settings.connectTimeout = options->limits.total;
 
     client::Client client(*options);
     WorkRun work(client, settings);

@@ -59,7 +59,7 @@ QByteArray jsonOf(const QByteArray& output)
 
 WorkRun::WorkRun(client::Client& client, Settings settings)
     : settings_(std::move(settings))
-    , follow_(settings_.patience)
+    , follow_(settings_.connectTimeout)
     , report_(settings_.json)
 {
     worker_ = client.work(

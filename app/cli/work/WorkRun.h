@@ -29,7 +29,7 @@ public:
         QByteArray outputType;           ///< set: the output is sent as bytes of this type
         Milliseconds timeMax{0};         ///< of one command; 0: no limit
         bool drains = false;             ///< the run ends when no message waits
-        Milliseconds patience{20000};
+        Milliseconds connectTimeout{20000};
         bool keepsResult = false;                   ///< the output is the result of the job
         bool readsProgress = false;                 ///< see UserCommand::Settings::progress
         std::optional<Milliseconds> postponement{}; ///< after the exit code for a temporary failure

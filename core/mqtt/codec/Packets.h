@@ -159,7 +159,7 @@ struct Properties
     }
 };
 
-/// Also a will.
+/// A PUBLISH packet, or the will of a CONNECT.
 struct Publish
 {
     std::string_view topic{};
