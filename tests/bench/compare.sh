@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Measures sending beside etcd, RabbitMQ's quorum queues and NATS JetStream, on the same work in one run; see --help. Not a
+# Measures sending beside RabbitMQ's quorum queues and NATS JetStream, on the same work in one run; see --help. Not a
 # test: but each load fails when its system has not stored every message that it acknowledged.
 set -u -o pipefail
 
@@ -9,8 +9,6 @@ set -u -o pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/bench.sh"
 # shellcheck source=tests/bench/servers.sh
 . "$(dirname "${BASH_SOURCE[0]}")/servers.sh"
-# shellcheck source=tests/bench/servers/etcd.sh
-. "$(dirname "${BASH_SOURCE[0]}")/servers/etcd.sh"
 # shellcheck source=tests/bench/servers/nats.sh
 . "$(dirname "${BASH_SOURCE[0]}")/servers/nats.sh"
 # shellcheck source=tests/bench/servers/rabbitmq.sh
@@ -18,23 +16,23 @@ set -u -o pipefail
 # shellcheck source=tests/bench/sending/loads.sh
 . "$(dirname "${BASH_SOURCE[0]}")/sending/loads.sh"
 
-systems=(dsmsg etcd rabbitmq nats) levels=(1 64 256 4000) sizes=(128) rounds=3 seconds=5
-programs='' etcd_program='' nats_program='' rabbitmq_program=''
+systems=(dsmsg rabbitmq nats) levels=(1 64 256 4000) sizes=(128) rounds=3 seconds=5
+programs='' nats_program='' rabbitmq_program=''
 usage() {
     cat <<END
 usage: tests/bench/compare.sh [--systems NAME,NAME...] [--in-flight N,N...] [--size N,N...] [--rounds N] [--seconds N]
-                              [--programs DIR] [--etcd FILE] [--nats-server FILE] [--rabbitmq-server FILE]
+                              [--programs DIR] [--nats-server FILE] [--rabbitmq-server FILE]
 
 Sends messages, each with an id of its own. A number of them is always in flight. Three local nodes of each
 system, one system at a time, in turns. Installs what is missing but the servers of the others, which it only unpacks.
 
-  --systems          some of: dsmsg etcd rabbitmq nats (all)
+  --systems          some of: dsmsg rabbitmq nats (all)
   --in-flight N,N... messages without an acknowledgement, on all connections together (1,64,256,4000); at most 16 MiB of them
   --size N,N...      bytes of the payload of each message (128)
   --rounds N         of each system (3)
   --seconds N        length of each measurement; the warm-up before it does not count (5)
   --programs DIR     measure dsmsg-node and dsmsg in DIR instead of building them
-  --etcd, --nats-server, --rabbitmq-server FILE
+  --nats-server, --rabbitmq-server FILE
                      measure these instead of Debian's. NATS must be 2.15 or later, and is otherwise taken from the PATH
 END
 }
@@ -46,7 +44,6 @@ while [ $# -gt 0 ]; do
         --rounds) rounds=$2 && shift ;;
         --seconds) seconds=$2 && shift ;;
         --programs) programs=$2 && shift ;;
-        --etcd) etcd_program=$2 && shift ;;
         --nats-server) nats_program=$2 && shift ;;
         --rabbitmq-server) rabbitmq_program=$2 && shift ;;
         -h | --help) usage && exit 0 ;;
@@ -71,11 +68,10 @@ done
 # What each system promises with its acknowledgement, and what it does with a message that is sent again.
 declare -A promise=(
     [dsmsg]="on the disks of a majority; sent again under its id, it is stored once"
-    [etcd]="on the disks of a majority; the id is the key, so a message that is sent again replaces itself"
     [rabbitmq]="on the disks of a majority; sent again, it is stored twice"
     [nats]="on the disks of a majority (sync_interval: always); sent again within 2 minutes, it is stored once"
 )
-declare -A ways=([dsmsg]="/send /ws /send/batch" [etcd]=gRPC [rabbitmq]=AMQP [nats]=JetStream)
+declare -A ways=([dsmsg]="/send /ws /send/batch" [rabbitmq]=AMQP [nats]=JetStream)
 
 # each_load SYSTEM SIZE: for each number in flight and each way. The results are SIZE/IN_FLIGHT SYSTEM WAY and the figures.
 each_load() {
@@ -156,8 +152,7 @@ for system in "${systems[@]}"; do
     [ -n "${ways[$system]:-}" ] || usage_error "there is no system '$system'."
     [ "$system" = dsmsg ] || targets+=("send_$system")
 done
-stage "Packages" install_packages build run queues sending
-! measures etcd || find_etcd "$etcd_program"
+stage "Packages" install_packages build run queues
 prepare_systems
 
 heading "$rounds rounds; messages a second, p50 and p99 in ms, processor time of servers and load in us a message, kB that the others write for it"

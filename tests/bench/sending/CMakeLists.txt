@@ -3,12 +3,10 @@
 # The loads of tests/bench/compare.sh, which builds them. That of dsmsg is `dsmsg bench`.
 add_library(send_flight STATIC EXCLUDE_FROM_ALL flight.cpp flight.h)
 target_link_libraries(send_flight PUBLIC bench_figures)
-foreach(system IN ITEMS etcd nats rabbitmq)
+foreach(system IN ITEMS nats rabbitmq)
   add_executable(send_${system} EXCLUDE_FROM_ALL ${system}.cpp)
   target_link_libraries(send_${system} PRIVATE send_flight)
 endforeach()
-target_sources(send_etcd PRIVATE grpc.cpp grpc.h protobuf.cpp protobuf.h)
-target_link_libraries(send_etcd PRIVATE nghttp2)
 target_link_libraries(send_nats PRIVATE bench_nats)
 target_link_libraries(send_rabbitmq PRIVATE bench_rabbitmq)
 

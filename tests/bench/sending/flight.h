@@ -27,7 +27,7 @@ struct Order
     int connections = 0;
     std::size_t bytes = 0; ///< of the payload of each message
 
-    /// The name of the stream or the queue, or the prefix of all keys. Each run has a new one.
+    /// The name of the stream or the queue. Each run has a new one.
     std::string name() const
     {
         return "sent-" + std::to_string(inFlight) + '-' + std::to_string(connections);
