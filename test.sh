@@ -15,7 +15,7 @@ set -u -o pipefail
 
 usage() {
     cat <<END
-usage: ./test.sh [--dev] [--all | NAME...] [--since COMMIT] [--share K/N] [--ci] [--list] [-- CTEST ARGUMENTS]
+usage: ./test.sh [--dev] [--all | NAME...] [--since COMMIT] [--share K/N] [--ci] [--deadline TIME] [--list] [-- CTEST ARGUMENTS]
        ./test.sh --full [STAGE...]
 
 Installs what is missing (Debian, Ubuntu), builds what the suites need, and runs them. Ends with a list of what was skipped and
@@ -27,6 +27,8 @@ why. Without arguments it runs the quick suites (tests/suites.toml): on two core
   --since COMMIT  also the suites of the folders that have changed since then
   --share K/N     also the Kth of N shares of all suites
   --ci      a skip for a missing program fails; a suite that fails is repeated alone, and listed as flaky if it passes then
+  --deadline TIME  after this time (date +%s) only quick suites, and those that have failed, begin. The others are listed, and the
+            next run with a deadline begins with them. 30 minutes later, all but the quick suites are ended, and fail
   --list    only names the suites
   --        what follows goes to ctest, and chooses among all suites unless others are named: ./test.sh -- -R raft
   --full    the stages that are named, or all of them and then --all, which takes about seven hours:
@@ -38,7 +40,7 @@ Exit codes: 0 all passed, 1 or ctest's own when something failed, 2 wrong usage.
 END
 }
 
-preset=release full='' all='' ci='' list='' names=() more=() ctest_arguments=()
+preset=release full='' all='' ci='' list='' deadline='' names=() more=() ctest_arguments=()
 while [ $# -gt 0 ]; do
     case "$1" in
         --dev) preset=dev ;;
@@ -56,6 +58,12 @@ while [ $# -gt 0 ]; do
             more+=("$1" "$2")
             shift
             ;;
+        --deadline)
+            [[ "${2:-}" =~ ^[1-9][0-9]{0,11}$ ]] || usage_error "--deadline needs a time, in seconds since the epoch."
+            deadline=$2
+            more+=(--backlog "$suite_backlog")
+            shift
+            ;;
         --)
             ctest_arguments=("${@:2}")
             break
@@ -71,6 +79,7 @@ while [ $# -gt 0 ]; do
 done
 [ -z "$all" ] || [ "${#names[@]}" -eq 0 ] || usage_error "--all goes with no names."
 [ -z "$full" ] || [ "$preset$list" = release ] || usage_error "--full goes neither with --dev nor with --list."
+[ -z "$deadline" ] || [ -z "$full${ctest_arguments[*]}" ] || usage_error "--deadline goes neither with --full nor with arguments for ctest."
 cd "$DSMSG_ROOT" || exit
 
 reports=() not_run=() failed=() flaky=build/$preset/flaky.txt
@@ -91,7 +100,8 @@ run_chosen() {
     local report=build/$1/$2.xml
     [ "${#targets[@]}" -eq 0 ] || stage "Build" build "$1" "${targets[@]}" || fail "the build failed; its message is above."
     reports=("$report" "${reports[@]}") # the last one counts for a suite, and the runs of --full skip less
-    stage "Suites" checking run-suites.py "build/$1" "$report" "${suites[@]}" ${ci:+--flaky "$flaky"} --ctest "${@:3}"
+    stage "Suites" checking run-suites.py "build/$1" "$report" "${suites[@]}" ${ci:+--flaky "$flaky"} \
+        ${deadline:+--deadline "$deadline" --backlog "$suite_backlog"} --ctest "${@:3}"
 }
 
 if [ -n "$full" ]; then
@@ -123,7 +133,7 @@ if [ -n "$list" ]; then
 fi
 rm -f "$flaky" "build/$preset"/repeated-*.xml
 
-status=0
+status=0 earlier_backlog=$(grep -s . "$suite_backlog")
 if [ -n "$full" ]; then
     export DSMSG_TEST_KILLS=24 DSMSG_TEST_KILL_EVERY_MS=5000 # two minutes of each test that kills at intervals
     for name in "${stages[@]}"; do
@@ -143,6 +153,11 @@ checking list-skips.py ${ci:+--strict} "${reports[@]}" "build/$preset"/repeated-
 if [ -s "$flaky" ]; then
     heading "Flaky: these passed only when they were repeated. Mend them with the next commit."
     cat "$flaky"
+fi
+if [ -n "$deadline" ]; then
+    # A suite of the backlog may be the one with a forbidden skip.
+    [ "${#failed[@]}" -eq 0 ] || grep . <<<"$earlier_backlog" >>"$suite_backlog"
+    [ ! -s "$suite_backlog" ] || { heading "The next run begins with these suites" && sort -u "$suite_backlog"; }
 fi
 [ "${#failed[@]}" -eq 0 ] || warn "FAILED above: ${failed[*]}"
 [ "$status" -eq 0 ] || exit "$status"

@@ -7,6 +7,7 @@
 DSMSG_ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 checking=$DSMSG_ROOT/packaging/scripts/checking
 DSMSG_STATE=${XDG_STATE_HOME:-${HOME:-/root}/.local/state}/dsmsg
+suite_backlog=$DSMSG_STATE/suite-backlog # see checking/deadline.py
 
 # Qt wants a UTF-8 locale and complains on every start without one; C.UTF-8 is always there on Debian.
 case "${LC_ALL:-${LC_CTYPE:-${LANG:-}}}" in

@@ -5,6 +5,7 @@ import os
 import shutil
 import subprocess
 import tempfile
+import time
 import unittest
 from pathlib import Path
 
@@ -192,6 +193,15 @@ class TestChecks(unittest.TestCase):
         self.assertIn("--share 2/6", self.ci(8, TESTS_EXIT="8"))
         self.assertIn("--share 2/6", self.ci(0))
         self.assertIn("--share 3/6", self.ci(0))
+
+    def test_the_deadline_is_the_55th_minute_and_a_backlog_keeps_the_record_on_this_machine(self):
+        began = int(time.time())
+        said = self.ci(0)
+        deadline = int(said.split("--deadline ")[1].split()[0])
+        self.assertTrue(began <= deadline - 55 * 60 <= time.time())
+        self.assertIn(">.ci/checked", said)
+        self.passed.with_name("suite-backlog").write_text("late postponed\n")
+        self.assertNotIn(">.ci/checked", self.ci(0))
 
     def test_a_run_that_may_have_missed_something_is_not_recorded(self) -> None:
         self.assertIn("has not seen: 0,", self.ci(0, DSMSG_CHECKED="HEAD"))

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# shellcheck shell=bash disable=SC2034 # variables are shared with the scripts that source this
+# shellcheck shell=bash disable=SC2034,SC2154 # variables are shared with the scripts that source this
 #
 # The commit that a change is compared with: the newest one that has passed CI. Sourced after common.sh.
 #
@@ -26,6 +26,7 @@ checked_commit() {
 record_passed() {
     [ -z "${DSMSG_CHECKED:-}" ] && git diff --quiet HEAD || return 0
     mkdir -p "$DSMSG_STATE" && git rev-parse HEAD >>"$passed_commits"
+    [ ! -s "$suite_backlog" ] || return 0 # another machine would not know of the postponed suites
     say "Everything up to this commit is checked. To tell other machines, the next change can begin with:"
     say "  echo $(git rev-parse HEAD) >.ci/checked"
 }

@@ -13,12 +13,8 @@ import sys
 import zlib
 from pathlib import Path
 
+from deadline import read_backlog
 from suites import SETTINGS, Suite, suites_of
-
-
-def quick(suites: list[Suite]) -> set[Suite]:
-    return {suite for suite in suites if suite.name in SETTINGS["quick"]
-            or suite.is_among(SETTINGS["quick"]) and not suite.is_among(SETTINGS["not_quick"])}
 
 
 def near_changes(suites: list[Suite], base: str) -> set[Suite]:
@@ -60,17 +56,21 @@ def main() -> int:
     parser.add_argument("--named", action="append", default=[], metavar="NAME")
     parser.add_argument("--since", metavar="COMMIT", help="those near what has changed")
     parser.add_argument("--share", metavar="K/N")
+    parser.add_argument("--backlog", type=Path, metavar="FILE", help="see deadline.py")
     parser.add_argument("--ctest", nargs=argparse.REMAINDER, default=[], help="narrows the choice")
     options = parser.parse_args()
 
     suites = suites_of(options.build, [])
-    chosen = quick(suites) if options.quick else set()
+    chosen = {suite for suite in suites if options.quick and suite.is_quick()}
     for name in options.named:
         chosen |= named(suites, name)
     if options.since:
         chosen |= near_changes(suites, options.since)
     if options.share:
         chosen |= share_of(suites, options.share)
+    if options.backlog:
+        backlog = read_backlog(options.backlog)
+        chosen |= {suite for suite in suites if suite.name in backlog}
     if options.ctest:
         chosen &= set(suites_of(options.build, options.ctest))
     for suite in sorted(chosen):

@@ -15,6 +15,7 @@ import sys
 from pathlib import Path
 from xml.etree import ElementTree
 
+from deadline import gated, read_backlog, write_backlog
 from suites import SETTINGS, Suite, suites_of
 
 # The first line of a failure in Qt Test, unittest and Node.js, with those that belong to it. The
@@ -23,10 +24,10 @@ FAILURE = re.compile(r"^(?:(?:FAIL!|QFATAL) *: \S+|[\w.]*(?:Error|Stuck)\b|FAIL:
                      r"(.*(?:\n(?!\S+ *: |={9}|-{9}|Totals|# |ok |not ok ).*)*)", re.MULTILINE)
 
 
-def run(build: Path, report: Path, names: list[str], arguments: list[str]) -> int:
+def run(report: Path, names: list[str], arguments: list[str]) -> int:
     """The report keeps all output, for the list of skips."""
     report.unlink(missing_ok=True)
-    command = ["ctest", "--preset", build.name, "--no-tests=error", "--no-label-summary",
+    command = ["ctest", "--no-tests=error", "--no-label-summary",
                "--output-junit", str(report.resolve()), "--test-output-size-passed", "100000000",
                "--test-output-size-failed", "100000000", *arguments,
                "-R", f"^({'|'.join(map(re.escape, names))})$"]
@@ -54,24 +55,27 @@ def objection(suite: Suite, output: str) -> str:
     return f"its failure says '{found[0].strip()}'" if found else ""
 
 
-def repeat(build: Path, report: Path, flaky: Path) -> bool:
-    """Whether every failure is excused."""
-    failures = failures_in(report)
-    suites = {suite.name: suite for suite in suites_of(build, [])}
-    excused = bool(failures)
-    for name, output in failures.items():
-        if why := objection(suites[name], output):
-            print(f"\n{name} has failed and is not repeated: {why}.", flush=True)
-            excused = False
-            continue
-        print(f"\n{name} has failed, and runs once more, alone.", flush=True)
-        if run(build, report.with_name(f"repeated-{name}.xml"), [name], []) != 0:
-            excused = False
-            continue
-        first = FAILURE.search(output)
-        with flaky.open("a") as file:
-            print(f"- {name}: {first[0].splitlines()[0] if first else 'see above'}", file=file)
-    return excused
+def source(options: argparse.Namespace, suites: list[Suite], backlog: dict[str, str]) -> list[str]:
+    """The arguments that tell ctest where the suites are declared."""
+    if options.deadline:
+        return gated(options.build, suites, options.deadline, backlog)
+    return ["--preset", options.build.name]
+
+
+def passes_alone(options: argparse.Namespace, suite: Suite, output: str) -> bool:
+    """Repeats a suite that failed with this output, if that is allowed."""
+    name = suite.name
+    if why := objection(suite, output):
+        print(f"\n{name} has failed and is not repeated: {why}.", flush=True)
+        return False
+    print(f"\n{name} has failed, and runs once more, alone.", flush=True)
+    report = options.report.with_name(f"repeated-{name}.xml")
+    if run(report, [name], source(options, [suite], {name: "failed"})) != 0:
+        return False
+    first = FAILURE.search(output)
+    with options.flaky.open("a") as file:
+        print(f"- {name}: {first[0].splitlines()[0] if first else 'see above'}", file=file)
+    return True
 
 
 def main() -> int:
@@ -80,14 +84,24 @@ def main() -> int:
     parser.add_argument("report", type=Path)
     parser.add_argument("names", nargs="+")
     parser.add_argument("--flaky", type=Path, metavar="FILE")
+    parser.add_argument("--deadline", type=int, metavar="TIME", help="seconds since the epoch")
+    parser.add_argument("--backlog", type=Path, metavar="FILE", help="see deadline.py")
     parser.add_argument("--ctest", nargs=argparse.REMAINDER, default=[])
     options = parser.parse_args()
     # Most suites wait for elections most of the time. One more place is for those that compute.
     jobs = ["-j", str(2 * len(os.sched_getaffinity(0)) + 1)]
-    code = run(options.build, options.report, options.names, jobs + options.ctest)
-    if code != 0 and options.flaky and options.report.exists():
-        return 0 if repeat(options.build, options.report, options.flaky) else code
-    return code
+    suites = {suite.name: suite for suite in suites_of(options.build, [])}
+    backlog = read_backlog(options.backlog) if options.backlog else {}
+    arguments = source(options, list(suites.values()), backlog) + jobs + options.ctest
+    code = run(options.report, options.names, arguments)
+    if not options.report.exists():
+        return code
+    failures = failures_in(options.report) if code != 0 else {}
+    failed = [name for name, output in failures.items()
+              if not (options.flaky and passes_alone(options, suites[name], output))]
+    if options.backlog:
+        write_backlog(options.backlog, options.report, failed)
+    return 0 if failures and not failed else code
 
 
 if __name__ == "__main__":

@@ -18,10 +18,15 @@ class Suite(NamedTuple):
     name: str
     folder: str  # under tests/
     needs: tuple[str, ...]  # targets
+    is_serial: bool  # no other suite runs beside it
 
     def is_among(self, names: Iterable[str]) -> bool:
         return any(f"{self.folder}/".startswith(name) if name.endswith("/")
                    else fnmatchcase(self.name, name) for name in names)
+
+    def is_quick(self) -> bool:
+        return self.name in SETTINGS["quick"] or (
+            self.is_among(SETTINGS["quick"]) and not self.is_among(SETTINGS["not_quick"]))
 
 
 def suites_of(build: Path, ctest_arguments: list[str]) -> list[Suite]:
@@ -39,5 +44,5 @@ def suites_of(build: Path, ctest_arguments: list[str]) -> list[Suite]:
         if not folders:
             sys.exit(f"The suite {test['name']} is in no tier: declare it by dsmsg_suite().")
         needs = tuple(value for kind, _, value in labels if kind == "needs")
-        suites.append(Suite(test["name"], folders[0], needs))
+        suites.append(Suite(test["name"], folders[0], needs, properties.get("RUN_SERIAL", False)))
     return suites
