@@ -9,7 +9,7 @@ dsmsg_suite(packaging
   NEEDS dsmsg dsmsg-node dsmsg-bridge dsmsg-monitor dsmsg-sim dsmsg_completions)
 
 # The scripts of CI and of test.sh.
-foreach(subject budget checks deadline skips suites)
+foreach(subject budget checks deadline skips suites translations)
   dsmsg_suite(scripts_${subject} COMMAND ${DSMSG_PYTHON} -m unittest -v test_${subject} ENVIRONMENT DSMSG_BUILD=${CMAKE_BINARY_DIR})
 endforeach()
 

@@ -124,6 +124,10 @@ class TestChecks(unittest.TestCase):
         self.assertIn("Alert rules:\n", self.ci(1))
         self.assertFalse((self.tree / "build/release").exists())
 
+    def test_missing_german_texts_are_shown_although_they_pass(self):
+        self.commit({"packaging/scripts/checking/translations.sh": "#!/bin/sh\necho Lease\n"})
+        self.assertIn("Lease", self.quick(0))
+
     def test_an_exceeded_budget_fails_ci(self):
         self.assertIn("a budget is exceeded", self.ci(1, BUDGET_EXIT="1"))
         self.assertFalse(self.passed.exists())

@@ -3,8 +3,9 @@
 #
 # The stages of ./test.sh --full, a function stage_NAME each. Sourced by test.sh, whose choose and run_chosen they use.
 
-all_stages=(tsan asan simulation requests queues day fuzzing analyzer)
-stages_help="              tsan        the suites of base, raft, messaging and the simulator under ThreadSanitizer
+all_stages=(german tsan asan simulation requests queues day fuzzing analyzer)
+stages_help="              german      every text of the monitor is translated, as a release requires
+              tsan        the suites of base, raft, messaging and the simulator under ThreadSanitizer
               asan        all suites under AddressSanitizer and UBSan; tests that kill at intervals go on for two minutes
               simulation  10 000 seeds
               requests    the long form of the generated requests
@@ -12,6 +13,8 @@ stages_help="              tsan        the suites of base, raft, messaging and t
               day         an hour of all three jobs on installed nodes, with an upgrade from 1.0, faults and backups
               fuzzing     five minutes of each fuzzer
               analyzer    clang-tidy's analyzer on all sources"
+
+stage_german() { "$checking/translations.sh" --complete; }
 
 # ThreadSanitizer warns falsely on every queued call inside Debian's Qt, so it gets the layers that use none, and base without the two
 # suites that do.

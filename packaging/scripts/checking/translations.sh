@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # Brings the texts of the monitor's sources into resources/translations/*.ts, for a translator to fill in (Qt Linguist or any
-# editor). With --check it changes nothing and fails when a text is missing there or has no translation.
+# editor). With --check it changes nothing and names the texts that have no translation. A missing English plural fails; a missing
+# German text fails only with --complete, which is the check for a release.
 set -eu -o pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../../.."
 
@@ -16,7 +17,7 @@ update_texts() {
     "$tools/lupdate" "${options[@]}" -target-language en -pluralonly -ts "$1/monitor_en.ts"
 }
 
-if [ "${1:-}" != --check ]; then
+if [ "${1:-}" != --check ] && [ "${1:-}" != --complete ]; then
     update_texts "$folder"
     exit
 fi
@@ -29,8 +30,12 @@ for language in de en; do
     missing=$(grep -c 'type="unfinished"' "$scratch/monitor_$language.ts" || true)
     if [ "$missing" -gt 0 ]; then
         echo "monitor_$language.ts: $missing texts have no translation. Run packaging/scripts/checking/translations.sh and fill them in:"
-        grep -B 1 'type="unfinished"' "$scratch/monitor_$language.ts" | grep '<source>' | head -n 20
-        status=1
+        awk '/<source>/ { source = $0 } /type="unfinished"/ { print source }' "$scratch/monitor_$language.ts"
+        if [ "$language $1" = "de --check" ]; then
+            echo "You may leave that to a translator: the monitor shows these texts in English."
+        else
+            status=1
+        fi
     fi
 done
 exit "$status"
