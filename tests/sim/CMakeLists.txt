@@ -16,6 +16,7 @@ dsmsg_test(simulator SOURCES tst_simulator.cpp DEPENDS dsmsg_sim LABELS sim)
 
 # A mutation whose text is gone from the sources proves nothing.
 dsmsg_suite(mutations_apply COMMAND ${DSMSG_PYTHON} mutations.py ${CMAKE_SOURCE_DIR} ${CMAKE_CURRENT_BINARY_DIR}/mutations --check)
+dsmsg_suite(mutations_runner COMMAND ${DSMSG_PYTHON} -m unittest -v test_mutations)
 
 # With a larger cache of free blocks, malloc costs the simulation much less. It gets only idle processor time, so it may last as long as
 # all other tests. Among dsmsg_busy_tests, those would wait.

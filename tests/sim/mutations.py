@@ -9,160 +9,183 @@
 # Usage: mutations.py SOURCE BUILD [--seeds N] [--jobs N] [--only WORD...] [--skip N] [--check]
 #   SOURCE  the project's root; BUILD  a scratch directory, kept between runs so that only changed files compile
 import argparse
-import pathlib
+import functools
+import json
+import os
 import re
-import shutil
+import signal
 import subprocess
 import sys
+import tempfile
 import time
+from collections.abc import Iterator
+from multiprocessing.pool import ThreadPool
+from pathlib import Path
 
+from mutant_build import SIMULATOR, BuildError, Mutant, Original
 from mutation_table import MUTATIONS
 
-# Program and suite.
-SCENARIOS = [("suites_sim", "Scenarios" + subject) for subject in (
-    "Election", "Replication", "Formation", "Membership", "Transfer", "Reads", "Snapshot")] + [
-    ("suites_raft", subject) for subject in (
-        "election", "binding", "log_reads", "membership", "transfer", "read_index", "compaction", "catch_up")] + [
-    ("suites_messaging", "inbox_walk"), ("suites_messaging", "orders"), ("suites_messaging", "long_work"),
-    ("suites_timesync", "peer_clock")] + [
-    ("suites_replica", subject) for subject in (
-        "replica", "forwarding", "request_forwarding", "queue_dispatcher", "queue_limits", "queue_numbers", "queue_policies",
-        "queue_turns", "refused_turn", "dropping", "member_guard")] + [
-    ("suites_storage", "entry_files"), ("suites_storage", "faulty_disk"),
-    ("suites_storage", "forgetting"), ("suites_storage", "tail")]
+Trial = tuple[str, str]  # a program, and its suite or its seed
+
+SLOW_SUITES = ("simulator", "flipped_bits")  # left out; the first only runs seeds
+SEED_TIMEOUT, SUITE_TIMEOUT = 120, 600  # seconds
+MEMORY_BYTES = 4 << 30  # of one trial
 
 
-def prepare(source: pathlib.Path, build: pathlib.Path) -> pathlib.Path:
-    """A tree of links to the sources with an own copy of core."""
-    tree = build / "tree"
-    shutil.rmtree(tree, ignore_errors=True)
-    tree.mkdir(parents=True)
-    # Fresh times: with those of the sources the objects of the last mutation would pass for up to date.
-    for name in ("core", "tests/support", "tests/sim", "tests/raft", "tests/messaging", "tests/timesync",
-                 "tests/replica", "tests/storage"):
-        shutil.copytree(source / name, tree / name, copy_function=shutil.copy)
-    for name in ("app", "packaging"):
-        (tree / name).symlink_to(source / name)
-    (tree / "CMakeLists.txt").write_text(
-        "cmake_minimum_required(VERSION 3.25)\n"
-        "project(dsmsg_mutations VERSION 0 LANGUAGES CXX)\n"
-        "set(CMAKE_CXX_STANDARD 20)\n"
-        "list(APPEND CMAKE_MODULE_PATH ${CMAKE_SOURCE_DIR}/packaging/cmake)\n"
-        "include(DsmsgCompile)\ninclude(DsmsgDependencies)\ninclude(DsmsgTest)\n"
-        "add_compile_options(-w -O1)\n"
-        "set(CMAKE_AUTOMOC ON)\n"
-        "add_subdirectory(core/base)\n"
-        "block()\n  set(DSMSG_BATCH 1) # a mutation compiles its own source and no other\n"
-        "  foreach(part raft signing messaging timesync replica)\n    add_subdirectory(core/${part})\n  endforeach()\n"
-        "endblock()\n"
-        "add_subdirectory(core/storage)\n"
-        "include(CTest)\n"
-        "add_subdirectory(app/sim)\nadd_subdirectory(tests/support)\n"
-        "add_subdirectory(tests/sim)\nadd_subdirectory(tests/raft)\n"
-        "add_subdirectory(tests/messaging)\nadd_subdirectory(tests/timesync)\nadd_subdirectory(tests/replica)\n"
-        "add_subdirectory(tests/storage)\n")
-    return tree
+def mutated_texts(root: Path, file, old, new) -> dict[str, str] | None:
+    """The new text of each file of a mutation; none unless each old text is there once."""
+    pairs = list(zip(old, new)) if isinstance(old, list) else [(old, new)]
+    texts: dict[str, str] = {}
+    for name, (text, other) in zip(file if isinstance(file, list) else [file] * len(pairs), pairs):
+        path = root / "core" / name
+        if not path.exists() or path.read_text().count(text) != 1:
+            return None
+        texts[name] = texts.get(name, path.read_text()).replace(text, other)
+    return texts
 
 
-def compile_tree(tree: pathlib.Path, build: pathlib.Path, jobs: int, targets: list[str]) -> None:
-    if not (build / "out" / "build.ninja").exists():
-        subprocess.run(["cmake", "-S", tree, "-B", build / "out", "-G", "Ninja"], check=True,
-                       stdout=subprocess.DEVNULL)
-    made = subprocess.run(["cmake", "--build", build / "out", "--target", *targets, "-j", str(jobs)],
-                          capture_output=True, text=True)
-    if made.returncode != 0:
-        sys.exit("the mutated core does not compile:\n" + made.stdout[-3000:])
-
-
-def hunt(build: pathlib.Path, seeds: range, jobs: int) -> tuple[int, str] | None:
-    """The first seed that fails, and what caught it; none when all pass."""
-    program = next((build / "out").rglob("dsmsg-sim"))
-    step = 50
-    for first in seeds[::step]:
-        last = min(first + step - 1, seeds[-1])
-        run = subprocess.run([program, "--seeds", f"{first}..{last}", "--jobs", str(jobs), "--first"],
-                             capture_output=True, text=True, errors="replace")
-        if run.returncode in (0, 3):
-            continue
-        seed = re.search(r"FAILED seed (\d+)", run.stdout)
-        if not seed:
-            sys.exit(f"the simulator ended with code {run.returncode} and names no seed:\n{run.stderr[-3000:]}")
-        checker = re.search(r"checker ([^:]+):", run.stdout)
-        asserted = re.search(r"internal error: ([^(]*)", run.stderr)
-        if checker:
-            caught = checker.group(1)
-        elif asserted:
-            caught = "assertion: " + asserted.group(1).strip()
-        else:
-            caught = "a crash in that seed"
-        return int(seed.group(1)), caught
-    return None
-
-
-def scripted(build: pathlib.Path) -> str | None:
-    """The first scripted scenario that fails; none when all pass."""
-    for name, suite in SCENARIOS:
-        program = next(path for path in (build / "out").rglob(name) if path.is_file())
-        run = subprocess.run([program, suite, "-nocrashhandler"], capture_output=True, text=True, errors="replace")
+def failure(build: Original | Mutant, trial: Trial, timeout: float) -> str:
+    """What a trial finds; empty if it passes."""
+    program, case = trial
+    arguments = [case, "-nocrashhandler"]
+    if program == SIMULATOR:
+        arguments = ["--seeds", f"{case}..{case}", "--jobs", "1"]
+    limits = ["timeout", "-sKILL", str(timeout), "prlimit", "--core=0", f"--data={MEMORY_BYTES}"]
+    with tempfile.TemporaryDirectory() as folder:  # a suite that crashes leaves its files
+        run = subprocess.run([*limits, build.program(program), *arguments], capture_output=True,
+                             text=True, errors="replace", env=os.environ | {"TMPDIR": folder})
+    if run.returncode == 0:
+        return ""
+    if run.returncode == -signal.SIGKILL:
+        return f"timeout of {program} {case}"
+    if "FAILED seed" not in run.stdout and "Start testing" not in run.stdout:
+        raise BuildError(f"{program} {case} did not start:\n{run.stderr[-3000:]}")
+    if program != SIMULATOR:
         failed = re.search(r"FAIL!\s+: (\S+)", run.stdout)
-        if failed:
-            return failed.group(1)
-        if run.returncode != 0:
-            return suite
-    return None
+        return f"test {failed[1] if failed else case}"
+    if checker := re.search(r"checker ([^:]+):", run.stdout):
+        return checker[1]
+    asserted = re.search(r"internal error: ([^(]*)", run.stderr)
+    return f"assertion: {asserted[1].strip()}" if asserted else "a crash in that seed"
 
 
-def catch(tree: pathlib.Path, build: pathlib.Path, seeds: int, jobs: int) -> tuple[str, str] | None:
-    """What finds the mutation, and at which seed. The scenarios take as long as a dozen seeds, so they come early."""
-    every, early = range(1, seeds + 1), 24
-    compile_tree(tree, build, jobs, ["dsmsg-sim"])
-    found = hunt(build, every[:early], jobs)
-    if found is None:
-        compile_tree(tree, build, jobs, sorted({program for program, _ in SCENARIOS}))
-        if scenario := scripted(build):
-            return f"test {scenario}", "-"
-        found = hunt(build, every[early:], jobs)
-    return (found[1], str(found[0])) if found else None
+def interleaved(seeds: list[Trial], suites: list[Trial], credit: float) -> Iterator[Trial]:
+    """Gives both kinds the same time, since either may be the only one that catches a mutation.
+
+    The seeds begin with a credit of seconds, because most mutations fail in one of the first.
+    """
+    while seeds and suites:
+        began, is_seed = time.monotonic(), credit > 0
+        yield (seeds if is_seed else suites).pop(0)
+        credit += (time.monotonic() - began) * (-1 if is_seed else 1)
+    yield from seeds + suites
+
+
+class Hunt:
+    """Tries suites and seeds on mutants. Begins by running the suites without a mutation."""
+
+    def __init__(self, original: Original, seeds: int, pool: ThreadPool) -> None:
+        self.original = original
+        self.seeds = [(SIMULATOR, str(seed)) for seed in range(1, seeds + 1)]
+        suites = [suite for suite in original.suites() if suite[1] not in SLOW_SUITES]
+        self.suite_seconds = dict(zip(suites, pool.imap(self.pass_unmutated, suites)))
+
+    @functools.cache
+    def pass_unmutated(self, trial: Trial) -> float:
+        """Returns the seconds that it took. A trial that fails here would catch every mutation."""
+        began = time.monotonic()
+        if found := failure(self.original, trial, SUITE_TIMEOUT):
+            raise BuildError(f"{' '.join(trial)} fails without a mutation: {found}")
+        return time.monotonic() - began
+
+    def trials(self, mutant: Mutant, file: str, last: Trial) -> Iterator[Trial]:
+        """All that can see the mutation, beginning with the one that caught it last time."""
+        layer = "replica" if "queues/" in file else file.split("/")[0]
+        near = {f"suites_{layer}", f"suites_{file.split('/')[0]}"}
+        programs = set(filter(mutant.changed_objects, {suite[0] for suite in self.suite_seconds}))
+        suites = [suite for suite in self.suite_seconds if suite[0] in programs]
+        suites.sort(key=lambda suite: self.suite_seconds[suite] + (0 if suite[0] in near else 3))
+        if last in suites + self.seeds:
+            yield last
+        began = time.monotonic()
+        mutant.program(SIMULATOR)
+        # If the simulator took long to compile, so will the suites.
+        yield from interleaved(self.seeds.copy(), suites, 2 + (time.monotonic() - began) / 5)
+
+    def catch(self, mutant: Mutant, file: str, last: Trial) -> tuple[str, Trial | None]:
+        """What finds the mutation, and in which trial."""
+        for trial in self.trials(mutant, file, last):
+            is_seed = trial[0] == SIMULATOR
+            timeout = SEED_TIMEOUT if is_seed else 20 + 10 * self.suite_seconds[trial]
+            found = failure(mutant, trial, timeout)
+            # A seed is deterministic. A suite may be flaky, so it must fail twice.
+            if found and (is_seed or failure(mutant, trial, timeout)):
+                self.pass_unmutated(trial)
+                return found, trial
+        return "SURVIVED", None
+
+
+def hunt_all(options: argparse.Namespace, mutations: dict[str, dict[str, str]]) -> bool:
+    """Prints a row for each mutation. Returns whether all were caught."""
+    build = options.build.resolve()
+    tunables = Path(__file__).with_name("malloc-tunables.txt").read_text().strip()
+    os.environ["GLIBC_TUNABLES"] = tunables
+    original = Original(options.source, build)
+    original.build(options.jobs)
+    record = build / "caught-by.json"
+    caught_by = json.loads(record.read_text()) if record.exists() else {}
+
+    def try_one(name: str) -> tuple[str, str, Trial | None, float]:
+        began, texts = time.monotonic(), mutations[name]
+        with tempfile.TemporaryDirectory(dir=build) as folder:
+            mutant = Mutant(original, texts, Path(folder))
+            try:
+                found, trial = hunt.catch(mutant, min(texts), tuple(caught_by.get(name) or ()))
+            except BuildError as error:
+                print(f"{name}: {error}", file=sys.stderr)
+                found, trial = "ERROR", None
+        return name, found, trial, time.monotonic() - began
+
+    with ThreadPool(options.jobs) as pool:
+        hunt = Hunt(original, options.seeds, pool)
+        print("| mutation | caught by | seed | seconds |\n|---|---|---|---|", flush=True)
+        for name, found, trial, seconds in pool.imap_unordered(try_one, mutations):
+            caught_by[name] = trial
+            record.write_text(json.dumps(caught_by))
+            seed = trial[1] if trial and trial[0] == SIMULATOR else "-"
+            print(f"| {name} | {found} | {seed} | {seconds:.0f} |", flush=True)
+    return all(caught_by[name] for name in mutations)
 
 
 def main() -> int:
     arguments = argparse.ArgumentParser()
-    arguments.add_argument("source", type=pathlib.Path)
-    arguments.add_argument("build", type=pathlib.Path)
+    arguments.add_argument("source", type=Path)
+    arguments.add_argument("build", type=Path)
     arguments.add_argument("--seeds", type=int, default=2000)
     arguments.add_argument("--jobs", type=int, default=2)
-    arguments.add_argument("--only", nargs="+", default=[""], help="those whose name has one of these words")
+    arguments.add_argument("--only", nargs="+", default=[""],
+                           help="those whose name or file has one of these words")
     arguments.add_argument("--skip", type=int, default=0, help="begin with a later mutation")
-    arguments.add_argument("--check", action="store_true", help="only look whether every text is there")
+    arguments.add_argument("--check", action="store_true",
+                           help="only look whether every text is there")
     options = arguments.parse_args()
-    source, build = options.source.resolve(), options.build.resolve()
 
-    tree = source if options.check else prepare(source, build)
-    survivors = 0
-    print("| mutation | caught by | first seed | seconds |\n|---|---|---|---|", flush=True)
+    mutations, is_sound = {}, True
     for name, file, old, new in MUTATIONS[options.skip:]:
-        if not any(word in name for word in options.only):
+        if not any(word in f"{name} {file}" for word in options.only):
             continue
-        pairs = list(zip(old, new)) if isinstance(old, list) else [(old, new)]
-        paths = [tree / "core" / one for one in (file if isinstance(file, list) else [file] * len(pairs))]
-        originals = {path: path.read_text() for path in paths}
-        missing = [text for path, (text, _) in zip(paths, pairs) if originals[path].count(text) != 1]
-        if missing:
+        assert name not in mutations, f"two mutations are called '{name}'"
+        if texts := mutated_texts(options.source, file, old, new):
+            mutations[name] = texts
+        else:
             print(f"| {name} | STALE: its text is not in {file} once | | |", flush=True)
-            survivors += 1
-            continue
-        if options.check:
-            continue
-        for path, (text, other) in zip(paths, pairs):
-            path.write_text(path.read_text().replace(text, other))
-        began = time.monotonic()
-        caught = catch(tree, build, options.seeds, options.jobs)
-        for path, original in originals.items():
-            path.write_text(original)
-        survivors += 0 if caught else 1
-        by, seed = caught or ("SURVIVED", "-")
-        print(f"| {name} | {by} | {seed} | {time.monotonic() - began:.0f} |", flush=True)
-    return 1 if survivors else 0
+            is_sound = False
+    if not mutations:
+        sys.exit("No mutation is left to try.")
+    try:
+        return 0 if (options.check or hunt_all(options, mutations)) and is_sound else 1
+    except BuildError as error:
+        sys.exit(str(error))
 
 
 if __name__ == "__main__":
