@@ -144,6 +144,11 @@ class TestChecks(unittest.TestCase):
         self.assertIn("core/Split.cpp:6:", said)
         self.assertIn("clang-tidy: 1 found", said)
 
+    def test_a_file_with_only_new_comments_and_includes_is_not_read(self):
+        old = (self.tree / "core/Old.cpp").read_text()
+        self.commit({"core/Old.cpp": "/// A comment.\n#include <absent.h>\n\n" + old})
+        self.assertIn("in 0 of 0 files", self.tidy(0))
+
     def test_sources_that_use_one_name_are_checked_apart(self) -> None:
         self.commit({"core/A.cpp": "static " + clean("twice"),
                      "core/B.cpp": "static " + faulty("twice")})
