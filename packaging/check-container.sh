@@ -47,7 +47,7 @@ make_base() {
     require_bare_root
     suite=bookworm root=$(mktemp -d "${TMPDIR:-/var/tmp}/dsmsg-root.XXXXXX") || return
     chmod 755 "$root"
-    # shellcheck disable=SC2064 # the folder of now
+    # shellcheck disable=SC2064 # the folder is expanded now, on purpose
     trap "rm -rf --one-file-system '$root'" EXIT
     make_root ca-certificates && tar -C "$root" -c . | podman import - "$base"
 }
@@ -57,7 +57,7 @@ build_image() {
     podman build --isolation chroot --network host --format docker -t dsmsg -f "$DSMSG_ROOT/packaging/container/Containerfile" "$DSMSG_ROOT"
 }
 
-# try_image FILE: whose nodes are to be run.
+# try_image FILE: runs the nodes that FILE describes.
 try_image() {
     local image variables work health status=0
     health=$(podman image inspect --format '{{index .HealthCheck.Test 1}}' dsmsg) || return

@@ -13,7 +13,7 @@ build_jobs() {
     printf '%s\n' "${DSMSG_JOBS:-$cores}"
 }
 
-# configure PRESET [ARGUMENT...]: of everything, unless an argument says otherwise.
+# configure PRESET [ARGUMENT...]: configures all targets, unless an argument says otherwise.
 configure() {
     local preset=$1
     shift
@@ -26,7 +26,7 @@ configure() {
     (cd "$DSMSG_ROOT" && cmake --preset "$preset" -DDSMSG_MONITOR=ON "$@")
 }
 
-# configured_whole PRESET: the monitor is a part of what was configured last.
+# configured_whole PRESET: whether the last configuration included the monitor.
 configured_whole() { grep -qsFx 'DSMSG_MONITOR:BOOL=ON' "$DSMSG_ROOT/build/$1/CMakeCache.txt"; }
 
 # processor_seconds: what this script and all that it ran have used.
@@ -36,7 +36,7 @@ processor_seconds() {
     printf '%s\n' $(((fields[13] + fields[14] + fields[15] + fields[16]) / $(getconf CLK_TCK)))
 }
 
-# build PRESET [TARGET...]: all targets when none is named. Says before each step how far it is, and what it took if that was much.
+# build PRESET [TARGET...]: all targets when none is named. Prints its progress, and the processor time of a long build.
 build() {
     local preset=$1 used status=0
     shift

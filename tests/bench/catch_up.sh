@@ -44,10 +44,10 @@ start_and_time() {
     printf '%s\n' "$(($(milliseconds) - begin))"
 }
 
-# writers: the figures of one second of them.
+# writers: sends for one second, and prints the figures.
 writers() { load 1 --warmup 0.1 --connections "$connections"; }
 
-# catch_up: brings the follower back while clients send. The second in which it gets level does not count.
+# catch_up: brings the follower back while clients send. The second in which it catches up does not count.
 catch_up() {
     local target begin took figures second
     target=$(status_field "$leader" committed_seq)

@@ -99,7 +99,7 @@ measure() {
     end_all
 }
 
-# measure_parts: what no system can be faster than.
+# measure_parts: measures a sync and a round trip, the lower bounds for every system.
 measure_parts() {
     local figures
     mkdir -p "$bench_dir"

@@ -27,7 +27,7 @@ USUAL_ELECTIONS = ("300", "600")
 
 
 def add_users(cluster, count, rounds):
-    """They share one hash to save time here. A node still checks each user by itself."""
+    """The users share one hash to save time here. A node still checks each user by itself."""
     parts = (b"salt", hashlib.pbkdf2_hmac("sha512", b"pw", b"salt", rounds))
     stored = f"$7${rounds}$" + "$".join(base64.b64encode(part).decode() for part in parts)
     for first in range(0, count, 1000):

@@ -52,7 +52,7 @@ class Bench(KafkaTest):
         self.measure("with three kills each of the bridge, a broker and the leader", kills)
 
     def kill_broker(self, number):
-        """It starts again at once. The one before it must be in sync, or Kafka would stop.
+        """The broker restarts at once. The previous one must be in sync, or Kafka would stop.
 
         The bridge is paused until then, or it would finish first. That time does not count.
         """
@@ -67,7 +67,7 @@ class Bench(KafkaTest):
 
     def await_position(self, seq, pause):
         def is_reached():
-            time.sleep(pause)  # the question costs processor time
+            time.sleep(pause)  # polling costs processor time
             return (found := self.position()) >= seq and found
 
         return await_that(is_reached, self.said, seconds=300)

@@ -118,7 +118,7 @@ start_dsmsg() {
     for i in 0 1 2; do node_pids+=("$(node_pid "$i")"); done
 }
 
-# end_all: of whichever system runs; nothing is left of it.
+# end_all: stops whichever system runs, and deletes its data.
 end_all() {
     stop_servers
     end_cluster

@@ -12,7 +12,7 @@ function sort(list, n,    i, j, value) {
     }
 }
 function median(list, n) { return (list[int((n + 1) / 2)] + list[int(n / 2) + 1]) / 2 }
-function row(load, f,    n, i, j, word, before, now, ratio, pairs, pair, outside, low, high, verdict) {
+function row(load, f,    n, i, j, word, before, now, ratio, pairs, pair, outside, low, high, change) {
     for (i = 1; i <= count[load]; i++) {
         split(line[load, i], word, " ")
         if (word[1 + f] <= 0 || word[4 + f] <= 0) continue
@@ -27,9 +27,9 @@ function row(load, f,    n, i, j, word, before, now, ratio, pairs, pair, outside
     if (outside < 0) outside = 0
     low = pair[1 + outside]
     high = pair[pairs - outside]
-    verdict = (low <= 0 && high >= 0) ? "" : (low > 0) == (f == 1) ? "  faster" : "  slower"
+    change = (low <= 0 && high >= 0) ? "" : (low > 0) == (f == 1) ? "  faster" : "  slower"
     printf "%-16s %-23s %9.*f %9.*f %6.2f  %.2f to %.2f%s\n", f == 1 ? name[load + 1] : "", figure[f],
-        f == 1 ? 0 : 2, median(before, n), f == 1 ? 0 : 2, median(now, n), exp(median(pair, pairs)), exp(low), exp(high), verdict
+        f == 1 ? 0 : 2, median(before, n), f == 1 ? 0 : 2, median(now, n), exp(median(pair, pairs)), exp(low), exp(high), change
 }
 { line[$1, ++count[$1]] = $0 }
 END {

@@ -47,7 +47,7 @@ clean_up() {
 
 # build_earlier: dsmsg-node of the base. The load comes from this commit's dsmsg on both sides.
 build_earlier() {
-    rm -rf "$earlier" # of a run that was killed
+    rm -rf "$earlier" # left by a run that was killed
     git worktree add --quiet --force --detach "$earlier" "$base" || fail "the commit $base_name cannot be checked out."
     cmake --preset release -S "$earlier" -DDSMSG_MONITOR=OFF >/dev/null || fail "the commit $base_name cannot be configured."
     ninja -C "$earlier/build/release" -j "$(build_jobs)" dsmsg-node || fail "dsmsg-node of $base_name does not build."
@@ -63,8 +63,8 @@ start_side() {
     await_cluster 20
 }
 
-# turn SIDE LOAD: messages a second, median latency in ms, and processor time of the nodes in us a message; SIDE is 0 before the change, 1 after.
-turn() {
+# run_side SIDE LOAD: messages a second, median latency in ms, and processor time of the nodes in us a message; SIDE is 0 before the change, 1 after.
+run_side() {
     local json options
     read -r -a options <<<"${loads[$2]#*:}"
     use_ports "${ports[$1]}" "$data"
@@ -74,13 +74,13 @@ turn() {
 }
 
 # measure: a line for each round and load: the number of the load, the three figures before, the three now. Both sides work at the same
-# moment: what else the machine does changes from second to second, and turns one after the other differ by that.
+# moment: what else the machine does changes from second to second, which would distort consecutive runs.
 measure() {
     local round load other before now
     for ((round = 0; round < rounds_min || SECONDS < deadline; round++)); do
         for load in "${!loads[@]}"; do
-            exec {other}< <(turn 0 "$load")
-            now=$(turn 1 "$load")
+            exec {other}< <(run_side 0 "$load")
+            now=$(run_side 1 "$load")
             read -r before <&"$other"
             exec {other}<&-
             [ -n "$before" ] && [ -n "$now" ] || return

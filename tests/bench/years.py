@@ -124,8 +124,8 @@ def main() -> None:
     parser.add_argument("--no-purge", action="store_true")
     options = parser.parse_args()
     os.environ.update(http_proxy="")
-    patient = ("--election-timeout-min", "2000", "--election-timeout-max", "3000")
-    with Cluster(*patient, programs=options.programs) as cluster:
+    timeouts = ("--election-timeout-min", "2000", "--election-timeout-max", "3000")
+    with Cluster(*timeouts, programs=options.programs) as cluster:
         run = Run(cluster, options.programs)
         limits = {"max_messages": 10_000} if options.way == "rule" else {}
         run.ask("POST", "/cluster/retention", {"forget_ids_after": 5, **limits})

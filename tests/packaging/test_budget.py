@@ -58,7 +58,7 @@ class TestBudget(unittest.TestCase):
 
 
 class TestSlowRuns(unittest.TestCase):
-    def verdict(self, guard, *runs):
+    def outcome(self, guard, *runs):
         """Whether a budget of 10 holds, and how many of the runs were needed."""
         spec = importlib.util.spec_from_file_location("check", CHECK)
         check = importlib.util.module_from_spec(spec)
@@ -68,7 +68,7 @@ class TestSlowRuns(unittest.TestCase):
             return check.holds(guard, {"job": 10, "lone": 10}, Path()), check.counts_of.call_count
 
     def test_only_what_is_over_in_every_run_fails(self):
-        self.assertEqual(self.verdict("instructions", (10, 9)), (True, 1))
-        self.assertEqual(self.verdict("instructions", (11, 9), (9, 11)), (True, 2))
-        self.assertEqual(self.verdict("instructions", *[(11, 9)] * 9), (False, 4))
-        self.assertEqual(self.verdict("bytes_written", (11, 9), (9, 9)), (False, 1))
+        self.assertEqual(self.outcome("instructions", (10, 9)), (True, 1))
+        self.assertEqual(self.outcome("instructions", (11, 9), (9, 11)), (True, 2))
+        self.assertEqual(self.outcome("instructions", *[(11, 9)] * 9), (False, 4))
+        self.assertEqual(self.outcome("bytes_written", (11, 9), (9, 9)), (False, 1))

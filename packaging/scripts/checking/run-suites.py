@@ -88,7 +88,7 @@ def main() -> int:
     parser.add_argument("--backlog", type=Path, metavar="FILE", help="see deadline.py")
     parser.add_argument("--ctest", nargs=argparse.REMAINDER, default=[])
     options = parser.parse_args()
-    # Most suites wait for elections most of the time. One more place is for those that compute.
+    # Most suites wait for elections most of the time. One more job is for those that compute.
     jobs = ["-j", str(2 * len(os.sched_getaffinity(0)) + 1)]
     suites = {suite.name: suite for suite in suites_of(options.build, [])}
     backlog = read_backlog(options.backlog) if options.backlog else {}

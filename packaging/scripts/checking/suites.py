@@ -30,7 +30,7 @@ class Suite(NamedTuple):
 
 
 def suites_of(build: Path, ctest_arguments: list[str]) -> list[Suite]:
-    """By the labels that dsmsg_suite() gives (packaging/cmake/DsmsgTest.cmake)."""
+    """Reads the labels that dsmsg_suite() gives (packaging/cmake/DsmsgTest.cmake)."""
     listed = subprocess.run(["ctest", *ctest_arguments, "--show-only=json-v1"], cwd=build,
                             capture_output=True, text=True)
     if listed.returncode != 0 or not listed.stdout.startswith("{"):

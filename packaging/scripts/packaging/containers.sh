@@ -11,7 +11,7 @@ image_variables=() # what it sets
 work=''            # a folder for volumes, secrets and logs
 declare -A container_pids
 
-# open_network: the bridge 10.89.0.1 between the containers and us, and a list of names that all share.
+# open_network: the bridge 10.89.0.1 between the containers and us, and a shared hosts file.
 open_network() {
     mount -t tmpfs tmpfs /run && mkdir /run/netns "$work/volumes" "$work/roots" "$work/logs" "$work/secrets" || return
     printf '127.0.0.1 localhost\n' >"$work/hosts"
@@ -19,10 +19,10 @@ open_network() {
     ip link set lo up && ip link add engine type bridge && ip address add 10.89.0.1/24 dev engine && ip link set engine up
 }
 
-# place NAME ADDRESS: a network with that address, under that name. Once more: the container moves there.
+# place NAME ADDRESS: a network with that address, under that name. A second call changes the address.
 place() {
     local port=${2//./-}
-    ip netns delete "$1" 2>/dev/null # with its end of the cable, and so the other one
+    ip netns delete "$1" 2>/dev/null # this also deletes both ends of its veth pair
     ip netns add "$1" && ip link add "$port" type veth peer name eth0 netns "$1" && ip link set "$port" master engine up || return
     ip -n "$1" link set lo up && ip -n "$1" address add "$2/24" dev eth0 && ip -n "$1" link set eth0 up || return
     # In place, because it is mounted in every container.
@@ -65,7 +65,7 @@ run_container() {
     container_pids[$name]=$!
 }
 
-# first_process NAME: the process that has number 1 in the container.
+# first_process NAME: the process that has PID 1 in the container.
 first_process() { pgrep -P "${container_pids[$1]}"; }
 
 # inside_container NAME [VARIABLE=VALUE...] COMMAND...: as an engine's `exec`.

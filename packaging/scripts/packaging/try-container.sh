@@ -28,7 +28,7 @@ must() {
     fail "$what: not so. $* said:"$'\n'"$said"
 }
 
-# start NODE: with what the file gives it.
+# start NODE: starts it with the settings from FILE.
 start() {
     local variables
     read -r -a variables <<<"${settings[$1]}"
@@ -42,7 +42,7 @@ client() {
     inside_container "$1" "DSMSG_NODES=${nodes[*]/%/:8000}" "${access[@]}" dsmsg "${@:2}"
 }
 
-# has TEXT COMMAND...: the command says it.
+# has TEXT COMMAND...: whether the command's output contains TEXT.
 has() {
     local said
     said=$("${@:2}" 2>&1)
@@ -68,7 +68,7 @@ prepare() {
 first_steps() {
     local node leader other
     prepare || fail "cannot make the network."
-    # The others are not there yet.
+    # The other nodes have not started yet.
     start "${nodes[0]}"
     must "a node that is alone is alive" await_health "${nodes[0]}"
     start "${nodes[1]}"

@@ -13,7 +13,7 @@ first=/root/packages upgraded=/root/packages-upgraded
 nodes=(n1 n2 n3)
 export DEBIAN_FRONTEND=noninteractive DSMSG_NODES=http://127.0.0.1:8000,http://127.0.0.1:8001,http://127.0.0.1:8002
 
-# give_up TEXT...: ends, with what the services said last.
+# give_up TEXT...: fails, and prints the end of the services' logs.
 give_up() {
     journalctl -q --no-pager -n 20 -u 'dsmsg-*'
     fail "$@"
@@ -118,7 +118,7 @@ secret() {
     must "the nodes agree with it" all_agree
 }
 
-# runs_anew UNIT PID: whether it runs again, under another number.
+# runs_anew UNIT PID: whether it runs again, with another PID.
 runs_anew() {
     local pid
     pid=$(property "$1" MainPID)
@@ -150,7 +150,7 @@ archived() { [ "$(runuser -u dsmsg-bridge -- psql -At -c 'SELECT count(*) FROM d
 bridge() {
     local pid
     add postgresql || return
-    # Of an earlier run in the same root.
+    # Removes what an earlier run left in the same root.
     runuser -u postgres -- psql -q -c 'DROP DATABASE IF EXISTS archive' -c 'DROP ROLE IF EXISTS "dsmsg-bridge"' 2>/dev/null
     documented "A bridge as a service" || return
     must "the message is in PostgreSQL" eventually archived 1

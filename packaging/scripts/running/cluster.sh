@@ -10,7 +10,7 @@ cluster_dir='' # where this cluster's data, logs and pid files are; one director
 cluster_base=0 # port of n1; n2 and n3 follow
 cluster_urls=() # base URL of each node, in order
 started_nodes=() # the nodes this run started, by index; those it must stop
-node_options=() # what every node is started with besides
+node_options=() # further options for every node
 
 # use_programs DIR: where dsmsg-node and dsmsg are.
 use_programs() {

@@ -31,7 +31,7 @@ def send(count):
 
 
 def time_of(count):
-    """When so many tasks have run."""
+    """The time at which this number of tasks had run."""
     end = time.monotonic() + 600
     while RUNS.stat().st_size < count:
         if time.monotonic() > end:

@@ -42,7 +42,7 @@ struct Options
 
 Options readOptions(int count, char** words);
 
-/// It begins with the job's id.
+/// A payload begins with the job's id.
 std::string payloadOf(const std::string& id);
 
 struct System

@@ -26,7 +26,7 @@ void sendJobs(Day& day, const Link& link)
         }
     }
     jsPubOptions_Init(&options);
-    options.MaxWait = patienceMs;
+    options.MaxWait = timeoutMs;
     check(js_PublishAsyncComplete(link.jetStream, &options), "wait for what was published");
 }
 

@@ -38,7 +38,7 @@ void subscribeAll(Crowd& crowd, int clients, const std::function<std::string(int
     crowd.runUntil([&] { return crowd.subscribed == before + clients; });
 }
 
-/// Each publisher has one message in flight. A lasting session that is away makes the broker keep them all.
+/// Each publisher has one message in flight. An offline persistent session makes the broker keep them all.
 void publish(const Broker& broker, int clients, int seconds)
 {
     {

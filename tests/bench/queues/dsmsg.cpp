@@ -20,25 +20,25 @@ using namespace bench::dsmsg;
 constexpr int jobsPerRequest = 500;
 
 /// The queue exists before its jobs do, as in the other systems.
-void fill(Link& link, const Order& order)
+void fill(Link& link, const Workload& workload)
 {
-    link.request("PUT /queue/" + order.queue(), "{}");
+    link.request("PUT /queue/" + workload.queue(), "{}");
     const std::string job =
-        R"({"recipient":")" + order.queue() + R"(","payload":")" + std::string(jobBytes, 'x') + "\"}";
-    for (int sent = 0; sent < order.stock();) {
+        R"({"recipient":")" + workload.queue() + R"(","payload":")" + std::string(jobBytes, 'x') + "\"}";
+    for (int sent = 0; sent < workload.stock();) {
         std::string body = R"({"messages":[)";
-        for (int i = 0; i < jobsPerRequest && sent < order.stock(); ++i, ++sent)
+        for (int i = 0; i < jobsPerRequest && sent < workload.stock(); ++i, ++sent)
             body.append(i > 0 ? "," : "").append(job);
         link.request("POST /send/batch", body + "]}");
     }
 }
 
 /// Checks that the queue has `left` jobs, and that none is leased.
-void checkWhatIsLeft(Link& link, const Order& order, int left)
+void checkWhatIsLeft(Link& link, const Workload& workload, int left)
 {
     std::string_view state;
     do // a node counts a long queue in steps
-        state = link.request("GET /queue/" + order.queue());
+        state = link.request("GET /queue/" + workload.queue());
     while (state.find("\"ready_counted\":false") != std::string_view::npos);
     if (state.find("\"ready\":" + std::to_string(left) + ",\"ready_counted\":true,\"leased\":0,") ==
         std::string_view::npos)
@@ -56,10 +56,10 @@ struct Batch : Settlement
 class Lane
 {
 public:
-    explicit Lane(const Order& order)
-        : link_(order.ports.front())
-        , queue_("POST /queue/" + order.queue())
-        , max_("{\"max\":" + std::to_string(order.batch) + '}')
+    explicit Lane(const Workload& workload)
+        : link_(workload.ports.front())
+        , queue_("POST /queue/" + workload.queue())
+        , max_("{\"max\":" + std::to_string(workload.batch) + '}')
     {
     }
     void begin()
@@ -75,7 +75,7 @@ public:
         asked_ = Clock::now();
         link_.send(queue_ + "/settle", batch_.results + (andTake ? ",\"take\":" + max_ : "") + '}');
     }
-    /// What was settled; the next batch is there. All may be leased for a moment.
+    /// Counts the settled jobs and reads the next batch, which is empty if all jobs are leased.
     void finish(Worker& worker, bool andTake)
     {
         const std::string_view answer = link_.answer();
@@ -98,11 +98,11 @@ private:
     Clock::time_point asked_;
 };
 
-void work(Worker& worker, const Order& order)
+void work(Worker& worker, const Workload& workload)
 {
     std::vector<std::unique_ptr<Lane>> lanes;
-    for (int i = 0; i < (order.ahead() ? 2 : 1); ++i)
-        lanes.push_back(std::make_unique<Lane>(order));
+    for (int i = 0; i < (workload.ahead() ? 2 : 1); ++i)
+        lanes.push_back(std::make_unique<Lane>(workload));
     worker.begin();
     for (const auto& lane : lanes)
         lane->begin();
@@ -127,13 +127,13 @@ void work(Worker& worker, const Order& order)
 
 int main(int words, char** text)
 {
-    const Order order = readOrder(words, text);
-    Link link(order.ports.front());
-    if (order.fills) {
-        fill(link, order);
+    const Workload workload = readWorkload(words, text);
+    Link link(workload.ports.front());
+    if (workload.fills) {
+        fill(link, workload);
         return 0;
     }
-    Shift shift(order);
-    shift.run([&](Worker& worker) { work(worker, order); });
-    checkWhatIsLeft(link, order, order.stock() - shift.settled());
+    Shift shift(workload);
+    shift.run([&](Worker& worker) { work(worker, workload); });
+    checkWhatIsLeft(link, workload, workload.stock() - shift.settled());
 }

@@ -21,20 +21,20 @@ using namespace bench::nats;
 
 constexpr const char* consumer = "workers";
 
-void fill(const Link& link, const Order& order)
+void fill(const Link& link, const Workload& workload)
 {
     addStream(link);
     const char* name = link.stream.c_str();
     const std::string job(jobBytes, 'x');
-    for (int i = 0; i < order.stock(); ++i)
+    for (int i = 0; i < workload.stock(); ++i)
         check(js_PublishAsync(link.jetStream, name, job.data(), jobBytes, nullptr), "publish");
     jsPubOptions wait;
     jsPubOptions_Init(&wait);
-    wait.MaxWait = patienceMs;
+    wait.MaxWait = timeoutMs;
     check(js_PublishAsyncComplete(link.jetStream, &wait), "wait for what was published");
 
     addConsumer(link, consumer,
-                4 * order.workers * order.batch); // the default of 1000 would hold workers back
+                4 * workload.workers * workload.batch); // the default of 1000 would hold workers back
 }
 
 /// The jobs that a worker took at once.
@@ -44,10 +44,10 @@ struct Batch
     natsMsgList jobs{};
 };
 
-Batch take(natsSubscription* subscription, const Order& order)
+Batch take(natsSubscription* subscription, const Workload& workload)
 {
     Batch batch{.asked = Clock::now()};
-    check(natsSubscription_Fetch(&batch.jobs, subscription, order.batch, patienceMs, nullptr), "fetch");
+    check(natsSubscription_Fetch(&batch.jobs, subscription, workload.batch, timeoutMs, nullptr), "fetch");
     return batch;
 }
 
@@ -83,7 +83,7 @@ public:
     {
         for (int i = 0; inbox_ != nullptr && i < batch.jobs.Count; ++i) {
             natsMsg* answer = nullptr;
-            check(natsSubscription_NextMsg(&answer, answers_, patienceMs), "answer to an acknowledgement");
+            check(natsSubscription_NextMsg(&answer, answers_, timeoutMs), "answer to an acknowledgement");
             natsMsg_Destroy(answer);
         }
     }
@@ -94,9 +94,9 @@ private:
     natsSubscription* answers_ = nullptr;
 };
 
-void work(Worker& worker, int port, const Order& order)
+void work(Worker& worker, int port, const Workload& workload)
 {
-    const Link link(port, order.queue());
+    const Link link(port, workload.queue());
     jsSubOptions bound;
     jsSubOptions_Init(&bound);
     bound.Stream = link.stream.c_str();
@@ -105,28 +105,28 @@ void work(Worker& worker, int port, const Order& order)
     check(js_PullSubscribe(&jobs, link.jetStream, link.stream.c_str(), consumer, nullptr, &bound, nullptr),
           "subscribe");
     {
-        Acknowledger acknowledger(link.connection, order.way != "unanswered");
+        Acknowledger acknowledger(link.connection, workload.way != "unanswered");
         const auto finish = [&](Batch& batch) {
             acknowledger.awaitAnswers(batch);
             worker.settled(batch.asked, batch.jobs.Count);
             natsMsgList_Destroy(&batch.jobs);
         };
         worker.begin();
-        Batch batch = take(jobs, order);
+        Batch batch = take(jobs, workload);
         while (worker.goesOn()) {
             acknowledger.send(batch);
-            if (order.ahead()) {
-                Batch next = take(jobs, order);
+            if (workload.ahead()) {
+                Batch next = take(jobs, workload);
                 finish(batch);
                 batch = next;
             } else {
                 finish(batch);
-                batch = take(jobs, order);
+                batch = take(jobs, workload);
             }
         }
         acknowledger.send(batch);
         finish(batch);
-        check(natsConnection_FlushTimeout(link.connection, patienceMs), "flush");
+        check(natsConnection_FlushTimeout(link.connection, timeoutMs), "flush");
     }
     natsSubscription_Destroy(jobs);
 }
@@ -135,17 +135,18 @@ void work(Worker& worker, int port, const Order& order)
 
 int main(int count, char** words)
 {
-    const Order order = readOrder(count, words);
-    const Link link(order.ports.front(), order.queue());
-    if (order.fills) {
-        fill(link, order);
+    const Workload workload = readWorkload(count, words);
+    const Link link(workload.ports.front(), workload.queue());
+    if (workload.fills) {
+        fill(link, workload);
         return 0;
     }
-    const int port = leaderPort(order.ports, [&] { return leaderOf(consumerInfo(link, consumer)->Cluster); });
-    Shift shift(order);
-    shift.run([&](Worker& worker) { work(worker, port, order); });
+    const int port =
+        leaderPort(workload.ports, [&] { return leaderOf(consumerInfo(link, consumer)->Cluster); });
+    Shift shift(workload);
+    shift.run([&](Worker& worker) { work(worker, port, workload); });
 
-    const auto deadline = Clock::now() + std::chrono::milliseconds(patienceMs);
+    const auto deadline = Clock::now() + std::chrono::milliseconds(timeoutMs);
     while (consumerInfo(link, consumer)->AckFloor.Consumer != std::uint64_t(shift.settled())) {
         if (Clock::now() > deadline)
             fail("the server has not counted every acknowledgement");

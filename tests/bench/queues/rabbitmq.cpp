@@ -18,7 +18,7 @@ namespace {
 using namespace queues;
 using namespace bench::rabbitmq;
 
-void fill(const Link& link, const Order& order)
+void fill(const Link& link, const Workload& workload)
 {
     link.declare();
     const std::string text(jobBytes, 'x');
@@ -26,12 +26,12 @@ void fill(const Link& link, const Order& order)
     amqp_basic_properties_t properties{};
     properties._flags = AMQP_BASIC_DELIVERY_MODE_FLAG;
     properties.delivery_mode = AMQP_DELIVERY_PERSISTENT;
-    for (int i = 0; i < order.stock(); ++i) {
+    for (int i = 0; i < workload.stock(); ++i) {
         if (amqp_basic_publish(link.get(), channel, amqp_empty_bytes, link.queue(), 0, 0, &properties, job) !=
             AMQP_STATUS_OK)
             fail("cannot publish");
     }
-    link.awaitReady(order.stock());
+    link.awaitReady(workload.stock());
 }
 
 /// The delivery tag of the next job.
@@ -39,19 +39,19 @@ std::uint64_t nextJob(const Link& link)
 {
     amqp_maybe_release_buffers(link.get());
     amqp_envelope_t job;
-    const timeval patience{30, 0};
-    Link::check(amqp_consume_message(link.get(), &job, &patience, 0), "wait for a job");
+    const timeval timeout{30, 0};
+    Link::check(amqp_consume_message(link.get(), &job, &timeout, 0), "wait for a job");
     const std::uint64_t tag = job.delivery_tag;
     amqp_destroy_envelope(&job);
     return tag;
 }
 
 /// Returns how many jobs it has acknowledged.
-int work(Worker& worker, const Order& order)
+int work(Worker& worker, const Workload& workload)
 {
-    const Link link(order.ports.front(), order.queue());
-    const std::size_t inHand = order.ahead() ? 2 : 1; // batches
-    amqp_basic_qos(link.get(), channel, 0, std::uint16_t(inHand * std::size_t(order.batch)), 0);
+    const Link link(workload.ports.front(), workload.queue());
+    const std::size_t inHand = workload.ahead() ? 2 : 1; // batches
+    amqp_basic_qos(link.get(), channel, 0, std::uint16_t(inHand * std::size_t(workload.batch)), 0);
     link.check("set the prefetch");
     worker.begin();
     amqp_basic_consume(link.get(), channel, link.queue(), amqp_empty_bytes, 0, 0, 0, amqp_empty_table);
@@ -60,12 +60,12 @@ int work(Worker& worker, const Order& order)
     // fair: other systems include the time to get this batch, and here it is the time to get the next one,
     // whose arrival shows that this one is settled.
     std::deque<Clock::time_point> unsure;
-    for (int acknowledged = 0;; acknowledged += order.batch) {
+    for (int acknowledged = 0;; acknowledged += workload.batch) {
         std::uint64_t last = 0;
-        for (int i = 0; i < order.batch; ++i)
+        for (int i = 0; i < workload.batch; ++i)
             last = nextJob(link);
         if (unsure.size() == inHand) {
-            worker.settled(unsure.front(), order.batch);
+            worker.settled(unsure.front(), workload.batch);
             unsure.pop_front();
         }
         if (!worker.goesOn())
@@ -80,14 +80,14 @@ int work(Worker& worker, const Order& order)
 
 int main(int count, char** words)
 {
-    const Order order = readOrder(count, words);
-    const Link link(order.ports.front(), order.queue());
-    if (order.fills) {
-        fill(link, order);
+    const Workload workload = readWorkload(count, words);
+    const Link link(workload.ports.front(), workload.queue());
+    if (workload.fills) {
+        fill(link, workload);
         return 0;
     }
     std::atomic<int> acknowledged = 0;
-    Shift(order).run([&](Worker& worker) { acknowledged += work(worker, order); });
-    link.awaitReady(order.stock() - acknowledged);
+    Shift(workload).run([&](Worker& worker) { acknowledged += work(worker, workload); });
+    link.awaitReady(workload.stock() - acknowledged);
     link.remove();
 }

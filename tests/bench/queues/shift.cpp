@@ -7,56 +7,56 @@
 
 namespace queues {
 
-Order readOrder(int count, char** words)
+Workload readWorkload(int count, char** words)
 {
     const std::string step = count == 8 ? words[1] : "";
     if (step != "fill" && step != "work")
         fail("usage: fill|work PORT,PORT,PORT PID,PID,PID JOBS WORKERS BATCH WAY");
-    Order order;
-    order.fills = step == "fill";
-    order.ports = bench::numbers(words[2]);
-    order.servers = bench::numbers(words[3]);
-    order.jobs = std::atoi(words[4]);
-    order.workers = std::atoi(words[5]);
-    order.batch = std::atoi(words[6]);
-    order.way = words[7];
-    if (order.ports.size() != 3 || order.servers.empty() || order.jobs < 1 || order.workers < 1 ||
-        order.batch < 1)
+    Workload workload;
+    workload.fills = step == "fill";
+    workload.ports = bench::numbers(words[2]);
+    workload.servers = bench::numbers(words[3]);
+    workload.jobs = std::atoi(words[4]);
+    workload.workers = std::atoi(words[5]);
+    workload.batch = std::atoi(words[6]);
+    workload.way = words[7];
+    if (workload.ports.size() != 3 || workload.servers.empty() || workload.jobs < 1 || workload.workers < 1 ||
+        workload.batch < 1)
         fail("three ports, a server, a job, a worker and a batch of 1 are the least");
-    return order;
+    return workload;
 }
 
 void Worker::begin()
 {
     shift_.gate_.arrive_and_wait();
     if (!shift_.started_.exchange(true))
-        shift_.begin_ = bench::read(shift_.order_.servers);
+        shift_.begin_ = bench::read(shift_.workload_.servers);
 }
 
 bool Worker::goesOn() const
 {
-    return shift_.settled_ < shift_.order_.jobs;
+    return shift_.settled_ < shift_.workload_.jobs;
 }
 
 void Worker::settled(Clock::time_point asked, int jobs)
 {
     const int before = shift_.settled_.fetch_add(jobs);
-    if (before >= shift_.order_.jobs)
+    if (before >= shift_.workload_.jobs)
         return;
     milliseconds_.push_back(std::chrono::duration<float, std::milli>(Clock::now() - asked).count());
-    if (before + jobs >= shift_.order_.jobs)
-        shift_.end_ = bench::read(shift_.order_.servers);
+    if (before + jobs >= shift_.workload_.jobs)
+        shift_.end_ = bench::read(shift_.workload_.servers);
 }
 
-Shift::Shift(const Order& order)
-    : order_(order)
-    , gate_(order.workers)
+Shift::Shift(const Workload& workload)
+    : workload_(workload)
+    , gate_(workload.workers)
 {
 }
 
 void Shift::run(const std::function<void(Worker&)>& work)
 {
-    std::vector<Worker> workers(std::size_t(order_.workers), Worker(*this));
+    std::vector<Worker> workers(std::size_t(workload_.workers), Worker(*this));
     {
         std::vector<std::jthread> threads;
         for (Worker& worker : workers)
@@ -65,7 +65,7 @@ void Shift::run(const std::function<void(Worker&)>& work)
     std::vector<float> all;
     for (const Worker& worker : workers)
         all.insert(all.end(), worker.milliseconds_.begin(), worker.milliseconds_.end());
-    bench::print(begin_, end_, order_.jobs, std::move(all));
+    bench::print(begin_, end_, workload_.jobs, std::move(all));
 }
 
 } // namespace queues

@@ -22,7 +22,7 @@ using bench::fail;
 constexpr int jobBytes = 128;
 
 /// fill|work PORT,PORT,PORT PID,PID,PID JOBS WORKERS BATCH WAY
-struct Order
+struct Workload
 {
     bool fills = false;         ///< publishes the jobs; otherwise works on those that are there
     std::vector<int> ports;     ///< of the three nodes, in order
@@ -32,18 +32,18 @@ struct Order
     int batch = 0; ///< jobs that a worker takes at once
     /// turn:  a worker asks for a batch, settles it, waits until that is certain, and asks again
     /// ahead: it asks for the next batch when it has sent what settles the last one, so that it may have two
-    /// A load may know others.
+    /// A load may support further ways.
     std::string way;
 
     /// How many jobs to publish in advance, so that no worker finds the queue empty before the end of the
     /// shift.
     int stock() const { return jobs + 4 * workers * batch; }
     bool ahead() const { return way == "ahead"; }
-    /// One for each combination, so that all can be filled before the first is worked on.
+    /// Each combination has its own queue, so that all can be filled before the first is worked on.
     std::string queue() const { return "jobs-" + std::to_string(batch) + '-' + way; }
 };
 
-Order readOrder(int count, char** words);
+Workload readWorkload(int count, char** words);
 
 class Shift;
 
@@ -72,7 +72,7 @@ private:
 class Shift
 {
 public:
-    explicit Shift(const Order& order);
+    explicit Shift(const Workload& workload);
 
     /// Runs `work` in a thread for each worker until all have returned, then prints
     /// the figures of bench::print().
@@ -82,7 +82,7 @@ public:
 
 private:
     friend class Worker;
-    const Order& order_;
+    const Workload& workload_;
     std::latch gate_;
     std::atomic<int> settled_ = 0;
     std::atomic<bool> started_ = false;

@@ -7,21 +7,21 @@
 
 namespace sending {
 
-Order readOrder(int count, char** words)
+Workload readWorkload(int count, char** words)
 {
     if (count != 7)
         fail("usage: PORT,PORT,PORT PID,PID,PID SECONDS IN_FLIGHT CONNECTIONS BYTES");
-    Order order;
-    order.ports = bench::numbers(words[1]);
-    order.servers = bench::numbers(words[2]);
-    order.seconds = std::atoi(words[3]);
-    order.inFlight = std::atoi(words[4]);
-    order.connections = std::atoi(words[5]);
-    order.bytes = std::strtoul(words[6], nullptr, 10);
-    if (order.ports.size() != 3 || order.servers.empty() || order.seconds < 1 || order.connections < 1 ||
-        order.inFlight < order.connections)
+    Workload workload;
+    workload.ports = bench::numbers(words[1]);
+    workload.servers = bench::numbers(words[2]);
+    workload.seconds = std::atoi(words[3]);
+    workload.inFlight = std::atoi(words[4]);
+    workload.connections = std::atoi(words[5]);
+    workload.bytes = std::strtoul(words[6], nullptr, 10);
+    if (workload.ports.size() != 3 || workload.servers.empty() || workload.seconds < 1 ||
+        workload.connections < 1 || workload.inFlight < workload.connections)
         fail("three ports, a server, a second and a message for each connection are the least");
-    return order;
+    return workload;
 }
 
 bool Lane::goesOn() const
@@ -51,21 +51,21 @@ void Lane::acknowledged(Clock::time_point sent)
 int Flight::run(const std::function<void(Lane&)>& send)
 {
     std::vector<Lane> lanes;
-    for (int i = 0; i < order_.connections; ++i) {
-        const int more = i < order_.inFlight % order_.connections ? 1 : 0;
-        lanes.push_back(Lane(*this, i, order_.inFlight / order_.connections + more));
+    for (int i = 0; i < workload_.connections; ++i) {
+        const int more = i < workload_.inFlight % workload_.connections ? 1 : 0;
+        lanes.push_back(Lane(*this, i, workload_.inFlight / workload_.connections + more));
     }
     {
         std::vector<std::jthread> threads;
         threads.reserve(lanes.size());
         for (Lane& lane : lanes)
             threads.emplace_back([&send, &lane] { send(lane); });
-        std::this_thread::sleep_for(bench::warmUp(order_.seconds));
-        begin_ = bench::read(order_.servers);
+        std::this_thread::sleep_for(bench::warmUp(workload_.seconds));
+        begin_ = bench::read(workload_.servers);
         counts_ = true;
-        std::this_thread::sleep_for(std::chrono::seconds(order_.seconds));
+        std::this_thread::sleep_for(std::chrono::seconds(workload_.seconds));
         counts_ = false;
-        end_ = bench::read(order_.servers);
+        end_ = bench::read(workload_.servers);
         over_ = true;
     }
     int acknowledged = 0;

@@ -18,7 +18,7 @@ using bench::Clock;
 using bench::fail;
 
 /// PORT,PORT,PORT PID,PID,PID SECONDS IN_FLIGHT CONNECTIONS BYTES
-struct Order
+struct Workload
 {
     std::vector<int> ports;     ///< of the three nodes
     std::vector<pid_t> servers; ///< whose processor time counts
@@ -34,7 +34,7 @@ struct Order
     }
 };
 
-Order readOrder(int count, char** words);
+Workload readWorkload(int count, char** words);
 
 class Flight;
 
@@ -65,14 +65,14 @@ private:
     int inFlight_;
     int ids_ = 0;
     int acknowledged_ = 0;
-    std::vector<float> milliseconds_; ///< of those that count
+    std::vector<float> milliseconds_; ///< latencies of the measured messages
 };
 
 class Flight
 {
 public:
-    explicit Flight(const Order& order)
-        : order_(order)
+    explicit Flight(const Workload& workload)
+        : workload_(workload)
     {
     }
 
@@ -85,7 +85,7 @@ public:
 private:
     friend class Lane;
 
-    const Order& order_;
+    const Workload& workload_;
     std::atomic<bool> counts_ = false;
     std::atomic<bool> over_ = false;
     bench::Reading begin_;

@@ -23,10 +23,10 @@ constexpr const char* idHeader = "Nats-Msg-Id";
 class Publisher
 {
 public:
-    Publisher(int port, const Order& order, Lane& lane)
-        : link_(port, order.name(), lane.inFlight() == 1 ? Writes::AtOnce : Writes::Together)
+    Publisher(int port, const Workload& workload, Lane& lane)
+        : link_(port, workload.name(), lane.inFlight() == 1 ? Writes::AtOnce : Writes::Together)
         , lane_(lane)
-        , payload_(order.bytes, 'x')
+        , payload_(workload.bytes, 'x')
     {
         jsOptions options;
         jsOptions_Init(&options);
@@ -92,7 +92,7 @@ private:
 
 void awaitStored(const Link& link, int messages)
 {
-    const auto deadline = Clock::now() + std::chrono::milliseconds(patienceMs);
+    const auto deadline = Clock::now() + std::chrono::milliseconds(timeoutMs);
     for (auto info = streamInfo(link); info->State.Msgs != std::uint64_t(messages); info = streamInfo(link)) {
         if (Clock::now() > deadline)
             fail("the stream has " + std::to_string(info->State.Msgs) + " messages instead of " +
@@ -105,12 +105,12 @@ void awaitStored(const Link& link, int messages)
 
 int main(int count, char** words)
 {
-    const Order order = readOrder(count, words);
-    const Link link(order.ports.front(), order.name());
+    const Workload workload = readWorkload(count, words);
+    const Link link(workload.ports.front(), workload.name());
     addStream(link);
-    const int port = leaderPort(order.ports, [&] { return leaderOf(streamInfo(link)->Cluster); });
-    Flight flight(order);
-    awaitStored(link, flight.run([&](Lane& lane) { Publisher(port, order, lane).run(); }));
+    const int port = leaderPort(workload.ports, [&] { return leaderOf(streamInfo(link)->Cluster); });
+    Flight flight(workload);
+    awaitStored(link, flight.run([&](Lane& lane) { Publisher(port, workload, lane).run(); }));
     removeStream(link);
     flight.print();
 }

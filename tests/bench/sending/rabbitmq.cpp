@@ -15,9 +15,9 @@ using namespace sending;
 using namespace bench::rabbitmq;
 
 /// A confirm names one message, or all up to one.
-void send(Lane& lane, const Order& order)
+void send(Lane& lane, const Workload& workload)
 {
-    const Link link(order.ports.front(), order.name());
+    const Link link(workload.ports.front(), workload.name());
     amqp_confirm_select(link.get(), channel);
     link.check("ask for confirms");
 
@@ -26,7 +26,7 @@ void send(Lane& lane, const Order& order)
         Clock::time_point sent;
         bool confirmed = false;
     };
-    const std::string payload(order.bytes, 'x');
+    const std::string payload(workload.bytes, 'x');
     std::deque<Message> messages; // from the first that is not confirmed
     std::uint64_t first = 1;      // its number
     int inFlight = 0;
@@ -55,11 +55,11 @@ void send(Lane& lane, const Order& order)
 
 int main(int count, char** words)
 {
-    const Order order = readOrder(count, words);
-    const Link link(order.ports.front(), order.name());
+    const Workload workload = readWorkload(count, words);
+    const Link link(workload.ports.front(), workload.name());
     link.declare();
-    Flight flight(order);
-    link.awaitReady(flight.run([&](Lane& lane) { send(lane, order); }));
+    Flight flight(workload);
+    link.awaitReady(flight.run([&](Lane& lane) { send(lane, workload); }));
     link.remove();
     flight.print();
 }

@@ -60,7 +60,7 @@ public:
             left.remove_prefix(std::size_t(count));
         }
     }
-    /// Its body, until the next request.
+    /// The body of the answer, valid until the next request.
     std::string_view answer()
     {
         constexpr std::string_view headEnd = "\r\n\r\n";

@@ -16,7 +16,7 @@ using Clock = std::chrono::steady_clock;
 /// Says what happened and ends the program: a measurement that met an error is worth nothing.
 [[noreturn]] void fail(const std::string& what);
 
-/// "1,2,3"
+/// Parses a list such as "1,2,3".
 std::vector<int> numbers(const std::string& text);
 
 /// How long a load runs before a measurement of that length.

@@ -23,7 +23,7 @@ void check(natsStatus status, const char* what)
 
 void insist(const char* what, const std::function<natsStatus()>& attempt)
 {
-    const auto deadline = Clock::now() + std::chrono::milliseconds(patienceMs);
+    const auto deadline = Clock::now() + std::chrono::milliseconds(timeoutMs);
     natsStatus status = attempt();
     while (status != NATS_OK && Clock::now() < deadline) {
         std::this_thread::sleep_for(std::chrono::milliseconds(50));
@@ -47,7 +47,7 @@ Link::Link(int port, std::string streamName, Writes writes)
     jsOptions_Init(&options);
     options.Wait = requestMs;
     options.PublishAsync.MaxPending = 4000;
-    options.PublishAsync.StallWait = patienceMs;
+    options.PublishAsync.StallWait = timeoutMs;
     check(natsConnection_JetStream(&jetStream, connection, &options), "JetStream");
 }
 

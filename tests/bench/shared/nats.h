@@ -13,7 +13,7 @@
 
 namespace bench::nats {
 
-constexpr std::int64_t patienceMs = 30'000;
+constexpr std::int64_t timeoutMs = 30'000;
 
 void check(natsStatus status, const char* what);
 /// Nodes that have just started refuse for a while.

@@ -86,8 +86,8 @@ amqp_basic_ack_t nextConfirm(const Link& link)
 {
     amqp_maybe_release_buffers(link.get());
     amqp_frame_t frame;
-    const timeval patience{30, 0};
-    if (amqp_simple_wait_frame_noblock(link.get(), &frame, &patience) != AMQP_STATUS_OK)
+    const timeval timeout{30, 0};
+    if (amqp_simple_wait_frame_noblock(link.get(), &frame, &timeout) != AMQP_STATUS_OK)
         fail("no confirm came");
     if (frame.frame_type != AMQP_FRAME_METHOD || frame.payload.method.id != AMQP_BASIC_ACK_METHOD)
         fail("the broker refused a message");

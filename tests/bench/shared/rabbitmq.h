@@ -22,7 +22,7 @@ public:
     amqp_connection_state_t get() const { return connection_; }
     amqp_bytes_t queue() const { return amqp_cstring_bytes(queue_.c_str()); }
 
-    /// Of the last call that has an answer.
+    /// Checks the reply to the last synchronous call.
     void check(const char* what) const { check(amqp_get_rpc_reply(connection_), what); }
     static void check(const amqp_rpc_reply_t& reply, const char* what);
 
