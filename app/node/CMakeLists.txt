@@ -14,6 +14,6 @@ target_link_libraries(dsmsg_node_program PUBLIC
 
 add_executable(dsmsg-node main.cpp)
 target_precompile_headers(dsmsg-node REUSE_FROM dsmsg_precompiled_gateway)
-dsmsg_link_first(dsmsg-node dsmsg_raft dsmsg_messaging dsmsg_replica dsmsg_storage dsmsg_net dsmsg_node dsmsg_front dsmsg_http dsmsg_mqtt
+dsmsg_link_first(dsmsg-node dsmsg_raft dsmsg_messaging dsmsg_queues dsmsg_state dsmsg_replica dsmsg_storage dsmsg_net dsmsg_node dsmsg_front dsmsg_http dsmsg_mqtt
   dsmsg_api)
 target_link_libraries(dsmsg-node PRIVATE dsmsg_node_program)

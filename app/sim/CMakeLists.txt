@@ -11,7 +11,7 @@ endfunction()
 # The state of a node in memory, without SQLite.
 dsmsg_sim_part(dsmsg_memory_store
   SOURCES memory/MemoryReader.cpp memory/MemoryTombstones.cpp memory/MemoryStore.cpp memory/MemoryStore.h
-  DEPENDS dsmsg_base dsmsg_messaging)
+  DEPENDS dsmsg_base dsmsg_messaging dsmsg_state)
 
 # A machine's disk in memory, below core/storage.
 dsmsg_sim_part(dsmsg_disk
@@ -43,7 +43,7 @@ dsmsg_sim_part(dsmsg_sim
           checkers/Linearizability.h checkers/Logs.cpp checkers/Logs.h checkers/Removals.cpp checkers/Removals.h checkers/Rights.cpp
           checkers/Rights.h checkers/SessionModel.cpp checkers/SessionModel.h checkers/Snapshots.cpp checkers/Snapshots.h
           checkers/Ticks.cpp checkers/Ticks.h checkers/TokenHistory.cpp checkers/TokenHistory.h
-  DEPENDS dsmsg_disk dsmsg_memory_store dsmsg_replica dsmsg_messaging dsmsg_raft dsmsg_base)
+  DEPENDS dsmsg_disk dsmsg_memory_store dsmsg_replica dsmsg_messaging dsmsg_state dsmsg_raft dsmsg_base)
 
 add_executable(dsmsg-sim main.cpp Arguments.cpp Arguments.h Campaign.cpp Campaign.h)
 target_link_libraries(dsmsg-sim PRIVATE dsmsg_sim)

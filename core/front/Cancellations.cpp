@@ -5,7 +5,7 @@
 
 namespace dsmsg::front {
 
-replica::Cancellation Cancellations::watch(ConnectionId connection, const PrincipalPtr& principal)
+queues::Cancellation Cancellations::watch(ConnectionId connection, const PrincipalPtr& principal)
 {
     auto& flag = flags_[{connection, principal}];
     if (!flag)

@@ -18,7 +18,7 @@ class Cancellations
 {
 public:
     /// The cancellation flag of an open connection. Without a principal, only left() sets it.
-    replica::Cancellation watch(ConnectionId connection, const PrincipalPtr& principal = {});
+    queues::Cancellation watch(ConnectionId connection, const PrincipalPtr& principal = {});
     /// Makes revoke() close the connection, as long as `stream` lives.
     void guard(const Connection& connection, PrincipalPtr principal, std::weak_ptr<const void> stream);
 

@@ -29,7 +29,7 @@ Client Client::forwarded() const
     return client;
 }
 
-replica::Cancellation Client::cancellation() const
+queues::Cancellation Client::cancellation() const
 {
     return front_.cancellations_.watch(connection_.id);
 }

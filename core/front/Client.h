@@ -91,7 +91,7 @@ public:
     /// A copy of this client whose requests are always forwarded, for protocols without redirects.
     Client forwarded() const;
     /// Becomes true when the connection has closed.
-    replica::Cancellation cancellation() const;
+    queues::Cancellation cancellation() const;
 
     /// Checks the client's right, and its token's limits on connections and rate. A protocol calls it once
     /// for each request, before it parses the arguments. `wording` names the request if a refusal is audited.
@@ -177,8 +177,8 @@ public:
     // --- requests for the leader (ClientRequests.cpp) ---
 
     /// Cancelled when the client leaves, unless the request has a cancellation of its own.
-    void take(replica::TakeJobs request, Then<replica::TakenJobs> then) const;
-    void settle(replica::SettleJobs request, Then<replica::SettledJobs> then) const;
+    void take(queues::TakeJobs request, Then<queues::TakenJobs> then) const;
+    void settle(queues::SettleJobs request, Then<queues::SettledJobs> then) const;
     /// `positionOf`: the cluster that issued the acknowledged seq; none: this one.
     void acknowledge(replica::AckInbox request, const std::optional<ClusterId>& positionOf,
                      Then<Seq> then) const;
@@ -189,8 +189,8 @@ public:
     template <class Request>
     void administer(Request request, Then<replica::ResultOf<Request>> then) const
     {
-        static_assert(!std::is_same_v<Request, replica::TakeJobs> &&
-                      !std::is_same_v<Request, replica::SettleJobs>);
+        static_assert(!std::is_same_v<Request, queues::TakeJobs> &&
+                      !std::is_same_v<Request, queues::SettleJobs>);
         toLeader(std::move(request), expecting(std::move(then)));
     }
 
@@ -214,7 +214,7 @@ public:
     /// Needs no token. Fails with the reason why this node is not ready.
     void checkReady(Readiness wanted, Then<Done> then) const;
     /// The queues with the oldest jobs. Fails unless this node leads.
-    void countQueues(std::size_t limit, Then<replica::QueueReport> then) const;
+    void countQueues(std::size_t limit, Then<queues::QueueReport> then) const;
     /// Valid during the call.
     struct Work
     {

@@ -31,14 +31,14 @@ struct Intent
 // clang-format off
 /// A request without its own overload needs an administrator.
 Intent intentOf(const auto&) { return {operations::administerCluster}; }
-template <replica::ChangesQueues Request>
+template <queues::ChangesQueues Request>
 Intent intentOf(const Request& request) { return {operations::manage, request.queue, Subject::Queue}; }
-Intent intentOf(const replica::TakeJobs& request) { return {operations::consume, request.queue, Subject::Queue}; }
-Intent intentOf(const replica::SettleJobs& request) { return {operations::consume, request.queue, Subject::Queue}; }
-Intent intentOf(const replica::ShowQueues& request) { return {request.queue ? operations::inspectQueue : operations::listQueues, request.queue.value_or(""), Subject::Queue}; }
-template <replica::ReadsQueues Request>
+Intent intentOf(const queues::TakeJobs& request) { return {operations::consume, request.queue, Subject::Queue}; }
+Intent intentOf(const queues::SettleJobs& request) { return {operations::consume, request.queue, Subject::Queue}; }
+Intent intentOf(const queues::ShowQueues& request) { return {request.queue ? operations::inspectQueue : operations::listQueues, request.queue.value_or(""), Subject::Queue}; }
+template <queues::ReadsQueues Request>
 Intent intentOf(const Request& request) { return {operations::inspectQueue, request.queue, Subject::Queue}; }
-Intent intentOf(const replica::ShowJob& request) { return {operations::followJob, request.queue, Subject::Queue}; }
+Intent intentOf(const queues::ShowJob& request) { return {operations::followJob, request.queue, Subject::Queue}; }
 Intent intentOf(const replica::AckInbox& request) { return {operations::consume, request.cursor.recipient, Subject::Inbox}; }
 Intent intentOf(const replica::SetInbox& request) { return {operations::manage, request.order.recipient, Subject::Inbox}; }
 Intent intentOf(const replica::ChangeToken& request) { return {request.order.token ? operations::createToken : operations::administerCluster}; }
@@ -50,7 +50,7 @@ Intent intentOf(const replica::TransferLeadership&) { return {.operation = opera
 // clang-format on
 
 /// A queue that drops done jobs removes messages, for all their readers.
-Intent intentOf(const replica::ChangeQueue& request)
+Intent intentOf(const queues::ChangeQueue& request)
 {
     return {request.rule.values.keepDone ? operations::administerCluster : operations::manage, request.queue,
             Subject::Queue};
@@ -82,7 +82,7 @@ Intent forEndpoints(Intent intent)
 /// The filter that a request gives to a queue or an inbox; null: none.
 const messaging::TopicFilter* filterIn(const replica::LeaderRequest& request)
 {
-    if (const auto* change = std::get_if<replica::ChangeQueue>(&request))
+    if (const auto* change = std::get_if<queues::ChangeQueue>(&request))
         return change->rule.values.filter ? &*change->rule.values.filter : nullptr;
     const auto* set = std::get_if<replica::SetInbox>(&request);
     return set != nullptr && set->order.filter ? &*set->order.filter : nullptr;
@@ -180,7 +180,7 @@ void Client::toLeader(replica::LeaderRequest request, Then<replica::LeaderAnswer
             then(std::move(outcome));
         };
     }
-    if (const auto* show = std::get_if<replica::ShowJob>(&request);
+    if (const auto* show = std::get_if<queues::ShowJob>(&request);
         show != nullptr && show->wait > Milliseconds::zero()) {
         then = [client = *this, then = std::move(then)](Outcome<replica::LeaderAnswer> outcome) {
             auto dismissal = client.dismissalAfterLeader(); // its token may have been revoked meanwhile
@@ -193,13 +193,13 @@ void Client::toLeader(replica::LeaderRequest request, Then<replica::LeaderAnswer
                          intent.name, withFailures(intent.refused, std::move(then)));
 }
 
-void Client::take(replica::TakeJobs request, Then<replica::TakenJobs> then) const
+void Client::take(queues::TakeJobs request, Then<queues::TakenJobs> then) const
 {
     if (!request.cancelled)
         request.cancelled = front_.cancellations_.watch(connection_.id, principal_);
     auto answer = [client = *this, cancelled = request.cancelled,
-                   then = std::move(then)](Outcome<replica::TakenJobs> taken) {
-        const auto* jobs = std::get_if<replica::TakenJobs>(&taken);
+                   then = std::move(then)](Outcome<queues::TakenJobs> taken) {
+        const auto* jobs = std::get_if<queues::TakenJobs>(&taken);
         if (jobs == nullptr)
             return then(std::move(taken));
         // A cancelled take ends without jobs, even if no leader has seen it and checked its token.
@@ -208,7 +208,7 @@ void Client::take(replica::TakeJobs request, Then<replica::TakenJobs> then) cons
                              : client.dismissalAfterLeader();
         then(dismissal ? std::move(*dismissal) : std::move(taken));
     };
-    toLeader(std::move(request), expecting<replica::TakenJobs>(std::move(answer)));
+    toLeader(std::move(request), expecting<queues::TakenJobs>(std::move(answer)));
 }
 
 /// A node that does not know the tokens relies on the leader, which has checked them when it answered.
@@ -218,7 +218,7 @@ std::optional<Failure> Client::dismissalAfterLeader() const
                                                            : front_.authenticator_.dismissal(*principal_);
 }
 
-void Client::settle(replica::SettleJobs request, Then<replica::SettledJobs> then) const
+void Client::settle(queues::SettleJobs request, Then<queues::SettledJobs> then) const
 {
     toLeader(std::move(request), expecting(std::move(then)));
 }
@@ -233,12 +233,12 @@ void Client::acknowledge(replica::AckInbox request, const std::optional<ClusterI
     toLeader(std::move(request), expecting(std::move(then)));
 }
 
-void Client::countQueues(std::size_t limit, Then<replica::QueueReport> then) const
+void Client::countQueues(std::size_t limit, Then<queues::QueueReport> then) const
 {
     if (auto failure = check(operations::observeNode, {}))
         return then(std::move(*failure));
     requests().askLeader(
-        {replica::ShowQueues{.queue = {}, .limit = limit, .sort = replica::ShowQueues::Sort::Worst},
+        {queues::ShowQueues{.queue = {}, .limit = limit, .sort = queues::ShowQueues::Sort::Worst},
          replica::Requester::thisNode()},
         {}, withFailures(Code::Unavailable, expecting(std::move(then))));
 }

@@ -82,7 +82,7 @@ std::optional<Failure> completeDraft(const Limits& limits, replica::Draft& draft
         return Failure{Code::Invalid,
                        "a recipient cannot be named \"" + draft.recipient +
                            "\", because no URL leads to its inbox or queue; choose another name"};
-    if (std::string flaw = replica::flawOf(draft); !flaw.empty())
+    if (std::string flaw = messaging::flawOf(draft); !flaw.empty())
         return Failure{Code::Invalid, std::move(flaw)};
     if (auto failure = checkField("ts", draft.ts, limits))
         return failure;

@@ -6,7 +6,7 @@
 #include <span>
 #include <utility>
 
-#include "core/messaging/InboxWalk.h"
+#include "core/state/InboxWalk.h"
 
 namespace dsmsg::front {
 

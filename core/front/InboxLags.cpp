@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "core/messaging/InboxWalk.h"
+#include "core/state/InboxWalk.h"
 
 namespace dsmsg::front {
 

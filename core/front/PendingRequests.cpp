@@ -8,10 +8,10 @@ namespace {
 std::size_t bytesIn(const replica::LeaderRequest& request)
 {
     std::size_t bytes = 0;
-    if (const auto* settle = std::get_if<replica::SettleJobs>(&request)) {
-        for (const replica::JobResult& result : settle->results)
+    if (const auto* settle = std::get_if<queues::SettleJobs>(&request)) {
+        for (const queues::JobResult& result : settle->results)
             bytes += sizeof result + result.reason.size() + result.reportedBytes();
-    } else if (const auto* revive = std::get_if<replica::ReviveJobs>(&request)) {
+    } else if (const auto* revive = std::get_if<queues::ReviveJobs>(&request)) {
         bytes = revive->seqs.size() * sizeof(Seq);
     }
     for (const replica::Draft& draft : replica::draftsIn(request))

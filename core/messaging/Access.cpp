@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "core/messaging/queues/Jobs.h"
+#include "core/messaging/jobs/Jobs.h"
 
 namespace dsmsg::messaging {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/messaging/Allowance.h"
 
-#include "core/messaging/queues/Endpoint.h"
+#include "core/messaging/jobs/Endpoint.h"
 
 namespace dsmsg::messaging {
 

@@ -19,8 +19,8 @@
 #include "core/messaging/Access.h"
 #include "core/messaging/Bridges.h"
 #include "core/messaging/SeqSet.h"
-#include "core/messaging/queues/Jobs.h"
-#include "core/messaging/queues/Schedule.h"
+#include "core/messaging/jobs/Jobs.h"
+#include "core/messaging/jobs/Schedule.h"
 #include "core/messaging/records/Record.h"
 #include "core/messaging/sessions/Steps.h"
 

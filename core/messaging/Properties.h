@@ -18,7 +18,7 @@
 #include "core/base/Cbor.h"
 #include "core/base/Clock.h"
 #include "core/base/Releases.h"
-#include "core/messaging/queues/JobOptions.h"
+#include "core/messaging/jobs/JobOptions.h"
 
 namespace dsmsg::messaging {
 

@@ -5,7 +5,7 @@
 #include <array>
 
 #include "core/messaging/Message.h"
-#include "core/messaging/queues/Jobs.h"
+#include "core/messaging/jobs/Jobs.h"
 #include "core/messaging/sessions/Steps.h"
 
 namespace dsmsg::messaging {

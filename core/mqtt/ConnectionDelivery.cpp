@@ -42,8 +42,8 @@ void Connection::lookUp(std::function<void()> done)
 
 void Connection::takeJobs(std::size_t room)
 {
-    for (const replica::TakeJobs& take : deliverer_.shares().takes(room, client_.clientId)) {
-        session_->take(take, [weak = weak_from_this(), take](const replica::TakenJobs* jobs) {
+    for (const queues::TakeJobs& take : deliverer_.shares().takes(room, client_.clientId)) {
+        session_->take(take, [weak = weak_from_this(), take](const queues::TakenJobs* jobs) {
             const auto self = weak.lock();
             if (!self || self->state_ == State::Closed)
                 return false;

@@ -40,9 +40,9 @@ void Deliverer::end()
 {
     shares_.end();
     for (const Job& job : outbox_.jobs())
-        settle(job, replica::SettleAction::Retry);
+        settle(job, queues::SettleAction::Retry);
     for (const Job& job : shares_.jobs())
-        settle(job, replica::SettleAction::Return);
+        settle(job, queues::SettleAction::Return);
 }
 
 std::vector<std::string> Deliverer::subscriptions(std::size_t most) const
@@ -121,12 +121,12 @@ void Deliverer::extendLeases(Instant now)
     std::vector<Job> jobs = outbox_.jobs();
     std::ranges::move(shares_.jobs(), std::back_inserter(jobs));
     for (const Job& job : jobs)
-        settle(job, replica::SettleAction::Extend);
+        settle(job, queues::SettleAction::Extend);
 }
 
-void Deliverer::settle(const Job& job, replica::SettleAction action) const
+void Deliverer::settle(const Job& job, queues::SettleAction action) const
 {
-    const bool isDead = action == replica::SettleAction::Dead;
+    const bool isDead = action == queues::SettleAction::Dead;
     session_->settle(job.queue,
                      {job.lease, action, std::nullopt,
                       isDead ? "its MQTT client cannot get it: it is too large, or has no topic" : ""});
@@ -160,7 +160,7 @@ bool Deliverer::pass(const Outgoing& outgoing)
     const Item& item = *outgoing.item;
     const auto finish = [&](bool isDone) {
         if (outgoing.job)
-            settle(*outgoing.job, isDone ? replica::SettleAction::Done : replica::SettleAction::Dead);
+            settle(*outgoing.job, isDone ? queues::SettleAction::Done : queues::SettleAction::Dead);
         return true;
     };
     if (!item.isDeliverable(item.expires ? broker_.front_.certainTime() : UnixTime()))
@@ -227,7 +227,7 @@ Outbox::Sent Deliverer::send(Outbox::Delivery& delivery)
     if (send(outgoing, delivery.open.packetId, delivery.again || (outgoing.job && outgoing.job->isRepeated)))
         return Outbox::Sent::Yes;
     if (outgoing.job)
-        settle(*outgoing.job, replica::SettleAction::Dead);
+        settle(*outgoing.job, queues::SettleAction::Dead);
     return Outbox::Sent::Never;
 }
 
@@ -276,7 +276,7 @@ void Deliverer::acknowledged(const Ack& packet)
     if (!outbox_.acknowledged(packet, done) && packet.type == Type::PubRec && !packet.refuses)
         appendAck(output_.bytes, client_.version, Type::PubRel, packet.packetId, Reason::PacketIdNotFound);
     if (done)
-        settle(*done, replica::SettleAction::Done);
+        settle(*done, queues::SettleAction::Done);
 }
 
 void Deliverer::save(PendingSteps& steps, bool lazily)

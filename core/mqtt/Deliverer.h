@@ -63,7 +63,7 @@ private:
     void sendDue();
     Outbox::Sent send(Outbox::Delivery& delivery);
     bool send(const Outgoing& outgoing, std::uint16_t packetId, bool again);
-    void settle(const Job& job, replica::SettleAction action) const;
+    void settle(const Job& job, queues::SettleAction action) const;
 
     Broker& broker_;
     const ClientInfo& client_;

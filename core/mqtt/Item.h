@@ -8,7 +8,7 @@
 
 #include "core/front/sessions/Relay.h"
 #include "core/mqtt/codec/Packets.h"
-#include "core/replica/queues/QueueRequests.h"
+#include "core/queues/QueueRequests.h"
 
 namespace dsmsg::mqtt {
 
@@ -40,7 +40,7 @@ using ItemPtr = std::shared_ptr<const Item>;
 struct Job
 {
     std::string queue;
-    replica::Lease lease;
+    queues::Lease lease;
     bool isRepeated = false; ///< another member may have got it
 };
 

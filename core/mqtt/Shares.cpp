@@ -52,9 +52,9 @@ std::vector<Job> Shares::jobs() const
     return jobs;
 }
 
-std::vector<replica::TakeJobs> Shares::takes(std::size_t room, const std::string& worker)
+std::vector<queues::TakeJobs> Shares::takes(std::size_t room, const std::string& worker)
 {
-    std::vector<replica::TakeJobs> takes;
+    std::vector<queues::TakeJobs> takes;
     for (auto& [name, share] : shares_) {
         if (room == 0 || !jobs_.empty() || !share.isConfirmed || share.hasFailed ||
             std::exchange(share.isTaking, true))
@@ -70,7 +70,7 @@ std::vector<replica::TakeJobs> Shares::takes(std::size_t room, const std::string
     return takes;
 }
 
-bool Shares::taken(const replica::TakeJobs& take, const replica::TakenJobs* jobs)
+bool Shares::taken(const queues::TakeJobs& take, const queues::TakenJobs* jobs)
 {
     const auto found = shares_.find(take.queue);
     if (found == shares_.end() || take.isCancelled())
@@ -80,7 +80,7 @@ bool Shares::taken(const replica::TakeJobs& take, const replica::TakenJobs* jobs
     share.hasFailed = jobs == nullptr;
     if (jobs == nullptr)
         return true;
-    for (const replica::LeasedMessage& leased : jobs->messages) {
+    for (const queues::LeasedMessage& leased : jobs->messages) {
         const auto item = std::make_shared<const Item>(*leased.message);
         Outgoing& outgoing = jobs_.emplace_back(Outgoing{item,
                                                          std::min(item->qos, share.subscription.qos),

@@ -28,9 +28,9 @@ public:
     std::vector<Job> jobs() const;
 
     /// The takes to send now, for a client with `room` for more jobs. Report each result with taken().
-    std::vector<replica::TakeJobs> takes(std::size_t room, const std::string& worker);
+    std::vector<queues::TakeJobs> takes(std::size_t room, const std::string& worker);
     /// Null `jobs`: the take failed, and waits for retry(). False: these jobs are no longer wanted.
-    bool taken(const replica::TakeJobs& take, const replica::TakenJobs* jobs);
+    bool taken(const queues::TakeJobs& take, const queues::TakenJobs* jobs);
     /// Allows failed takes again. False: none had failed.
     bool retry();
 

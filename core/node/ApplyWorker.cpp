@@ -3,10 +3,10 @@
 
 #include <QLoggingCategory>
 
-#include "core/messaging/Snapshot.h"
 #include "core/node/Damage.h"
 #include "core/node/DiskWork.h"
 #include "core/node/TimeNote.h"
+#include "core/state/snapshots/Snapshot.h"
 #include "core/storage/directory/SystemFiles.h"
 #include "core/storage/snapshots/SnapshotInstall.h"
 
@@ -76,7 +76,7 @@ Result<ApplyReport> ApplyWorker::openState(const LostTail& lostTail)
     store_ = std::move(*opened);
     reader_ = std::move(*reader);
     state_ = std::make_unique<replica::State>(
-        *store_, *reader_, messaging::QueueLimits{.pages = {}, .removalBytes = brake_.sliceBytes()},
+        *store_, *reader_, queues::QueueLimits{.pages = {}, .removalBytes = brake_.sliceBytes()},
         settings_.answerBudget, &directory_.tail());
     if (auto loaded = state_->load(); !loaded)
         return loaded.error();
@@ -211,7 +211,7 @@ StateLook ApplyWorker::look()
                    .extras = extras_};
     if (!state_)
         return look;
-    const messaging::QueueState& queues = state_->machine().queues();
+    const queues::QueueState& queues = state_->machine().queues();
     for (const auto& [name, queue] : queues.index().all()) {
         look.keeping.openJobs += queues.ledger().find(name) != nullptr ? queue.open() : 0;
         look.stocks.leases += queue.count(messaging::JobStatus::Leased);

@@ -9,7 +9,7 @@
 #include <array>
 #include <utility>
 
-#include "core/messaging/Snapshot.h"
+#include "core/state/snapshots/Snapshot.h"
 #include "core/storage/sqlite/Bytes.h"
 
 namespace dsmsg::node {

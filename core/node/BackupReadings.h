@@ -15,7 +15,7 @@
 
 #include "core/base/Clock.h"
 #include "core/base/Result.h"
-#include "core/messaging/SnapshotSource.h"
+#include "core/state/snapshots/SnapshotSource.h"
 #include "core/storage/directory/SystemFiles.h"
 
 namespace dsmsg::node {

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/messaging/Snapshot.h"
+#include "core/state/snapshots/Snapshot.h"
 
 namespace dsmsg::node {
 

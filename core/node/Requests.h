@@ -16,8 +16,8 @@
 #include "core/node/OrderingStatus.h"
 #include "core/node/RetentionStatus.h"
 #include "core/raft/Message.h"
+#include "core/replica/MessageSearch.h"
 #include "core/replica/forwarding/LeaderRequest.h"
-#include "core/replica/queues/MessageSearch.h"
 
 namespace dsmsg::node {
 
@@ -81,7 +81,7 @@ struct GetRetention
     using Answer = Result<RetentionStatus>;
 };
 
-/// A chunk (messaging/Snapshot.h) of the applied state after `after`.
+/// A chunk (state/snapshots/Snapshot.h) of the applied state after `after`.
 struct ReadState
 {
     using Answer = Result<std::string>;

@@ -8,7 +8,7 @@ namespace dsmsg::replica {
 namespace {
 
 /// See messaging::Bridge::holds.
-std::vector<std::string> readableBy(const Holder& holder)
+std::vector<std::string> readableBy(const messaging::TokenPtr& holder)
 {
     using messaging::Act;
     std::vector<std::string> patterns;

@@ -10,8 +10,8 @@
 #include <span>
 
 #include "core/base/Clock.h"
-#include "core/messaging/StateMachine.h"
 #include "core/raft/Raft.h"
+#include "core/state/StateMachine.h"
 
 namespace dsmsg::replica {
 

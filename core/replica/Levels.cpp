@@ -51,8 +51,8 @@ Need needOf(const LeaderRequest& request)
     Need need = std::visit(
         [](const auto& typed) {
             if constexpr (requires { typed.queue.size(); }) {
-                if (concernsEndpoints(typed.queue))
-                    return needOfEndpoints;
+                if (queues::concernsEndpoints(typed.queue))
+                    return queues::needOfEndpoints;
             }
             if constexpr (requires { typed.need(); })
                 return typed.need();

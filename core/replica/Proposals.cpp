@@ -23,7 +23,7 @@ std::size_t sizeOf(const messaging::Message& m)
 
 Denied conflict(const std::string& msgId)
 {
-    return {Denied::Cause::Conflict, idBelongsToAnother(msgId)};
+    return {Denied::Cause::Conflict, messaging::idBelongsToAnother(msgId)};
 }
 
 /// The answer to a duplicate with these marks. `accepted` holds its id and the fields that do not come from

@@ -13,10 +13,10 @@
 
 #include "core/base/Clock.h"
 #include "core/base/Histogram.h"
-#include "core/messaging/StateMachine.h"
 #include "core/messaging/Store.h"
 #include "core/raft/Raft.h"
 #include "core/replica/Submission.h"
+#include "core/state/StateMachine.h"
 
 namespace dsmsg::replica {
 

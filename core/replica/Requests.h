@@ -12,12 +12,12 @@
 
 #include "core/base/Result.h"
 #include "core/messaging/Orders.h"
-#include "core/messaging/RetentionPreview.h"
+#include "core/queues/QueueRequests.h"
 #include "core/raft/Raft.h"
 #include "core/replica/Submission.h"
 #include "core/replica/TimeStatus.h"
-#include "core/replica/queues/QueueRequests.h"
 #include "core/replica/sessions/SessionRequests.h"
+#include "core/state/retention/RetentionPreview.h"
 
 namespace dsmsg::replica {
 
@@ -217,7 +217,7 @@ struct NoteBridge
     using Answer = FromLeader<messaging::SetBridge>;
     static constexpr bool isUnrepeatable = true; ///< a repeat would add its counts twice
     messaging::SetBridge order;
-    Holder holder{};
+    messaging::TokenPtr holder{};
 
     Need need() const { return messaging::needOfRecord(order); }
 };

@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// When a leader looks for messages that are to go (messaging/RetentionScan.h), and whether what was found may
-// still be proposed. One search or one removal is under way at a time, never more than half of the time while
-// there is a lot to remove, so that writes go on. A removal found in one state must not be applied after a
-// change of the rules: whoever sets a rule and is answered must not see messages go by the old one. No
-// thread, no clock; facts come in.
+// When a leader looks for messages that are to go (state/retention/RetentionScan.h), and whether what was
+// found may still be proposed. One search or one removal is under way at a time, never more than half of the
+// time while there is a lot to remove, so that writes go on. A removal found in one state must not be applied
+// after a change of the rules: whoever sets a rule and is answered must not see messages go by the old one.
+// No thread, no clock; facts come in.
 #pragma once
 
 #include <cstdint>
 #include <optional>
 
 #include "core/base/Clock.h"
-#include "core/messaging/RetentionScan.h"
 #include "core/raft/Raft.h"
+#include "core/state/retention/RetentionScan.h"
 
 namespace dsmsg::replica {
 

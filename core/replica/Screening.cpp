@@ -48,8 +48,9 @@ std::optional<Error> Screening::denial(const Requester& requester, std::span<con
 /// Listing queues requires the right to all of them, so that a leader that cannot filter the list refuses it.
 std::optional<Error> Screening::denial(const Requester& requester, LeaderRequest& request) const
 {
-    const auto* show = std::get_if<ShowQueues>(&request);
-    const Holder holder = show != nullptr && !show->queue ? holderOf(requester.credential) : nullptr;
+    const auto* show = std::get_if<queues::ShowQueues>(&request);
+    const messaging::TokenPtr holder =
+        show != nullptr && !show->queue ? holderOf(requester.credential) : nullptr;
     auto why = denial(requester, draftsIn(request));
     const bool narrows = why && why->kind == Error::Kind::Forbidden && holder && holder->mayListSome();
     return narrows ? std::nullopt : why;
@@ -74,7 +75,7 @@ std::optional<SendResult> Screening::refusal(const Submission& submission, UnixT
     return Denied{Denied::Cause::Invalid, std::move(why->text)};
 }
 
-Holder Screening::holderOf(const messaging::Credential& credential) const
+messaging::TokenPtr Screening::holderOf(const messaging::Credential& credential) const
 {
     return credential.kind == messaging::Credential::Kind::Token ? access_->withHash(*credential.secretHash)
                                                                  : nullptr;
@@ -98,7 +99,7 @@ void Screening::bind(LeaderRequest& request, const messaging::Credential& creden
 {
     for (Draft& draft : draftsIn(request))
         placeId(draft, credential);
-    const Holder holder = holderOf(credential);
+    const messaging::TokenPtr holder = holderOf(credential);
     if (!holder)
         return;
     std::visit(

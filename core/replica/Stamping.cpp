@@ -43,22 +43,4 @@ messaging::Correction correctionOf(const Draft& draft, Timekeeper& time)
     return correction;
 }
 
-messaging::Message messageOf(Draft&& draft, UnixTime receiveTs, const messaging::Correction& correction)
-{
-    if (draft.delay)
-        draft.at = receiveTs + *draft.delay;
-    // A job that replaces a running one waits for its end.
-    if (draft.job && !draft.job->unique.empty() && draft.key.empty())
-        draft.key = "unique:" + toHex(messaging::hashMessageId(draft.job->unique,
-                                                               draft.idSpace + '\xff' + draft.recipient));
-    return {std::move(static_cast<messaging::Properties&>(draft)),
-            std::move(draft.msgId),
-            std::move(draft.sender),
-            std::move(draft.recipient),
-            std::move(draft.payload),
-            draft.ts.value_or(receiveTs),
-            receiveTs,
-            correction};
-}
-
 } // namespace dsmsg::replica

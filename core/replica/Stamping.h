@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Turns a client's draft into a message of the log: the leader fixes its times.
+// The leader corrects the time of a client's draft, before it becomes a message of the log.
 #pragma once
 
 #include "core/replica/Submission.h"
@@ -10,6 +10,5 @@ namespace dsmsg::replica {
 
 /// The correction of the client's timestamp, or of the leader's time if the client gave none.
 messaging::Correction correctionOf(const Draft& draft, Timekeeper& time);
-messaging::Message messageOf(Draft&& draft, UnixTime receiveTs, const messaging::Correction& correction);
 
 } // namespace dsmsg::replica

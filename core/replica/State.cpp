@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/replica/State.h"
 
-#include "core/messaging/Snapshot.h"
+#include "core/state/snapshots/Snapshot.h"
 
 namespace dsmsg::replica {
 
-State::State(messaging::Store& store, messaging::MessageReader& reader, const messaging::QueueLimits& limits,
+State::State(messaging::Store& store, messaging::MessageReader& reader, const queues::QueueLimits& limits,
              std::shared_ptr<AnswerBudget> budget, messaging::SharedTail* tail)
     : store_(store)
     , reader_(reader)
@@ -15,7 +15,7 @@ State::State(messaging::Store& store, messaging::MessageReader& reader, const me
     , done_(reader, machine_.queues(), machine_.bridges())
     , aged_(reader, machine_.queues(), machine_.bridges())
     , forgetting_(store)
-    , dispatcher_(machine_, store, reader, std::move(budget))
+    , dispatcher_(machine_, machine_.queues(), store, reader, std::move(budget))
     , snapshots_(store, machine_.recentRemovals())
 {
 }
@@ -33,7 +33,7 @@ Result<void> State::tryToCommit()
 
 Result<bool> State::upkeep(std::size_t budget)
 {
-    const std::optional<QueueTime> time = dispatcher_.time();
+    const std::optional<queues::QueueTime> time = dispatcher_.time();
     return machine_.queues().upkeep(reader_, time ? time->stamp : machine_.applied().newestReceive, budget);
 }
 

@@ -8,17 +8,17 @@
 #include <span>
 #include <vector>
 
-#include "core/messaging/ForgettingScan.h"
-#include "core/messaging/RetentionPreview.h"
-#include "core/messaging/RetentionScan.h"
-#include "core/messaging/SnapshotSource.h"
-#include "core/messaging/StateMachine.h"
-#include "core/messaging/queues/DoneScan.h"
-#include "core/messaging/sessions/AgeScan.h"
+#include "core/queues/dispatch/QueueDispatcher.h"
 #include "core/raft/Raft.h"
 #include "core/replica/Admission.h"
 #include "core/replica/Settings.h"
-#include "core/replica/queues/QueueDispatcher.h"
+#include "core/state/StateMachine.h"
+#include "core/state/retention/AgeScan.h"
+#include "core/state/retention/DoneScan.h"
+#include "core/state/retention/ForgettingScan.h"
+#include "core/state/retention/RetentionPreview.h"
+#include "core/state/retention/RetentionScan.h"
+#include "core/state/snapshots/SnapshotSource.h"
 
 namespace dsmsg::replica {
 
@@ -51,8 +51,7 @@ class State
 {
 public:
     /// The arguments outlive it. `tail`: see messaging::StateMachine; `reader` must show it.
-    State(messaging::Store& store, messaging::MessageReader& reader,
-          const messaging::QueueLimits& limits = {},
+    State(messaging::Store& store, messaging::MessageReader& reader, const queues::QueueLimits& limits = {},
           std::shared_ptr<AnswerBudget> budget = std::make_shared<AnswerBudget>(),
           messaging::SharedTail* tail = nullptr);
 
@@ -101,7 +100,7 @@ public:
         return committed ? snapshots_.read(position, bytes, reader) : committed.error();
     }
     Result<const messaging::UnstoredTopics*> unstoredTopics() { return machine_.unstoredTopics(); }
-    QueueDispatcher& dispatcher() { return dispatcher_; }
+    queues::QueueDispatcher& dispatcher() { return dispatcher_; }
 
     const messaging::StateMachine& machine() const { return machine_; }
 
@@ -119,7 +118,7 @@ private:
     messaging::DoneScan done_;
     messaging::AgeScan aged_;
     messaging::ForgettingScan forgetting_;
-    QueueDispatcher dispatcher_;
+    queues::QueueDispatcher dispatcher_;
     messaging::SnapshotSource snapshots_;
     std::optional<messaging::RetentionPreview> preview_;
     // Since the last search for removals.

@@ -13,10 +13,14 @@
 #include "core/base/Ids.h"
 #include "core/base/Result.h"
 #include "core/messaging/Access.h"
-#include "core/messaging/Message.h"
-#include "core/timesync/Correction.h"
+#include "core/messaging/Draft.h"
+#include "core/messaging/FromLeader.h"
 
 namespace dsmsg::replica {
+
+using messaging::Draft;
+using messaging::FromLeader;
+using messaging::Redirected;
 
 /// Chosen by the front, unique among its pending submissions; echoed in the outcome.
 using CorrelationId = std::uint64_t;
@@ -28,28 +32,6 @@ enum class AckLevel : std::uint8_t
     Quorum,  ///< durable on the effective quorum, applied on the leader
     All,     ///< durable on every voter, applied on the leader
 };
-
-/// A message before the leader fixed its times. Every field is valid: the front has checked sizes and types.
-struct Draft : messaging::Properties
-{
-    std::string msgId;
-    std::string sender;
-    std::string recipient;
-    std::string payload;                          ///< in the form of messaging::Message
-    std::optional<UnixTime> ts;                   ///< the client's timestamp; none: the leader's time
-    std::optional<timesync::StatedClock> clock{}; ///< what the client knows of its clock; checked
-    std::optional<Duration> delay{};              ///< like `at`, but counted from the arrival
-};
-
-/// Why no leader takes this draft, whenever it arrives; empty: nothing is wrong with its times.
-std::string flawOf(const Draft& draft);
-/// Also checks the times against the arrival at `now`.
-std::string flawOf(const Draft& draft, UnixTime now);
-/// The sentence for Denied::Cause::Conflict. It shows nothing of the first message.
-std::string idBelongsToAnother(const std::string& msgId);
-
-/// The token of the client of a request, which the leader fills in (Screening::bind). Null: it has none.
-using Holder = messaging::TokenPtr;
 
 struct Submission
 {
@@ -95,15 +77,6 @@ struct Accepted
     bool differs = false; ///< a duplicate, and the first copy has another payload, sender or recipient
     bool yielded = false; ///< a duplicate by its unique name; `message` is the open job of that name
 };
-
-struct Redirected
-{
-    std::string leaderUrl;
-};
-
-/// The answer to a request for the leader: the result, a redirect, or an error.
-template <class Value>
-using FromLeader = std::variant<Value, Redirected, Error>;
 
 /// A refused or undecided write.
 struct Unavailable

@@ -39,7 +39,7 @@ dsmsg_layer(storage WITHOUT_MOC
        sqlite/Migrations.cpp sqlite/Migrations.h
        state/TailNote.cpp state/TailNote.h
        tables/RetentionTable.cpp tables/RetentionTable.h tables/TokenTable.cpp tables/TokenTable.h
-  DEPENDS dsmsg_base dsmsg_raft dsmsg_messaging Qt6::Core Qt6::Sql)
+  DEPENDS dsmsg_base dsmsg_raft dsmsg_messaging dsmsg_state Qt6::Core Qt6::Sql)
 # Fault injection: a VFS of our own in the library that Qt's driver loads too.
 target_sources(dsmsg_storage PRIVATE
   faults/DiskFaults.cpp faults/DiskFaults.h faults/FaultCalls.h faults/FaultFile.cpp faults/FaultFile.h faults/FaultVfs.cpp

@@ -36,8 +36,9 @@ endif()
 
 set(core ${CMAKE_SOURCE_DIR}/core)
 file(GLOB dsmsg_pure_sources CONFIGURE_DEPENDS ${core}/base/*.cpp ${core}/raft/*.cpp ${core}/messaging/*.cpp
-  ${core}/messaging/compat/*.cpp ${core}/messaging/records/*.cpp ${core}/messaging/queues/*.cpp ${core}/messaging/sessions/*.cpp
-  ${core}/messaging/topics/*.cpp ${core}/mqtt/codec/*.cpp ${core}/signing/*.cpp)
+  ${core}/messaging/compat/*.cpp ${core}/messaging/records/*.cpp ${core}/messaging/jobs/*.cpp ${core}/messaging/sessions/*.cpp
+  ${core}/messaging/topics/*.cpp ${core}/mqtt/codec/*.cpp ${core}/signing/*.cpp
+  ${core}/queues/state/*.cpp ${core}/queues/state/compat/*.cpp ${core}/state/*.cpp ${core}/state/*/*.cpp)
 # It needs moc, and nothing that is attacked needs it.
 list(FILTER dsmsg_pure_sources EXCLUDE REGEX "/HostAddresses.cpp$")
 add_library(dsmsg_fuzzed STATIC ${dsmsg_fuzz_sources} ${dsmsg_pure_sources}
@@ -45,7 +46,7 @@ add_library(dsmsg_fuzzed STATIC ${dsmsg_fuzz_sources} ${dsmsg_pure_sources}
   ${CMAKE_SOURCE_DIR}/app/sim/memory/MemoryTombstones.cpp
   ${core}/net/Frame.cpp ${core}/net/RaftCodec.cpp ${core}/net/TlsIdentity.cpp ${core}/net/Urls.cpp
   ${core}/net/ClientCertificates.cpp ${core}/net/PemFiles.cpp ${core}/net/RenewedCredentials.cpp ${core}/net/TlsCredentials.cpp
-  ${core}/front/Drafts.cpp ${core}/front/access/Principal.cpp ${core}/node/Faults.cpp ${core}/replica/forwarding/PeerMessage.cpp ${core}/replica/Submission.cpp ${core}/timesync/Correction.cpp ${core}/timesync/Drift.cpp
+  ${core}/front/Drafts.cpp ${core}/front/access/Principal.cpp ${core}/node/Faults.cpp ${core}/replica/forwarding/PeerMessage.cpp ${core}/timesync/Correction.cpp ${core}/timesync/Drift.cpp
   ${core}/api/AckLevels.cpp ${core}/api/json/BatchReader.cpp ${core}/http/BodyCoding.cpp ${core}/api/Failures.cpp ${core}/api/FeedPosition.cpp
   ${core}/api/ws/CborFrame.cpp ${core}/api/ws/ClientFrame.cpp ${core}/api/ws/JsonFrame.cpp ${core}/http/ws/WireReader.cpp
   ${core}/http/ChunkedBody.cpp ${core}/api/json/DraftReader.cpp ${core}/api/routes/FaultOrder.cpp

@@ -10,7 +10,7 @@
 #include "app/sim/memory/MemoryStore.h"
 #include "core/base/Assert.h"
 #include "core/messaging/Command.h"
-#include "core/messaging/StateMachine.h"
+#include "core/state/StateMachine.h"
 #include "tests/fuzz/Targets.h"
 
 namespace dsmsg::fuzz {

@@ -3,8 +3,8 @@
 
 #include "core/base/Cbor.h"
 #include "core/messaging/Command.h"
-#include "core/messaging/Snapshot.h"
 #include "core/net/Frame.h"
+#include "core/state/snapshots/Snapshot.h"
 #include "tests/fuzz/Targets.h"
 
 namespace dsmsg::fuzz {

@@ -8,8 +8,8 @@
 #include "core/base/Cbor.h"
 #include "core/base/Hash.h"
 #include "core/messaging/Command.h"
-#include "core/messaging/Snapshot.h"
-#include "core/messaging/StateMachine.h"
+#include "core/state/StateMachine.h"
+#include "core/state/snapshots/Snapshot.h"
 #include "tests/fuzz/Targets.h"
 
 namespace dsmsg::fuzz {

@@ -6,9 +6,9 @@
 #include <QTest>
 
 #include "core/messaging/Command.h"
-#include "core/messaging/Snapshot.h"
 #include "core/net/Frame.h"
 #include "core/raft/Configuration.h"
+#include "core/state/snapshots/Snapshot.h"
 #include "tests/fuzz/Targets.h"
 #include "tests/support/Paths.h"
 #include "tests/support/Suite.h"

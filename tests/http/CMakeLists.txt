@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 dsmsg_test_support(dsmsg_test_http OPTIMISED # bench_front measures with it
   SOURCES FakeGateway.cpp FakeGateway.h JsonTypes.h TestServer.cpp TestServer.h TimeSample.cpp TimeSample.h
-  DEPENDS dsmsg_api dsmsg_net dsmsg_messaging dsmsg_base Qt6::Test)
+  DEPENDS dsmsg_api dsmsg_net dsmsg_messaging dsmsg_state dsmsg_base Qt6::Test)
 
 add_executable(bench_front bench_front.cpp)
 target_precompile_headers(bench_front REUSE_FROM dsmsg_precompiled)

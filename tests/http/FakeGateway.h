@@ -68,9 +68,9 @@ public:
     std::map<std::string, Seq> cursors;                                 ///< of inboxes
     std::variant<Seq, replica::Redirected, Error> acknowledged = Seq(); ///< a Seq: the cursor moves as asked
     std::optional<std::variant<replica::Redirected, Error>> retentionRefusal;
-    replica::QueueReport queueReport;
+    queues::QueueReport queueReport;
     /// Answers each queue request.
-    std::function<replica::QueueAnswer(const replica::QueueRequest&)> queues = [](const auto&) {
+    std::function<queues::QueueAnswer(const queues::QueueRequest&)> queues = [](const auto&) {
         return Error{Error::Kind::Busy, "nobody is at the desk"};
     };
     node::RetentionStatus retention; ///< with the rules that were set
@@ -139,25 +139,25 @@ private:
         answer(Error{Error::Kind::Refused, "no sessions here"});
     }
     void handle(const replica::GetBridges&, To<replica::GetBridges> answer) { answer(bridges.all()); }
-    void handle(const replica::ShowQueues& wish, To<replica::ShowQueues> answer)
+    void handle(const queues::ShowQueues& wish, To<queues::ShowQueues> answer)
     {
-        replica::QueueSummary one;
+        queues::QueueSummary one;
         one.queue = wish.queue.value_or("");
-        answer(wish.queue ? replica::QueueReport{{one}} : queueReport);
+        answer(wish.queue ? queues::QueueReport{{one}} : queueReport);
     }
-    void handle(const replica::ShowJobs&, To<replica::ShowJobs> answer) { answer(replica::JobPage()); }
-    void handle(const replica::ShowJob&, To<replica::ShowJob> answer)
+    void handle(const queues::ShowJobs&, To<queues::ShowJobs> answer) { answer(queues::JobPage()); }
+    void handle(const queues::ShowJob&, To<queues::ShowJob> answer)
     {
         answer(Error{Error::Kind::NotFound, "no such job"});
     }
-    void handle(const replica::ShowSchedules&, To<replica::ShowSchedules> answer)
+    void handle(const queues::ShowSchedules&, To<queues::ShowSchedules> answer)
     {
-        answer(replica::Schedules());
+        answer(queues::Schedules());
     }
-    template <replica::ChangesQueues Request>
+    template <queues::ChangesQueues Request>
     void handle(const Request& wish, To<Request> answer)
     {
-        const replica::QueueAnswer told = queues(wish);
+        const queues::QueueAnswer told = queues(wish);
         if (const auto* error = std::get_if<Error>(&told))
             return answer(*error);
         answer(std::get<std::variant_alternative_t<0, typename Request::Answer>>(told));

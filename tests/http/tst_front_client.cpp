@@ -93,10 +93,10 @@ private Q_SLOTS:
         protocol_->give("root", {{Act::Administer}});
         protocol_->give("worker", {{Act::Consume, "jobs"}});
         protocol_->give("other", {{Act::SendAs, "x"}});
-        protocol_->gateway.queues = [](const replica::QueueRequest& request) {
-            return std::holds_alternative<replica::TakeJobs>(request)
-                       ? replica::QueueAnswer(replica::TakenJobs())
-                       : replica::SettledJobs();
+        protocol_->gateway.queues = [](const queues::QueueRequest& request) {
+            return std::holds_alternative<queues::TakeJobs>(request)
+                       ? queues::QueueAnswer(queues::TakenJobs())
+                       : queues::SettledJobs();
         };
     }
 
@@ -189,7 +189,7 @@ private Q_SLOTS:
         const replica::ToLeader call = protocol_->gateway.lastForLeader.value();
         QVERIFY(call.forward && call.requester.needs == (messaging::Grant{Act::Consume, "jobs"}));
         QCOMPARE(*call.requester.credential.secretHash, front::secretHashOf("worker"));
-        const replica::Cancellation cancelled = std::get<replica::TakeJobs>(call.request).cancelled;
+        const queues::Cancellation cancelled = std::get<queues::TakeJobs>(call.request).cancelled;
         QVERIFY(!cancelled->load());
         protocol_->front.disconnected(worker.connection());
         QVERIFY(cancelled->load());

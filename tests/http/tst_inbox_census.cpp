@@ -8,7 +8,7 @@
 
 #include "app/sim/memory/MemoryStore.h"
 #include "core/front/InboxCensus.h"
-#include "core/messaging/StateMachine.h"
+#include "core/state/StateMachine.h"
 #include "tests/support/Suite.h"
 
 namespace dsmsg::test {

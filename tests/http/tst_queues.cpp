@@ -30,21 +30,21 @@ private Q_SLOTS:
     void theDeskIsAskedForWhatWasWritten()
     {
         TestServer server;
-        replica::QueueRequest wish;
+        queues::QueueRequest wish;
         server.inHttp([&](FakeGateway& gateway, api::Api&) {
-            gateway.queues = [&](const replica::QueueRequest& asked) {
+            gateway.queues = [&](const queues::QueueRequest& asked) {
                 wish = asked;
-                if (std::holds_alternative<replica::SettleJobs>(asked))
-                    return replica::QueueAnswer(replica::SettledJobs{
+                if (std::holds_alternative<queues::SettleJobs>(asked))
+                    return queues::QueueAnswer(queues::SettledJobs{
                         {{messaging::JobState::Waiting, {}, {}, {}}}, {{"m", Seq(9), false}}});
-                return replica::QueueAnswer(replica::TakenJobs());
+                return queues::QueueAnswer(queues::TakenJobs());
             };
         });
         QCOMPARE(to(server, "POST", "/queue/team%2Fa/take",
                     R"({"max":7,"lease":"1.5","take_id":"t","worker":"w"})")
                      .status,
                  200);
-        const auto& take = std::get<replica::TakeJobs>(wish);
+        const auto& take = std::get<queues::TakeJobs>(wish);
         QCOMPARE(take.queue, std::string("team/a"));
         QVERIFY(take.max == 7 && take.lease == Duration(1500ms) && take.takeId == "t" && take.worker == "w");
         QCOMPARE(to(server, "POST", "/queue/q/take", "").status, 200);
@@ -53,9 +53,9 @@ private Q_SLOTS:
             R"({"results":[{"lease":"5.6","do":"retry","after":0,"reason":"r"}],"send":[{"msg_id":"m"}]})");
         QCOMPARE(json(settled)[QLatin1String("results")][0][QLatin1String("state")].toString(),
                  QStringLiteral("waiting"));
-        const auto& settle = std::get<replica::SettleJobs>(wish);
-        QVERIFY(settle.results.at(0).lease == (replica::Lease{Seq(5), 6}));
-        QVERIFY(settle.results[0].action == replica::SettleAction::Retry &&
+        const auto& settle = std::get<queues::SettleJobs>(wish);
+        QVERIFY(settle.results.at(0).lease == (queues::Lease{Seq(5), 6}));
+        QVERIFY(settle.results[0].action == queues::SettleAction::Retry &&
                 settle.results[0].after == Duration());
         QCOMPARE(settle.send.at(0).msgId, std::string("m"));
     }
@@ -65,11 +65,11 @@ private Q_SLOTS:
         TestServer server;
         std::optional<messaging::JobState> state;
         server.inHttp([&](FakeGateway& gateway, api::Api&) {
-            gateway.queues = [&](const replica::QueueRequest&) {
+            gateway.queues = [&](const queues::QueueRequest&) {
                 auto job = std::make_shared<messaging::StoredMessage>();
                 job->message.payload = "1";
-                return replica::QueueAnswer(
-                    replica::SettledJobs{{{state, {}, {}, {}}}, {}, {{{job, {Seq(1), 2}, 1}}}});
+                return queues::QueueAnswer(
+                    queues::SettledJobs{{{state, {}, {}, {}}}, {}, {{{job, {Seq(1), 2}, 1}}}});
             };
         });
         const auto settle = [&] {

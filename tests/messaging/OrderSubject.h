@@ -5,8 +5,8 @@
 
 #include "app/sim/memory/MemoryStore.h"
 #include "core/messaging/Command.h"
-#include "core/messaging/RetentionScan.h"
-#include "core/messaging/StateMachine.h"
+#include "core/state/StateMachine.h"
+#include "core/state/retention/RetentionScan.h"
 
 namespace dsmsg::messaging::testing {
 inline constexpr UnixTime start{std::chrono::hours(24 * 365 * 50)};

@@ -4,8 +4,8 @@
 #include "app/sim/memory/MemoryStore.h"
 #include "core/messaging/Allowance.h"
 #include "core/messaging/Command.h"
-#include "core/messaging/Snapshot.h"
-#include "core/messaging/StateMachine.h"
+#include "core/state/StateMachine.h"
+#include "core/state/snapshots/Snapshot.h"
 #include "tests/support/Suite.h"
 
 namespace dsmsg::messaging {

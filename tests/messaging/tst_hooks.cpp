@@ -4,7 +4,7 @@
 #include <QTest>
 
 #include "core/messaging/Command.h"
-#include "core/messaging/Snapshot.h"
+#include "core/state/snapshots/Snapshot.h"
 #include "tests/support/Suite.h"
 
 namespace dsmsg::messaging {

@@ -6,8 +6,8 @@
 
 #include "app/sim/memory/MemoryStore.h"
 #include "core/base/Random.h"
-#include "core/messaging/InboxWalk.h"
-#include "core/messaging/StateMachine.h"
+#include "core/state/InboxWalk.h"
+#include "core/state/StateMachine.h"
 #include "tests/support/Suite.h"
 
 namespace dsmsg::messaging {

@@ -6,10 +6,10 @@
 #include "app/sim/memory/MemoryStore.h"
 #include "core/base/Random.h"
 #include "core/messaging/Command.h"
-#include "core/messaging/Snapshot.h"
-#include "core/messaging/SnapshotSource.h"
-#include "core/messaging/StateMachine.h"
 #include "core/messaging/compat/CommandVersions.h"
+#include "core/state/StateMachine.h"
+#include "core/state/snapshots/Snapshot.h"
+#include "core/state/snapshots/SnapshotSource.h"
 #include "tests/support/Suite.h"
 
 namespace dsmsg::messaging::longWork {
@@ -20,7 +20,7 @@ constexpr UnixTime noon{500'000h};
 
 struct Node
 {
-    explicit Node(const QueueLimits& chosen)
+    explicit Node(const queues::QueueLimits& chosen)
         : limits(chosen)
     {
         restart();
@@ -48,7 +48,7 @@ struct Node
             apply({{{}, "m" + std::to_string(store.applied().lastSeq.value), "s", "r", "1", noon, noon, {}}});
     }
 
-    const QueueLimits limits;
+    const queues::QueueLimits limits;
     dsmsg::testing::MemoryStore store;
     std::optional<StateMachine> machine;
     std::optional<SnapshotSource> source;

@@ -4,8 +4,8 @@
 // need, rules are replaced, and a snapshot of all of it makes the same state.
 #include <QTest>
 
-#include "core/messaging/RecentRemovals.h"
-#include "core/messaging/Snapshot.h"
+#include "core/state/snapshots/RecentRemovals.h"
+#include "core/state/snapshots/Snapshot.h"
 #include "tests/messaging/OrderSubject.h"
 #include "tests/support/Suite.h"
 
@@ -111,7 +111,7 @@ private Q_SLOTS:
         QVERIFY(book.load(parts).ok());
         QCOMPARE(book.all()->at("a"),
                  (Bridge{"e", true, true, Seq(7), 0, 1, 2, 3, "t", UnixTime(Duration(9))}));
-        QVERIFY(LegacyQueues().load(parts).ok());
+        QVERIFY(queues::LegacyQueues().load(parts).ok());
         QVERIFY(book.load({{parts[0].key, QByteArray::fromHex("8b6165f5f5070001020361740904").toStdString()}})
                     .ok());
         QCOMPARE(book.all()->at("a").setAside, 4);

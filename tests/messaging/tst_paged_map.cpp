@@ -6,8 +6,8 @@
 #include "app/sim/memory/MemoryStore.h"
 #include "core/base/Random.h"
 #include "core/messaging/PagedMap.h"
-#include "core/messaging/Snapshot.h"
-#include "core/messaging/SnapshotSource.h"
+#include "core/state/snapshots/Snapshot.h"
+#include "core/state/snapshots/SnapshotSource.h"
 #include "tests/support/Suite.h"
 
 namespace dsmsg::messaging {

@@ -3,7 +3,7 @@
 // What retention removes, and when: by age, count, size and ttl, and never a message that is still needed.
 #include <QTest>
 
-#include "core/messaging/RetentionPreview.h"
+#include "core/state/retention/RetentionPreview.h"
 #include "tests/messaging/OrderSubject.h"
 #include "tests/support/Suite.h"
 

@@ -8,7 +8,7 @@
 #include "core/base/Cbor.h"
 #include "core/base/Hash.h"
 #include "core/base/Random.h"
-#include "core/messaging/Snapshot.h"
+#include "core/state/snapshots/Snapshot.h"
 #include "tests/support/Suite.h"
 
 using namespace dsmsg;

@@ -4,8 +4,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
-#include "core/messaging/Snapshot.h"
 #include "core/node/BackupReadings.h"
+#include "core/state/snapshots/Snapshot.h"
 #include "tests/support/Suite.h"
 
 namespace dsmsg::node::slowBackup {

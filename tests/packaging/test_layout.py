@@ -19,7 +19,7 @@ MAY_COMPARE = {
     "raft/Configuration.h raft/Follower.cpp raft/Formation.cpp raft/Membership.cpp "
     "raft/Snapshot.cpp",
     "the codec of a format": "messaging/Command.cpp messaging/Command.h "
-    "messaging/Snapshot.cpp storage/directory/DirectoryIdentity.cpp "
+    "state/snapshots/Snapshot.cpp storage/directory/DirectoryIdentity.cpp "
     "storage/log/LogRecovery.cpp storage/log/LogStore.cpp storage/repair/Salvage.cpp "
     "storage/snapshots/Backup.cpp "
     "storage/snapshots/SnapshotInstall.cpp storage/sqlite/Migrations.cpp",

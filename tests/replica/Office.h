@@ -8,11 +8,13 @@
 
 #include "app/sim/memory/MemoryStore.h"
 #include "core/messaging/Command.h"
-#include "core/messaging/Snapshot.h"
 #include "core/replica/Stamping.h"
 #include "core/replica/State.h"
+#include "core/state/snapshots/Snapshot.h"
 
 namespace dsmsg::replica::testing {
+
+using namespace queues;
 
 using namespace std::chrono_literals;
 
@@ -21,7 +23,7 @@ using Seqs = std::vector<std::uint64_t>;
 class Office
 {
 public:
-    explicit Office(const messaging::QueueLimits& limits = {})
+    explicit Office(const queues::QueueLimits& limits = {})
         : limits_(limits)
     {
         restart();
@@ -192,7 +194,7 @@ public:
     {
         QVERIFY(ask<messaging::QueueRule>(setting(queue, rule)));
     }
-    const messaging::JobLedger& ledger() { return state_->machine().queues().ledger(); }
+    const queues::JobLedger& ledger() { return state_->machine().queues().ledger(); }
     messaging::JobState stateOf(const std::string& queue, Seq seq) { return job(queue, seq.value).job.state; }
     /// Makes the state anew from a snapshot, as an emptied node and a restore do.
     void restore()
@@ -222,7 +224,7 @@ public:
 private:
     dsmsg::testing::MemoryStore store_;
     dsmsg::testing::MemoryReader reader_{store_};
-    messaging::QueueLimits limits_;
+    queues::QueueLimits limits_;
     std::optional<State> state_;
     Instant now_{1h};
     Duration ahead_{};
@@ -230,7 +232,7 @@ private:
 };
 
 /// So that a few jobs fill many leaves, leave the cache, and take several steps.
-inline messaging::QueueLimits tiny()
+inline queues::QueueLimits tiny()
 {
     return {{100, 400}, 8};
 }

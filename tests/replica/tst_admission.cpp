@@ -7,8 +7,8 @@
 #include "app/sim/memory/MemoryStore.h"
 #include "core/base/Random.h"
 #include "core/messaging/Command.h"
-#include "core/messaging/StateMachine.h"
 #include "core/replica/Admission.h"
+#include "core/state/StateMachine.h"
 #include "tests/support/Suite.h"
 
 using namespace dsmsg;

@@ -184,9 +184,9 @@ private Q_SLOTS:
         QCOMPARE(leader.after(1s).ranges, only({3}));
         QCOMPARE(leader.after(30min).ranges, only({1}));
         QCOMPARE(leader.after(1000h).ranges, Ranges());
-        const JobLedger& ledger = leader.state->machine().queues().ledger();
+        const queues::JobLedger& ledger = leader.state->machine().queues().ledger();
         QVERIFY(!ledger.doneTimes().next(ledger.find("q")->number, {}));
-        QCOMPARE(ledger.find("q")->totals, (JobTotals{.done = 1, .dead = 1, .dropped = 1}));
+        QCOMPARE(ledger.find("q")->totals, (queues::JobTotals{.done = 1, .dead = 1, .dropped = 1}));
     }
 
     void jobsThatWereDoneBeforeOrPurgedCountFromTheirArrival()

@@ -3,11 +3,11 @@
 // Leases expire on time, and expired leases take no memory.
 #include <QTest>
 
-#include "core/replica/queues/LeaseClock.h"
+#include "core/queues/dispatch/LeaseClock.h"
 #include "tests/support/Suite.h"
 
 using namespace dsmsg;
-using namespace dsmsg::replica;
+using namespace dsmsg::queues;
 using namespace std::chrono_literals;
 
 class TestLeaseClock : public QObject

@@ -8,6 +8,8 @@
 
 namespace dsmsg::replica {
 
+using namespace queues;
+
 using namespace std::chrono_literals;
 
 class TestPeerMessage : public QObject

@@ -77,7 +77,7 @@ private Q_SLOTS:
 
     void leasesHaveABoundAndAWayBack()
     {
-        messaging::QueueLimits limits;
+        queues::QueueLimits limits;
         limits.leases = 2000;
         Office office(limits);
         office.sendMany("q", 2001);

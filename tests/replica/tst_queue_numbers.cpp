@@ -37,14 +37,14 @@ private Q_SLOTS:
             upheaval();
             const QueueSummary summary = office.summary("q");
             QCOMPARE(office.numbers("q"), (Seqs{0, 1, 37, 1, 1}));
-            QCOMPARE(summary.totals, (messaging::JobTotals{1, 1, 1, 0}));
+            QCOMPARE(summary.totals, (queues::JobTotals{1, 1, 1, 0}));
             QCOMPARE(summary.sent(), std::uint64_t(41));
             QCOMPARE(summary.oldestAge, std::optional<Duration>(5s));
             QVERIFY(summary.keys.size() == 1 && summary.keys[0].waiting == 37 &&
                     summary.keys[0].key == "anna");
         }
         QCOMPARE(office.ask<JobCount>(PurgeQueue{"q"})->jobs, std::uint64_t(40));
-        QCOMPARE(office.summary("q").totals, (messaging::JobTotals{1, 1, 1, 40}));
+        QCOMPARE(office.summary("q").totals, (queues::JobTotals{1, 1, 1, 40}));
     }
 
     void aChangeOfOnDeadMovesTheJobsBehindTheDead()
@@ -317,7 +317,7 @@ private Q_SLOTS:
         const auto turn = office.state().dispatcher().serve({done}, office.time()).value();
         office.commit({}, {messaging::Removal{{{Seq(1), 1}}}});
         office.commit({}, turn.orders);
-        QCOMPARE(office.summary("q").totals, (messaging::JobTotals{0, 0, 0, 1, 1}));
+        QCOMPARE(office.summary("q").totals, (queues::JobTotals{0, 0, 0, 1, 1}));
     }
 
     /// As the first version with leaves wrote it.
@@ -341,7 +341,7 @@ private Q_SLOTS:
                     .ok());
         office.restart();
         QCOMPARE(office.numbers("q"), (Seqs{0, 1, 1, 1, 1}));
-        QCOMPARE(office.summary("q").totals, (messaging::JobTotals{1, 0, 1, 0}));
+        QCOMPARE(office.summary("q").totals, (queues::JobTotals{1, 0, 1, 0}));
         QCOMPARE(office.summary("q").rule.rate, 100U);
         QCOMPARE(office.job("q", 4).job.note, "why");
     }

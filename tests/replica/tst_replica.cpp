@@ -10,6 +10,8 @@
 
 namespace dsmsg::replica {
 
+using namespace queues;
+
 using namespace std::chrono_literals;
 
 namespace {

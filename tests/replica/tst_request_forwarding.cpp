@@ -9,6 +9,8 @@
 
 namespace dsmsg::replica {
 
+using namespace queues;
+
 using namespace std::chrono_literals;
 
 namespace {

@@ -6,7 +6,7 @@
 #include "app/sim/world/Describe.h"
 #include "core/base/Assert.h"
 #include "core/messaging/Command.h"
-#include "core/messaging/Snapshot.h"
+#include "core/state/snapshots/Snapshot.h"
 
 namespace dsmsg::sim {
 

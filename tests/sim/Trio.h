@@ -20,8 +20,8 @@
 #include "app/sim/world/Judge.h"
 #include "app/sim/world/SimState.h"
 #include "app/sim/world/View.h"
-#include "core/messaging/StateMachine.h"
 #include "core/raft/Raft.h"
+#include "core/state/StateMachine.h"
 
 /// Ends a test: no rule of the protocol was broken. Needs QtTest.
 #define CLEAN(trio) QCOMPARE(QString::fromStdString((trio).violation()), QString())

@@ -7,7 +7,7 @@
 #include "app/sim/checkers/Inboxes.h"
 #include "app/sim/memory/MemoryStore.h"
 #include "core/messaging/Command.h"
-#include "core/messaging/StateMachine.h"
+#include "core/state/StateMachine.h"
 #include "tests/support/Suite.h"
 
 using namespace dsmsg;

@@ -181,7 +181,7 @@ private Q_SLOTS:
 
     void aWrongNumberIsSeen()
     {
-        using Summary = replica::QueueSummary;
+        using Summary = queues::QueueSummary;
         const std::vector<std::function<void(Summary&)>> errors{
             [](Summary& s) { ++s.ready; },       [](Summary& s) { ++s.delayed; },
             [](Summary& s) { ++s.blocked; },     [](Summary& s) { ++s.leased; },
@@ -195,7 +195,7 @@ private Q_SLOTS:
             summary.queue = "q";
             summary.ready = summary.delayed = summary.blocked = summary.leased = 1;
             summary.oldestAge = 2s;
-            replica::QueueReport report{
+            queues::QueueReport report{
                 .queues = {summary}, .at = shop.now + 2s, .applied = shop.committed.last()};
             shop.lease(5); // the report is of an earlier entry
             shop.counts.onQueueReport(shop.cluster, shop.node(0), report);

@@ -11,7 +11,7 @@
 #include "app/sim/disk/NodeStorage.h"
 #include "app/sim/memory/MemoryStore.h"
 #include "app/sim/world/View.h"
-#include "core/messaging/StateMachine.h"
+#include "core/state/StateMachine.h"
 
 namespace dsmsg::storage::testing {
 

@@ -9,8 +9,8 @@
 
 #include <QTemporaryDir>
 
-#include "core/messaging/StateMachine.h"
 #include "core/raft/Raft.h"
+#include "core/state/StateMachine.h"
 #include "core/storage/directory/DataDirectory.h"
 #include "core/storage/log/LogStore.h"
 

@@ -5,7 +5,7 @@
 
 #include "app/sim/memory/MemoryStore.h"
 #include "core/messaging/Command.h"
-#include "core/messaging/Snapshot.h"
+#include "core/state/snapshots/Snapshot.h"
 #include "core/storage/state/StateStore.h"
 #include "tests/storage/StorageFixtures.h"
 

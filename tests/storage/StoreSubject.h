@@ -9,7 +9,7 @@
 #include <QObject>
 #include <QString>
 
-#include "core/messaging/StateMachine.h"
+#include "core/state/StateMachine.h"
 
 namespace dsmsg::storage::testing {
 

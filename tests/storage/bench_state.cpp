@@ -15,7 +15,7 @@
 
 #include "core/base/Random.h"
 #include "core/messaging/Command.h"
-#include "core/messaging/Snapshot.h"
+#include "core/state/snapshots/Snapshot.h"
 #include "core/storage/log/LogStore.h"
 #include "core/storage/snapshots/SnapshotStaging.h"
 #include "core/storage/state/StateStore.h"

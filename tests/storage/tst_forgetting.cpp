@@ -7,11 +7,11 @@
 
 #include "app/sim/memory/MemoryStore.h"
 #include "core/messaging/Command.h"
-#include "core/messaging/ForgettingScan.h"
-#include "core/messaging/Snapshot.h"
-#include "core/messaging/SnapshotSource.h"
-#include "core/messaging/SnapshotTally.h"
 #include "core/messaging/compat/CommandVersions.h"
+#include "core/state/retention/ForgettingScan.h"
+#include "core/state/snapshots/Snapshot.h"
+#include "core/state/snapshots/SnapshotSource.h"
+#include "core/state/snapshots/SnapshotTally.h"
 #include "core/storage/repair/Verify.h"
 #include "tests/storage/Samples.h"
 #include "tests/storage/StateFixture.h"
@@ -172,7 +172,7 @@ void verifySample(StateFixture& fixture)
     QCOMPARE(fixture.reader().bySeq(Seq(3)).value().value().message.payload, makeMessage(3).payload);
     StateMachine machine(store);
     QVERIFY(machine.load().ok());
-    const QueueHead* queue = machine.queues().ledger().find("q");
+    const queues::QueueHead* queue = machine.queues().ledger().find("q");
     QVERIFY(queue != nullptr);
     QCOMPARE(queue->rule.keepDone, Duration(std::chrono::hours(2)));
     QCOMPARE(machine.queues().ledger().doneTimes().next(queue->number, {}).value().at, someStamp);

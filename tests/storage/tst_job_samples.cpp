@@ -2,8 +2,8 @@
 //
 // The stored samples of what release 1.1 adds to queues: the options of a job, its history, its flags, and
 // endpoints.
-#include "core/messaging/Snapshot.h"
-#include "core/messaging/SnapshotSource.h"
+#include "core/state/snapshots/Snapshot.h"
+#include "core/state/snapshots/SnapshotSource.h"
 #include "tests/storage/Samples.h"
 #include "tests/storage/StateFixture.h"
 #include "tests/support/Suite.h"
@@ -22,15 +22,15 @@ class TestJobSamples : public QObject
         fixture.reopen();
         StateMachine machine(fixture.store());
         QVERIFY(machine.load().ok());
-        const JobLedger& ledger = machine.queues().ledger();
-        const QueueHead& queue = *ledger.find("q");
+        const queues::JobLedger& ledger = machine.queues().ledger();
+        const queues::QueueHead& queue = *ledger.find("q");
         const JobStory story = ledger.stories().find("q", Seq(1));
         QCOMPARE(story.result, "[7]");
         QCOMPARE(story.history.at(0).worker, "w");
         QVERIFY(ledger.isOpen(queue, Seq(1), ""));
         QVERIFY(ledger.job(queue, Seq(2)).value().stopping);
         QCOMPARE(ledger.stories().find("q", Seq(2)).progress, "40");
-        const JobOptionTable& options = machine.queues().options();
+        const queues::JobOptionTable& options = machine.queues().options();
         QCOMPARE(options.find(Seq(1)).value().attempts, 3U);
         QCOMPARE(options.next(options.nameOf("anna", "q", "")).value().seq, Seq(1));
         QCOMPARE(machine.queues().schedules().find("q", "tick").value().every, std::chrono::hours(1));
@@ -42,8 +42,8 @@ class TestJobSamples : public QObject
         fixture.reopen();
         StateMachine machine(fixture.store());
         QVERIFY(machine.load().ok());
-        const JobLedger& ledger = machine.queues().ledger();
-        const QueueHead& queue = *ledger.find("$endpoint/shop");
+        const queues::JobLedger& ledger = machine.queues().ledger();
+        const queues::QueueHead& queue = *ledger.find("$endpoint/shop");
         QCOMPARE(Endpoint::decoded(queue.rule.endpoint).url, "https://shop.example/events");
         QVERIFY(!queue.rule.disabled.empty());
         QVERIFY(ledger.isOpenAnywhere("b", Seq(1), ""));
@@ -59,7 +59,7 @@ class TestJobSamples : public QObject
         fixture.reopen();
         StateMachine machine(fixture.store());
         QVERIFY(machine.load().ok());
-        const JobLedger& ledger = machine.queues().ledger();
+        const queues::JobLedger& ledger = machine.queues().ledger();
         QVERIFY(ledger.job(*ledger.find("q"), Seq(2)).value().state == JobState::Leased);
         QCOMPARE(machine.applied().lastSeq, Seq(5));
     }

@@ -4,7 +4,7 @@
 #include <QTest>
 
 #include "app/sim/memory/MemoryStore.h"
-#include "core/messaging/StateMachine.h"
+#include "core/state/StateMachine.h"
 #include "tests/storage/StorageFixtures.h"
 #include "tests/support/Suite.h"
 

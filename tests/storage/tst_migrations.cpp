@@ -5,7 +5,7 @@
 
 #include "core/base/Hash.h"
 #include "core/base/Releases.h"
-#include "core/messaging/queues/QueueState.h"
+#include "core/queues/state/QueueState.h"
 #include "core/storage/log/LogStore.h"
 #include "core/storage/sqlite/Bytes.h"
 #include "core/storage/sqlite/Migrations.h"
@@ -196,10 +196,10 @@ private Q_SLOTS:
                 QVERIFY(file->execute(QLatin1String(sql)).ok());
         }
         const auto store = StateStore::open(place_->directory()).value();
-        messaging::QueueState queues(*store);
+        queues::QueueState queues(*store);
         QVERIFY(queues.load({}).ok());
         QCOMPARE(queues.ledger().job(*queues.ledger().find("q"), Seq(4)).value().note, "why");
-        const messaging::TrackedQueue& queue = *queues.index().find("q");
+        const queues::TrackedQueue& queue = *queues.index().find("q");
         QCOMPARE(queue.counts, (std::array<std::uint64_t, 5>{0, 1, 1, 1, 1}));
         QCOMPARE(queues.index().job(queue, Seq(2)).value().key, "k");
         QCOMPARE(store->leavesAfter(0, 1000).value().stamp, std::uint64_t(3));

@@ -10,7 +10,7 @@
 
 #include "core/base/Random.h"
 #include "core/messaging/Command.h"
-#include "core/messaging/Snapshot.h"
+#include "core/state/snapshots/Snapshot.h"
 #include "core/storage/repair/Restore.h"
 #include "core/storage/repair/Verify.h"
 #include "core/storage/snapshots/Backup.h"

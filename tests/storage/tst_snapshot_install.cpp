@@ -10,7 +10,7 @@
 #include <QFile>
 #include <QTest>
 
-#include "core/messaging/Snapshot.h"
+#include "core/state/snapshots/Snapshot.h"
 #include "core/storage/snapshots/SnapshotInstall.h"
 #include "core/storage/snapshots/SnapshotStaging.h"
 #include "tests/storage/StateFixture.h"

@@ -10,7 +10,7 @@
 
 #include "core/base/Random.h"
 #include "core/messaging/Command.h"
-#include "core/messaging/StateMachine.h"
+#include "core/state/StateMachine.h"
 #include "core/storage/sqlite/Database.h"
 #include "core/storage/state/StateStore.h"
 #include "tests/storage/SmallDisk.h"

@@ -7,7 +7,7 @@
 #include "app/sim/memory/MemoryStore.h"
 #include "core/base/Random.h"
 #include "core/messaging/Command.h"
-#include "core/messaging/StateMachine.h"
+#include "core/state/StateMachine.h"
 #include "tests/storage/StorageFixtures.h"
 #include "tests/storage/StoreSubject.h"
 #include "tests/support/Suite.h"

@@ -5,7 +5,7 @@
 
 #include "app/sim/memory/MemoryStore.h"
 #include "core/base/Random.h"
-#include "core/messaging/StateMachine.h"
+#include "core/state/StateMachine.h"
 #include "core/storage/reading/TailReader.h"
 #include "tests/storage/StateFixture.h"
 #include "tests/support/Suite.h"
@@ -107,7 +107,7 @@ private Q_SLOTS:
         QVERIFY(log.size() > 100 && log.size() < 300);
         QCOMPARE(machine.commit().error().kind, Error::Kind::DiskFull);
         QCOMPARE(reader->applied().value().index, log.back()->index.previous());
-        const JobLedger& ledger = machine.queues().ledger();
+        const queues::JobLedger& ledger = machine.queues().ledger();
         QVERIFY(ledger.job(*ledger.find("q"), Seq(1)) == lease);
 
         store.isFull = false;

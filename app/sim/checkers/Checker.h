@@ -15,10 +15,10 @@
 
 #include "app/sim/world/Text.h"
 #include "app/sim/world/View.h"
-#include "core/messaging/StateMachine.h"
+#include "core/queues/QueueQueries.h"
 #include "core/raft/Raft.h"
 #include "core/replica/Submission.h"
-#include "core/replica/queues/QueueQueries.h"
+#include "core/state/StateMachine.h"
 
 namespace dsmsg::sim {
 
@@ -117,7 +117,7 @@ struct BatchView
     UnixTime stamp{};
     std::set<std::string> exact{}; ///< queues whose index had every job in its true status
     std::uint64_t closings = 0;    ///< changes whenever the dispatcher forgets what it has learned
-    bool isUpgraded = false;       ///< see replica::QueueTime
+    bool isUpgraded = false;       ///< see queues::QueueTime
 };
 
 /// The logical contents of a node's ledger and schedules.
@@ -132,7 +132,7 @@ struct LedgerView
     struct Queue
     {
         messaging::QueueRule rule;
-        messaging::JobTotals totals;
+        queues::JobTotals totals;
         std::map<std::string, messaging::Schedule> schedules;
         std::map<Seq, Kept> jobs; ///< for each kept message
     };
@@ -194,8 +194,8 @@ public:
     virtual void onLeaseTold(const ClusterView&, const LeaseTold&) {}
     virtual void onBatch(const ClusterView&, const BatchView&) {}
     /// A report on queues, from an answer to a client or from a node's own index.
-    virtual void onQueueReport(const ClusterView&, const NodeView&, const replica::QueueReport&) {}
-    virtual void onJobReport(const ClusterView&, const replica::JobReport&) {}
+    virtual void onQueueReport(const ClusterView&, const NodeView&, const queues::QueueReport&) {}
+    virtual void onJobReport(const ClusterView&, const queues::JobReport&) {}
     virtual void onLedger(const ClusterView&, const NodeView&, const LedgerView&) {}
     /// A worker is about to report that it has finished the job of that lease.
     virtual void onJobDone(const ClusterView&, const std::string& /*queue*/, Seq, std::uint64_t /*lease*/,

@@ -19,9 +19,9 @@ bool hasUncertainAge(const ModelJob& job)
 }
 
 /// `reported` gives the age where the log leaves it open.
-replica::QueueSummary summaryOf(const ModelQueue& queue, UnixTime now, const replica::QueueSummary& reported)
+queues::QueueSummary summaryOf(const ModelQueue& queue, UnixTime now, const queues::QueueSummary& reported)
 {
-    replica::QueueSummary summary;
+    queues::QueueSummary summary;
     summary.totals = queue.totals;
     const std::array counts{&summary.ready, &summary.delayed, &summary.blocked, &summary.leased,
                             &summary.dead};
@@ -37,13 +37,13 @@ replica::QueueSummary summaryOf(const ModelQueue& queue, UnixTime now, const rep
     return summary;
 }
 
-std::string numbersOf(const messaging::JobTotals& totals)
+std::string numbersOf(const queues::JobTotals& totals)
 {
     return text("totals ", totals.done, " done, ", totals.retried, " retried, ", totals.dead, " dead, ",
                 totals.dropped, " dropped, ", totals.expired, " expired");
 }
 
-std::string numbersOf(const replica::QueueSummary& summary)
+std::string numbersOf(const queues::QueueSummary& summary)
 {
     return text(summary.ready, " ready, ", summary.delayed, " delayed, ", summary.blocked, " blocked, ",
                 summary.leased, " leased, ", summary.dead, " dead, oldest age ",
@@ -51,7 +51,7 @@ std::string numbersOf(const replica::QueueSummary& summary)
                 numbersOf(summary.totals));
 }
 
-bool fitsReport(const ModelQueue& queue, const replica::JobReport& report)
+bool fitsReport(const ModelQueue& queue, const queues::JobReport& report)
 {
     const ModelJob* job = queue.find(report.message->seq);
     if (job == nullptr)
@@ -69,9 +69,9 @@ bool fitsReport(const ModelQueue& queue, const replica::JobReport& report)
 
 } // namespace
 
-void JobCounts::onQueueReport(const ClusterView&, const NodeView& node, const replica::QueueReport& report)
+void JobCounts::onQueueReport(const ClusterView&, const NodeView& node, const queues::QueueReport& report)
 {
-    for (const replica::QueueSummary& summary : report.queues) {
+    for (const queues::QueueSummary& summary : report.queues) {
         if (!summary.counted)
             continue;
         const ModelQueue& queue = model().at(summary.queue, report.applied);
@@ -80,7 +80,7 @@ void JobCounts::onQueueReport(const ClusterView&, const NodeView& node, const re
             fail(nameOfSlot(node.slot), " says of ", summary.queue, " after entry ", report.applied, ": ",
                  numbersOf(summary), "; the model has ", expected,
                  summary.rule != queue.rule ? " and another rule" : "");
-        for (const replica::BusyKey& key : summary.keys) {
+        for (const queues::BusyKey& key : summary.keys) {
             const auto blocked = std::ranges::count_if(queue.statuses(report.at), [&](const auto& job) {
                 return job.second == JobStatus::Blocked && job.first->message->key == key.key;
             });
@@ -92,7 +92,7 @@ void JobCounts::onQueueReport(const ClusterView&, const NodeView& node, const re
     }
 }
 
-void JobCounts::onJobReport(const ClusterView&, const replica::JobReport& report)
+void JobCounts::onJobReport(const ClusterView&, const queues::JobReport& report)
 {
     const std::string& name = report.message->message.recipient;
     const JobModel::History& history = model().all().at(name);

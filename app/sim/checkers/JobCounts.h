@@ -14,8 +14,8 @@ class JobCounts final : public JobChecker
 public:
     using JobChecker::JobChecker;
     std::string name() const override { return "JobCounts"; }
-    void onQueueReport(const ClusterView&, const NodeView& node, const replica::QueueReport& report) override;
-    void onJobReport(const ClusterView&, const replica::JobReport& report) override;
+    void onQueueReport(const ClusterView&, const NodeView& node, const queues::QueueReport& report) override;
+    void onJobReport(const ClusterView&, const queues::JobReport& report) override;
     void onLedger(const ClusterView&, const NodeView& node, const LedgerView& ledger) override;
 
 private:

@@ -37,7 +37,7 @@ const Value& valueAt(const std::map<Key, std::map<LogIndex, Value>>& all, const 
     return after == history->second.begin() ? none : std::prev(after)->second;
 }
 
-void recordJob(ModelQueue& queue, const messaging::Job& next, messaging::JobTotals& totals)
+void recordJob(ModelQueue& queue, const messaging::Job& next, queues::JobTotals& totals)
 {
     std::map<Seq, ModelJob>& jobs = queue.open;
     const auto found = jobs.find(next.seq);
@@ -64,7 +64,7 @@ void recordJob(ModelQueue& queue, const messaging::Job& next, messaging::JobTota
 
 void changeJobs(ModelQueue& queue, const messaging::JobChange& change)
 {
-    messaging::JobTotals totals = queue.totals;
+    queues::JobTotals totals = queue.totals;
     if (change.anew) {
         const std::size_t purged =
             std::erase_if(queue.open, [&](const auto& job) { return job.first <= change.through; });

@@ -13,8 +13,8 @@
 #include <vector>
 
 #include "core/messaging/Command.h"
-#include "core/messaging/queues/JobLedger.h"
-#include "core/messaging/queues/JobStatus.h"
+#include "core/messaging/jobs/JobStatus.h"
+#include "core/queues/state/JobLedger.h"
 #include "core/raft/Raft.h"
 
 namespace dsmsg::sim {
@@ -50,7 +50,7 @@ struct ModelQueue
 {
     bool exists = false;
     messaging::QueueRule rule;
-    messaging::JobTotals totals;
+    queues::JobTotals totals;
     std::map<Seq, ModelJob> open;
     std::set<Seq> cancelled;
     std::map<std::string, messaging::Schedule> schedules;

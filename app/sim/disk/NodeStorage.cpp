@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/sim/disk/NodeStorage.h"
 
-#include "core/messaging/SnapshotSource.h"
+#include "core/state/snapshots/SnapshotSource.h"
 #include "core/storage/directory/SystemFiles.h"
 #include "core/storage/snapshots/SnapshotInstall.h"
 #include "core/storage/snapshots/SnapshotStaging.h"

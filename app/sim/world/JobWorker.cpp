@@ -7,10 +7,10 @@
 
 namespace dsmsg::sim {
 
-using replica::SettleAction;
-using replica::SettleJobs;
-using replica::TakeJobs;
-using replica::TakenJobs;
+using queues::SettleAction;
+using queues::SettleJobs;
+using queues::TakeJobs;
+using queues::TakenJobs;
 using std::chrono::milliseconds;
 
 JobWorker::JobWorker(Lab& lab, const Options& options, QueueCaller::Call call)
@@ -70,8 +70,8 @@ SettleJobs JobWorker::action(const std::string& queue, const TakenJobs& taken)
     if (random_.chance(1, 3))
         settle.take = nextTake(queue);
     const bool sends = random_.chance(2, 3);
-    for (const replica::LeasedMessage& message : taken.messages) {
-        replica::JobResult& result = settle.results.emplace_back();
+    for (const queues::LeasedMessage& message : taken.messages) {
+        queues::JobResult& result = settle.results.emplace_back();
         result.lease = message.lease;
         const bool reports = lab_.judge.committed().isUpgraded() && random_.chance(1, 3);
         if (reports && random_.chance(1, 2))
@@ -114,12 +114,12 @@ void JobWorker::work(const std::string& queue, const TakenJobs& taken)
 
 void JobWorker::tell(const SettleJobs& settle, int repeats, std::uint64_t abandoned)
 {
-    caller_.ask(settle, repeats, [this, settle, abandoned](const replica::SettledJobs& told) {
+    caller_.ask(settle, repeats, [this, settle, abandoned](const queues::SettledJobs& told) {
         if (random_.chance(1, 10)) // the answer is lost
             return tell(settle, 0, abandoned);
         work(settle.queue, told.taken);
         bool lost = false;
-        for (const replica::SettledJob& result : told.results)
+        for (const queues::SettledJob& result : told.results)
             lost = lost || !result.lost.empty();
         lab_.coverage.seen(lost ? Kind::JobsLost : Kind::JobsSettled);
         if (lost && caller_.abandoned() != abandoned)

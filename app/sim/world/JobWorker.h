@@ -33,12 +33,12 @@ public:
     void finish() { finishing_ = true; }
 
 private:
-    replica::TakeJobs nextTake(const std::string& queue);
+    queues::TakeJobs nextTake(const std::string& queue);
     void look();
-    void work(const std::string& queue, const replica::TakenJobs& taken);
+    void work(const std::string& queue, const queues::TakenJobs& taken);
     /// `abandoned`: QueueCaller::abandoned() before the first try.
-    void tell(const replica::SettleJobs& settle, int repeats, std::uint64_t abandoned);
-    replica::SettleJobs action(const std::string& queue, const replica::TakenJobs& taken);
+    void tell(const queues::SettleJobs& settle, int repeats, std::uint64_t abandoned);
+    queues::SettleJobs action(const std::string& queue, const queues::TakenJobs& taken);
 
     Lab& lab_;
     const Options options_;

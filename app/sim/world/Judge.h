@@ -51,11 +51,11 @@ public:
     void takeAnswered(const std::string& queue) { each(&Checker::onTakeAnswered, queue); }
     void leaseTold(const LeaseTold& lease) { each(&Checker::onLeaseTold, lease); }
     void batch(const BatchView& view) { each(&Checker::onBatch, view); }
-    void queueReport(const NodeView& node, const replica::QueueReport& report)
+    void queueReport(const NodeView& node, const queues::QueueReport& report)
     {
         each(&Checker::onQueueReport, node, report);
     }
-    void jobReport(const replica::JobReport& report) { each(&Checker::onJobReport, report); }
+    void jobReport(const queues::JobReport& report) { each(&Checker::onJobReport, report); }
     void ledger(const NodeView& node, const LedgerView& view) { each(&Checker::onLedger, node, view); }
     void jobDone(const std::string& queue, Seq seq, std::uint64_t lease, const std::string& result)
     {

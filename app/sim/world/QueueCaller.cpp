@@ -18,7 +18,7 @@ void QueueCaller::send(const replica::LeaderRequest& asked, int slot, int repeat
         leader_ = told != nullptr && !std::holds_alternative<Error>(*told) ? slot : -1;
         if (leader_ >= 0)
             return answer(*told);
-        abandoned_ += told != nullptr && std::holds_alternative<replica::SettleJobs>(asked) ? 1U : 0U;
+        abandoned_ += told != nullptr && std::holds_alternative<queues::SettleJobs>(asked) ? 1U : 0U;
         if (repeats > 0)
             lab_.events.after(Duration(random_.between(1000, 100000)),
                               [this, asked, repeats, answer, next = elsewhere != nullptr ? *elsewhere : -1] {
@@ -29,7 +29,7 @@ void QueueCaller::send(const replica::LeaderRequest& asked, int slot, int repeat
         if (std::exchange(*answered, true))
             return;
         leader_ = -1;
-        abandoned_ += std::holds_alternative<replica::SettleJobs>(asked) ? 1U : 0U;
+        abandoned_ += std::holds_alternative<queues::SettleJobs>(asked) ? 1U : 0U;
         if (repeats > 0)
             send(asked, -1, repeats - 1, answer);
     });

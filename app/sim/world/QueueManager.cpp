@@ -34,9 +34,9 @@ void QueueManager::start()
 void QueueManager::act()
 {
     if (finishing_)
-        return caller_.ask(replica::ShowQueues(), 1, [this](const replica::QueueReport& report) {
+        return caller_.ask(queues::ShowQueues(), 1, [this](const queues::QueueReport& report) {
             finishedAt_ = std::min(finishedAt_, report.at);
-            for (const replica::QueueSummary& queue : report.queues)
+            for (const queues::QueueSummary& queue : report.queues)
                 windUp(queue, report.at);
         });
     const std::string queue = JobWorker::queueName(random_.below(JobWorker::queues));
@@ -60,48 +60,48 @@ void QueueManager::act()
 
 void QueueManager::showQueues()
 {
-    replica::ShowQueues show;
+    queues::ShowQueues show;
     if (random_.chance(2, 3)) // no worker takes from the queues of clients
         show.queue = random_.chance(1, 4) ? text("client", random_.below(4))
                                           : JobWorker::queueName(random_.below(JobWorker::queues));
-    show.sort = static_cast<replica::ShowQueues::Sort>(random_.below(4));
+    show.sort = static_cast<queues::ShowQueues::Sort>(random_.below(4));
     show.detail = random_.below(4);
-    caller_.ask(show, 1, [this](const replica::QueueReport&) { lab_.coverage.seen(Kind::JobsReported); });
+    caller_.ask(show, 1, [this](const queues::QueueReport&) { lab_.coverage.seen(Kind::JobsReported); });
 }
 
-void QueueManager::showJobs(const replica::ShowJobs& request)
+void QueueManager::showJobs(const queues::ShowJobs& request)
 {
-    caller_.ask(request, 1, [this, request](const replica::JobPage& page) {
-        for (const replica::JobReport& job : page.jobs) {
+    caller_.ask(request, 1, [this, request](const queues::JobPage& page) {
+        for (const queues::JobReport& job : page.jobs) {
             lab_.coverage.seen(Kind::JobsShown);
             if (job.status != request.status)
                 lab_.judge.condemn({"JobCounts", text("seq ", job.message->seq, " is in the wrong list")});
-            const replica::JobName name = random_.chance(1, 2)
-                                              ? replica::JobName{job.message->seq}
-                                              : replica::JobName{{}, job.message->message.msgId};
+            const queues::JobName name = random_.chance(1, 2)
+                                             ? queues::JobName{job.message->seq}
+                                             : queues::JobName{{}, job.message->message.msgId};
             if (!finishing_ && random_.chance(1, job.status == messaging::JobStatus::Leased ? 2 : 5))
                 changeJob(request.queue, name);
         }
         if (page.next && random_.chance(1, 2)) {
-            replica::ShowJobs next = request;
+            queues::ShowJobs next = request;
             next.after = *page.next;
             showJobs(next);
         }
     });
 }
 
-void QueueManager::changeJob(const std::string& queue, const replica::JobName& job)
+void QueueManager::changeJob(const std::string& queue, const queues::JobName& job)
 {
     if (random_.chance(1, 4))
-        return caller_.ask(replica::ShowJob{queue, job}, 1, [](const replica::JobReport&) {});
-    replica::ChangeJob change{queue, job};
-    using Action = replica::ChangeJob::Action;
+        return caller_.ask(queues::ShowJob{queue, job}, 1, [](const queues::JobReport&) {});
+    queues::ChangeJob change{queue, job};
+    using Action = queues::ChangeJob::Action;
     constexpr std::array actions{Action::Cancel, Action::Reschedule, Action::Reschedule, Action::Rerun,
                                  Action::Rerun,  Action::Stop,       Action::Stop};
     change.action = actions[random_.below(actions.size())];
     if (change.action != Action::Rerun && random_.chance(1, 2))
         change.delay = milliseconds(random_.below(2000));
-    caller_.ask(change, 1, [this, action = change.action](const replica::JobReport& report) {
+    caller_.ask(change, 1, [this, action = change.action](const queues::JobReport& report) {
         lab_.coverage.seen(report.job.stopping       ? Kind::JobsStopped
                            : action == Action::Rerun ? Kind::JobsRerun
                                                      : Kind::JobsChanged);
@@ -110,7 +110,7 @@ void QueueManager::changeJob(const std::string& queue, const replica::JobName& j
 
 void QueueManager::changeRule(const std::string& queue)
 {
-    replica::ChangeQueue change;
+    queues::ChangeQueue change;
     change.queue = queue;
     change.rule.set(&QueueRule::lease, milliseconds(random_.between(200, 2000)));
     change.rule.set(&QueueRule::attempts, static_cast<std::uint32_t>(random_.below(5)));
@@ -131,7 +131,7 @@ void QueueManager::changeLimits(const std::string& queue)
     const auto limit = [this] {
         return static_cast<std::uint32_t>(random_.chance(1, 2) ? random_.between(1, 8) : 0);
     };
-    replica::ChangeQueue change;
+    queues::ChangeQueue change;
     change.queue = queue;
     change.rule.set(&QueueRule::paused, random_.chance(1, 4));
     if (random_.chance(1, 2))
@@ -147,9 +147,9 @@ void QueueManager::changeLimits(const std::string& queue)
 
 void QueueManager::changeSchedule(const std::string& queue)
 {
-    replica::ChangeSchedule change{queue, text(Ticks::namePrefix, random_.below(2)), std::nullopt};
+    queues::ChangeSchedule change{queue, text(Ticks::namePrefix, random_.below(2)), std::nullopt};
     if (random_.chance(3, 4)) {
-        replica::NewSchedule schedule{
+        queues::NewSchedule schedule{
             {Ticks::cronOf(static_cast<int>(random_.between(1, 4))), "UTC", random_.chance(1, 2)}, {}};
         schedule.message.sender = change.name;
         schedule.message.recipient = queue;
@@ -159,7 +159,7 @@ void QueueManager::changeSchedule(const std::string& queue)
         schedule.settings.skipsOverlap = random_.chance(1, 4);
         change.schedule = schedule;
     }
-    caller_.ask(change, 1, [](const replica::Schedules&) {});
+    caller_.ask(change, 1, [](const queues::Schedules&) {});
 }
 
 void QueueManager::sweep(const std::string& queue)
@@ -167,24 +167,24 @@ void QueueManager::sweep(const std::string& queue)
     constexpr std::array reasons{"", "luck", "lease ended"};
     const std::string reason = reasons[random_.below(reasons.size())];
     if (random_.chance(3, 4))
-        return caller_.ask(replica::ReviveJobs{queue, {}, reason}, 1,
-                           [this](const replica::JobCount&) { lab_.coverage.seen(Kind::JobsRevived); });
-    using What = replica::PurgeQueue::What;
+        return caller_.ask(queues::ReviveJobs{queue, {}, reason}, 1,
+                           [this](const queues::JobCount&) { lab_.coverage.seen(Kind::JobsRevived); });
+    using What = queues::PurgeQueue::What;
     constexpr std::array whats{What::Dead, What::Dead, What::Dead, What::Dead, What::All, What::Queue};
     const What what = whats[random_.below(whats.size())];
-    caller_.ask(replica::PurgeQueue{queue, what, what == What::Dead ? reason : ""}, 1,
-                [this, what](const replica::JobCount&) {
+    caller_.ask(queues::PurgeQueue{queue, what, what == What::Dead ? reason : ""}, 1,
+                [this, what](const queues::JobCount&) {
                     lab_.coverage.seen(what == What::Queue ? Kind::JobsForgotten : Kind::JobsPurged);
                 });
 }
 
-void QueueManager::windUp(const replica::QueueSummary& queue, UnixTime now)
+void QueueManager::windUp(const queues::QueueSummary& queue, UnixTime now)
 {
     if (queue.dead > 0)
-        caller_.ask(replica::ReviveJobs{queue.queue, {}}, 1, [](const replica::JobCount&) {});
+        caller_.ask(queues::ReviveJobs{queue.queue, {}}, 1, [](const queues::JobCount&) {});
     if (queue.rule.paused || queue.rule.concurrency != 0 || queue.rule.rate != 0 ||
         queue.rule.backoff.size() > 1) {
-        replica::ChangeQueue change;
+        queues::ChangeQueue change;
         change.queue = queue.queue;
         change.rule.set(&QueueRule::backoff, std::vector<Duration>{milliseconds(100)});
         change.rule.set(&QueueRule::paused, false);
@@ -192,12 +192,12 @@ void QueueManager::windUp(const replica::QueueSummary& queue, UnixTime now)
         change.rule.set(&QueueRule::rate, 0);
         caller_.ask(change, 1, [](const messaging::QueueRule&) {});
     }
-    caller_.ask(replica::ShowSchedules{queue.queue}, 1, [this, now](const replica::Schedules& all) {
+    caller_.ask(queues::ShowSchedules{queue.queue}, 1, [this, now](const queues::Schedules& all) {
         for (const messaging::SetSchedule& set : all.schedules) {
             // A schedule that a wrong clock has stalled is not removed, so the run does not end.
             if (set.schedule->next > finishedAt_ && set.schedule->next < now + std::chrono::minutes(1))
-                caller_.ask(replica::ChangeSchedule{set.queue, set.name, std::nullopt}, 1,
-                            [](const replica::Schedules&) {});
+                caller_.ask(queues::ChangeSchedule{set.queue, set.name, std::nullopt}, 1,
+                            [](const queues::Schedules&) {});
         }
     });
 }

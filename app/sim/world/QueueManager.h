@@ -20,13 +20,13 @@ public:
 private:
     void act();
     void showQueues();
-    void showJobs(const replica::ShowJobs& request);
-    void changeJob(const std::string& queue, const replica::JobName& job);
+    void showJobs(const queues::ShowJobs& request);
+    void changeJob(const std::string& queue, const queues::JobName& job);
     void changeRule(const std::string& queue);
     void changeLimits(const std::string& queue);
     void changeSchedule(const std::string& queue);
     void sweep(const std::string& queue);
-    void windUp(const replica::QueueSummary& queue, UnixTime now);
+    void windUp(const queues::QueueSummary& queue, UnixTime now);
 
     Lab& lab_;
     QueueCaller caller_;

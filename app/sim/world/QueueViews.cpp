@@ -5,9 +5,9 @@ namespace dsmsg::sim {
 
 namespace {
 
-std::vector<const messaging::TrackedQueue*> exactIndexes(const replica::State& state)
+std::vector<const queues::TrackedQueue*> exactIndexes(const replica::State& state)
 {
-    std::vector<const messaging::TrackedQueue*> exact;
+    std::vector<const queues::TrackedQueue*> exact;
     for (const auto& [name, queue] : state.machine().queues().index().all()) {
         if (!queue.stale && queue.isExact())
             exact.push_back(&queue);
@@ -17,12 +17,12 @@ std::vector<const messaging::TrackedQueue*> exactIndexes(const replica::State& s
 
 } // namespace
 
-std::vector<replica::QueueReport> indexReports(const replica::State& state)
+std::vector<queues::QueueReport> indexReports(const replica::State& state)
 {
     using messaging::JobStatus;
-    std::vector<replica::QueueReport> reports;
-    for (const messaging::TrackedQueue* queue : exactIndexes(state)) {
-        replica::QueueSummary summary;
+    std::vector<queues::QueueReport> reports;
+    for (const queues::TrackedQueue* queue : exactIndexes(state)) {
+        queues::QueueSummary summary;
         summary.queue = queue->name;
         summary.ready = queue->count(JobStatus::Ready);
         summary.leased = queue->count(JobStatus::Leased);
@@ -31,7 +31,7 @@ std::vector<replica::QueueReport> indexReports(const replica::State& state)
         summary.blocked = queue->count(JobStatus::Blocked);
         if (queue->oldestDue)
             summary.oldestAge = std::max(queue->now - *queue->oldestDue, Duration::zero());
-        if (const messaging::QueueHead* head = state.machine().queues().ledger().find(queue->name)) {
+        if (const queues::QueueHead* head = state.machine().queues().ledger().find(queue->name)) {
             summary.rule = head->rule;
             summary.totals = head->totals;
         }
@@ -44,7 +44,7 @@ std::vector<replica::QueueReport> indexReports(const replica::State& state)
 std::set<std::string> exactQueues(const replica::State& state)
 {
     std::set<std::string> names;
-    for (const messaging::TrackedQueue* queue : exactIndexes(state))
+    for (const queues::TrackedQueue* queue : exactIndexes(state))
         names.insert(queue->name);
     return names;
 }
@@ -52,7 +52,7 @@ std::set<std::string> exactQueues(const replica::State& state)
 LedgerView ledgerView(const replica::State& state, messaging::MessageReader& reader)
 {
     constexpr std::uint32_t messagesMax = 1000; // of one page; few seeds send more to one queue
-    const messaging::QueueState& queues = state.machine().queues();
+    const queues::QueueState& queues = state.machine().queues();
     LedgerView view;
     for (const auto& [name, head] : queues.ledger().all()) {
         LedgerView::Queue& queue = view.queues[name];

@@ -9,7 +9,7 @@
 namespace dsmsg::sim {
 
 /// One report for each queue whose index is exact, at the time that the index has reached.
-std::vector<replica::QueueReport> indexReports(const replica::State& state);
+std::vector<queues::QueueReport> indexReports(const replica::State& state);
 /// The names of those queues.
 std::set<std::string> exactQueues(const replica::State& state);
 LedgerView ledgerView(const replica::State& state, messaging::MessageReader& reader);

@@ -5,7 +5,7 @@
 
 #include "app/sim/world/Describe.h"
 #include "app/sim/world/SimProcess.h"
-#include "core/messaging/InboxWalk.h"
+#include "core/state/InboxWalk.h"
 
 namespace dsmsg::sim {
 
@@ -339,57 +339,57 @@ void SimProcess::queueAnswered(const replica::LeaderRequest& request, const repl
         countRefusal(request, *error);
     else if (!ledHere)
         lab_.coverage.seen(Kind::JobsForwarded);
-    else if (const auto* taken = std::get_if<replica::TakenJobs>(&told))
-        tellLeases(std::get<replica::TakeJobs>(request), *taken);
-    else if (const auto* settled = std::get_if<replica::SettledJobs>(&told))
-        tellExtensions(std::get<replica::SettleJobs>(request), *settled);
+    else if (const auto* taken = std::get_if<queues::TakenJobs>(&told))
+        tellLeases(std::get<queues::TakeJobs>(request), *taken);
+    else if (const auto* settled = std::get_if<queues::SettledJobs>(&told))
+        tellExtensions(std::get<queues::SettleJobs>(request), *settled);
     judgeReports(told);
     answer(told);
 }
 
 void SimProcess::judgeReports(const replica::LeaderAnswer& told)
 {
-    if (const auto* report = std::get_if<replica::QueueReport>(&told)) {
+    if (const auto* report = std::get_if<queues::QueueReport>(&told)) {
         lab_.judge.queueReport(machine_.view, *report);
-    } else if (const auto* job = std::get_if<replica::JobReport>(&told)) {
+    } else if (const auto* job = std::get_if<queues::JobReport>(&told)) {
         lab_.judge.jobReport(*job);
-    } else if (const auto* page = std::get_if<replica::JobPage>(&told)) {
-        for (const replica::JobReport& listed : page->jobs)
+    } else if (const auto* page = std::get_if<queues::JobPage>(&told)) {
+        for (const queues::JobReport& listed : page->jobs)
             lab_.judge.jobReport(listed);
     }
 }
 
 void SimProcess::countRefusal(const replica::LeaderRequest& request, const Error& why)
 {
-    if (std::holds_alternative<replica::SettleJobs>(request) && why.kind == Error::Kind::Invalid)
+    if (std::holds_alternative<queues::SettleJobs>(request) && why.kind == Error::Kind::Invalid)
         lab_.coverage.seen(Kind::JobsSendInvalid);
-    if (std::holds_alternative<replica::TakeJobs>(request) && why.kind == Error::Kind::LimitReached)
+    if (std::holds_alternative<queues::TakeJobs>(request) && why.kind == Error::Kind::LimitReached)
         lab_.coverage.seen(Kind::JobsNoRoom);
 }
 
 /// Reports to the judge that a worker holds the lease until `until`, by this machine's clock.
-void SimProcess::tellLease(const std::string& queue, const replica::Lease& lease, Instant until)
+void SimProcess::tellLease(const std::string& queue, const queues::Lease& lease, Instant until)
 {
     // A clock that runs 500 ppm fast shortens the lease by that much.
     const Duration left = until - now();
     lab_.judge.leaseTold({queue, lease.seq, lease.number, lab_.events.now() + left - left / 1000});
 }
 
-void SimProcess::tellLeases(const replica::TakeJobs& request, const replica::TakenJobs& taken)
+void SimProcess::tellLeases(const queues::TakeJobs& request, const queues::TakenJobs& taken)
 {
     if (!request.cancelled) // such a take may never have reached the dispatcher
         lab_.judge.takeAnswered(request.queue);
-    for (const replica::LeasedMessage& message : taken.messages)
+    for (const queues::LeasedMessage& message : taken.messages)
         tellLease(request.queue, message.lease, message.until);
 }
 
-void SimProcess::tellExtensions(const replica::SettleJobs& request, const replica::SettledJobs& settled)
+void SimProcess::tellExtensions(const queues::SettleJobs& request, const queues::SettledJobs& settled)
 {
     for (std::size_t i = 0; i < settled.results.size(); ++i) {
         if (settled.results[i].state == messaging::JobState::Leased)
             tellLease(request.queue, request.results[i].lease, settled.results[i].until);
     }
-    for (const replica::LeasedMessage& message : settled.taken.messages)
+    for (const queues::LeasedMessage& message : settled.taken.messages)
         tellLease(request.queue, message.lease, message.until);
 }
 

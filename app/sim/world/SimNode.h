@@ -29,7 +29,7 @@ public:
         std::string url;
         std::vector<std::string> initialUrls; ///< empty: the node waits to be taken in
         replica::Settings settings;
-        messaging::QueueLimits queueLimits{};
+        queues::QueueLimits queueLimits{};
         bool tendsQueues = false;             ///< the node updates the queue index when idle
         std::uint8_t level = raft::nodeLevel; ///< the release level at the first start
         std::uint64_t diskBytes = 0;          ///< see Machine

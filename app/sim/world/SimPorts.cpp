@@ -7,7 +7,7 @@
 #include "app/sim/world/Describe.h"
 #include "app/sim/world/QueueViews.h"
 #include "app/sim/world/SimProcess.h"
-#include "core/messaging/Snapshot.h"
+#include "core/state/snapshots/Snapshot.h"
 
 namespace dsmsg::sim {
 
@@ -277,7 +277,7 @@ void SimProcess::ask(std::function<Result<Then>(replica::State&)> work)
         auto then = work(*state_);
         if (!then)
             return lab_.judge.condemn({"State", then.error().text});
-        const std::optional<replica::QueueTime> time = state_->dispatcher().time();
+        const std::optional<queues::QueueTime> time = state_->dispatcher().time();
         closings_ += time ? 0U : 1U;
         const BatchView batch{{},
                               {},
@@ -335,8 +335,8 @@ bool SimProcess::pass(ServerId to, std::string parcel)
                 judgeOwn(*accepted, replica::AckLevel::Default);
         }
     } else if (const auto* forwarded = std::get_if<replica::ForwardedAnswer>(&*read)) {
-        if (const auto* taken = std::get_if<replica::TakenJobs>(&forwarded->answer)) {
-            for (const replica::LeasedMessage& job : taken->messages)
+        if (const auto* taken = std::get_if<queues::TakenJobs>(&forwarded->answer)) {
+            for (const queues::LeasedMessage& job : taken->messages)
                 tellLease(job.message->message.recipient, job.lease, now() + job.until.time_since_epoch());
         }
     }

@@ -130,7 +130,7 @@ struct Machine
     raft::DiskSpace diskSpace{};
     std::uint64_t diskBytes = 0; ///< for log, state and a staged snapshot; 0: endless
     Duration applyDelayMax = std::chrono::milliseconds(2);
-    messaging::QueueLimits queueLimits{};
+    queues::QueueLimits queueLimits{};
     bool tendsQueues = false;
 };
 
@@ -203,9 +203,9 @@ private:
                        const JobsAnswer& answer);
     void countRefusal(const replica::LeaderRequest& request, const Error& why);
     void judgeReports(const replica::LeaderAnswer& told);
-    void tellLease(const std::string& queue, const replica::Lease& lease, Instant until);
-    void tellLeases(const replica::TakeJobs& request, const replica::TakenJobs& taken);
-    void tellExtensions(const replica::SettleJobs& request, const replica::SettledJobs& settled);
+    void tellLease(const std::string& queue, const queues::Lease& lease, Instant until);
+    void tellLeases(const queues::TakeJobs& request, const queues::TakenJobs& taken);
+    void tellExtensions(const queues::SettleJobs& request, const queues::SettledJobs& settled);
     struct Submitted
     {
         std::string msgId;

@@ -15,7 +15,7 @@
 
 #include "app/sim/world/TwinStore.h"
 #include "app/sim/world/View.h"
-#include "core/messaging/Snapshot.h"
+#include "core/state/snapshots/Snapshot.h"
 #include "core/storage/reading/TailReader.h"
 
 namespace dsmsg::sim {

@@ -172,7 +172,7 @@ void SimProcess::reportIndex()
 {
     if (lab_.judge.removals().isAmidRemoval(machine_.view))
         return;
-    for (const replica::QueueReport& report : indexReports(*state_))
+    for (const queues::QueueReport& report : indexReports(*state_))
         lab_.judge.queueReport(machine_.view, report);
 }
 

@@ -77,9 +77,9 @@ replica::Settings drawSettings(Random& random, int nodes)
 }
 
 /// Leaves of a few rows, a cache of a few leaves, and steps of a few jobs.
-messaging::QueueLimits drawQueueLimits(Random& random)
+queues::QueueLimits drawQueueLimits(Random& random)
 {
-    messaging::QueueLimits limits;
+    queues::QueueLimits limits;
     if (random.chance(7, 8))
         limits.pages.leafBytes = 60 + random.below(240);
     if (random.chance(3, 4))

@@ -2,7 +2,7 @@
 #include "core/api/concerns/Bounds.h"
 
 #include "core/api/Caller.h"
-#include "core/messaging/queues/QueueLimits.h"
+#include "core/queues/state/QueueLimits.h"
 
 namespace dsmsg::api {
 

@@ -17,13 +17,13 @@ constexpr std::chrono::seconds unreadAgeMin{60};
 constexpr std::uint64_t hookRefusalsMin = 3;
 constexpr std::chrono::hours hookRefusalLasts{1};
 
-std::uint64_t waitingIn(const replica::QueueSummary& queue)
+std::uint64_t waitingIn(const queues::QueueSummary& queue)
 {
     return queue.ready + queue.blocked;
 }
 
 /// True: that explains its backlog.
-bool judgeEndpoint(const replica::QueueSummary& queue, std::vector<Concern>& all)
+bool judgeEndpoint(const queues::QueueSummary& queue, std::vector<Concern>& all)
 {
     const std::string name(messaging::endpointNameOf(queue.queue));
     const std::uint64_t open = waitingIn(queue) + queue.delayed + queue.leased;
@@ -42,7 +42,7 @@ bool judgeEndpoint(const replica::QueueSummary& queue, std::vector<Concern>& all
     return !queue.rule.disabled.empty() || (health.failures > 0 && !queue.rule.paused);
 }
 
-void judgeBacklog(const replica::QueueSummary& queue, std::uint64_t growth, std::vector<Concern>& all)
+void judgeBacklog(const queues::QueueSummary& queue, std::uint64_t growth, std::vector<Concern>& all)
 {
     if (waitingIn(queue) == 0)
         return;
@@ -58,7 +58,7 @@ void judgeQueues(const front::QueueSurvey& survey, std::vector<Concern>& all)
 {
     Concern undelivered{Trouble::NoDeliverer, {}};
     for (std::size_t i = 0; i < survey.queues.size(); ++i) {
-        const replica::QueueSummary& queue = survey.queues[i];
+        const queues::QueueSummary& queue = survey.queues[i];
         const front::QueueTrend& trend = survey.trends[i];
         const bool isEndpoint = queue.rule.isEndpoint();
         const bool isExplained = isEndpoint && judgeEndpoint(queue, all);

@@ -8,7 +8,7 @@ namespace dsmsg::api {
 
 namespace {
 
-std::optional<Refusal> unlessNamedOnce(bool hasId, bool hasSeq, const replica::JobName& name)
+std::optional<Refusal> unlessNamedOnce(bool hasId, bool hasSeq, const queues::JobName& name)
 {
     if (hasId != hasSeq && (hasId || name.seq))
         return std::nullopt;
@@ -17,7 +17,7 @@ std::optional<Refusal> unlessNamedOnce(bool hasId, bool hasSeq, const replica::J
 
 } // namespace
 
-std::optional<Refusal> readJobName(const http::Query& query, replica::JobName& name)
+std::optional<Refusal> readJobName(const http::Query& query, queues::JobName& name)
 {
     const auto id = query.find("id");
     const auto seq = query.find("seq");
@@ -27,7 +27,7 @@ std::optional<Refusal> readJobName(const http::Query& query, replica::JobName& n
 }
 
 std::optional<Refusal> readJobName(const JsonValue& id, const JsonValue& idSpace, const JsonValue& seq,
-                                   const HttpLimits& limits, replica::JobName& name)
+                                   const HttpLimits& limits, queues::JobName& name)
 {
     constexpr std::size_t widening = 8; // of an id with its space, percent-encoded
     auto refusal = readText("id", id, widening * limits.nameBytesMax, name.msgId);
@@ -37,7 +37,7 @@ std::optional<Refusal> readJobName(const JsonValue& id, const JsonValue& idSpace
     return refusal ? refusal : unlessNamedOnce(!id.missing(), !seq.missing(), name);
 }
 
-void writeCounts(JsonWriter& json, const replica::QueueSummary& queue)
+void writeCounts(JsonWriter& json, const queues::QueueSummary& queue)
 {
     json.field("ready", queue.ready)
         .field("ready_counted", queue.counted)
@@ -58,7 +58,7 @@ void writeCounts(JsonWriter& json, const replica::QueueSummary& queue)
         .field("idle", queue.idle);
 }
 
-void writeHealth(JsonWriter& json, const replica::QueueSummary& queue)
+void writeHealth(JsonWriter& json, const queues::QueueSummary& queue)
 {
     if (queue.rule.paused)
         json.field("state", queue.rule.disabled.empty() ? "paused" : "disabled");
@@ -76,7 +76,7 @@ void writeAttempt(JsonWriter& json, const messaging::Attempt& attempt)
     json.endObject();
 }
 
-void writeDestination(JsonWriter& json, const replica::LeasedMessage& leased, UnixTime now)
+void writeDestination(JsonWriter& json, const queues::LeasedMessage& leased, UnixTime now)
 {
     const auto endpoint = messaging::Endpoint::decoded(leased.endpoint);
     json.key("endpoint")
@@ -96,7 +96,7 @@ void writeDestination(JsonWriter& json, const replica::LeasedMessage& leased, Un
     json.endArray().endObject();
 }
 
-Response CountedAs::operator()(const replica::JobCount& count) const
+Response CountedAs::operator()(const queues::JobCount& count) const
 {
     Response response;
     JsonWriter json(response.body);

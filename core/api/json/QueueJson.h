@@ -8,7 +8,7 @@
 #include "core/api/json/OrderReader.h"
 #include "core/base/JsonWriter.h"
 #include "core/http/Query.h"
-#include "core/replica/queues/QueueRequests.h"
+#include "core/queues/QueueRequests.h"
 
 namespace dsmsg::api {
 
@@ -16,23 +16,23 @@ namespace dsmsg::api {
 inline constexpr std::array<std::string_view, 7> statusNames{"ready", "delayed",   "blocked", "leased",
                                                              "dead",  "cancelled", "done"};
 
-std::optional<Refusal> readJobName(const http::Query& query, replica::JobName& name);
+std::optional<Refusal> readJobName(const http::Query& query, queues::JobName& name);
 std::optional<Refusal> readJobName(const JsonValue& id, const JsonValue& idSpace, const JsonValue& seq,
-                                   const HttpLimits& limits, replica::JobName& name);
+                                   const HttpLimits& limits, queues::JobName& name);
 
 // These write members into an object that is open.
-void writeCounts(JsonWriter& json, const replica::QueueSummary& queue);
+void writeCounts(JsonWriter& json, const queues::QueueSummary& queue);
 /// Only for the queue of an endpoint.
-void writeHealth(JsonWriter& json, const replica::QueueSummary& queue);
+void writeHealth(JsonWriter& json, const queues::QueueSummary& queue);
 void writeAttempt(JsonWriter& json, const messaging::Attempt& attempt);
 /// What a deliverer needs to post the job of an endpoint.
-void writeDestination(JsonWriter& json, const replica::LeasedMessage& leased, UnixTime now);
+void writeDestination(JsonWriter& json, const queues::LeasedMessage& leased, UnixTime now);
 
 /// Answers with a count of jobs under that name; null: without it.
 struct CountedAs
 {
     const char* name;
-    Response operator()(const replica::JobCount& count) const;
+    Response operator()(const queues::JobCount& count) const;
 };
 
 } // namespace dsmsg::api

@@ -20,10 +20,10 @@ namespace forms = messaging::forms;
 
 // clang-format off
 constexpr Field ofQueueChange[]{
-    {1, "from", member<&replica::ChangeQueue::fromFirst>, forms::oneOf("now|first"), Give, V1_0, "where a new filter begins"},
+    {1, "from", member<&queues::ChangeQueue::fromFirst>, forms::oneOf("now|first"), Give, V1_0, "where a new filter begins"},
 };
 constexpr Field ofScheduleChange[]{
-    {1, "name", member<&replica::ChangeSchedule::name>, forms::name, Give, V1_0},
+    {1, "name", member<&queues::ChangeSchedule::name>, forms::name, Give, V1_0},
 };
 
 // The tags are those of the queue's own table.
@@ -41,11 +41,11 @@ constexpr Field ofEndpointRule[]{
 };
 constexpr Field ofEndpointCreation[]{
     ofQueueChange[0],
-    {2, "name", member<&replica::ChangeQueue::queue>, forms::text(512), Give, V1_1},
+    {2, "name", member<&queues::ChangeQueue::queue>, forms::text(512), Give, V1_1},
 };
 constexpr Field ofEndpointChange[]{
-    {1, "overlap", member<&replica::EndpointChange::overlap>, {0, forms::leaseMost, "a number of seconds, from 0 to a year"}, Give, V1_1, "seconds until the previous secret ends; with a new secret and without this, 86400"},
-    {2, "drop_unmatched", member<&replica::EndpointChange::dropsUnmatched>, forms::plain, Give, V1_1, "gives up the undelivered events that new filters do not match"},
+    {1, "overlap", member<&queues::EndpointChange::overlap>, {0, forms::leaseMost, "a number of seconds, from 0 to a year"}, Give, V1_1, "seconds until the previous secret ends; with a new secret and without this, 86400"},
+    {2, "drop_unmatched", member<&queues::EndpointChange::dropsUnmatched>, forms::plain, Give, V1_1, "gives up the undelivered events that new filters do not match"},
 };
 
 constexpr Field expiresIn{2, "expires_in", member<&AmendToken::lifetime>, forms::positiveSeconds, Give, V0_2, "seconds until the token ends"};
@@ -76,11 +76,11 @@ constexpr Field ofHookChange[]{
 
 } // namespace
 
-const messaging::Table queueChange{ofQueueChange, messaging::defaultsOf<replica::ChangeQueue>};
-const messaging::Table scheduleChange{ofScheduleChange, messaging::defaultsOf<replica::ChangeSchedule>};
+const messaging::Table queueChange{ofQueueChange, messaging::defaultsOf<queues::ChangeQueue>};
+const messaging::Table scheduleChange{ofScheduleChange, messaging::defaultsOf<queues::ChangeSchedule>};
 const messaging::Table endpointRule{ofEndpointRule, messaging::defaultsOf<QueueRule>};
-const messaging::Table endpointCreation{ofEndpointCreation, messaging::defaultsOf<replica::ChangeQueue>};
-const messaging::Table endpointChange{ofEndpointChange, messaging::defaultsOf<replica::EndpointChange>};
+const messaging::Table endpointCreation{ofEndpointCreation, messaging::defaultsOf<queues::ChangeQueue>};
+const messaging::Table endpointChange{ofEndpointChange, messaging::defaultsOf<queues::EndpointChange>};
 const messaging::Table tokenCreation{ofTokenCreation, messaging::defaultsOf<AmendToken>};
 const messaging::Table tokenChange{ofTokenChange, messaging::defaultsOf<AmendToken>};
 const messaging::Table tokenRotation{ofTokenRotation, messaging::defaultsOf<AmendToken>};

@@ -8,11 +8,11 @@
 
 namespace dsmsg::api::requests {
 
-extern const messaging::Table queueChange;    ///< of a replica::ChangeQueue
-extern const messaging::Table scheduleChange; ///< of a replica::ChangeSchedule
+extern const messaging::Table queueChange;    ///< of a queues::ChangeQueue
+extern const messaging::Table scheduleChange; ///< of a queues::ChangeSchedule
 extern const messaging::Table endpointRule; ///< the fields of a messaging::QueueRule that an endpoint offers
-extern const messaging::Table endpointCreation; ///< of a replica::ChangeQueue
-extern const messaging::Table endpointChange;   ///< of a replica::EndpointChange
+extern const messaging::Table endpointCreation; ///< of a queues::ChangeQueue
+extern const messaging::Table endpointChange;   ///< of a queues::EndpointChange
 extern const messaging::Table tokenCreation;  ///< of a replica::AmendToken, as the next two
 extern const messaging::Table tokenChange;
 extern const messaging::Table tokenRotation;

@@ -181,9 +181,9 @@ void writeKept(PrometheusText& text, const StateFigures& figures)
         text.sample(inbox.waiting, {{"recipient", inbox.recipient}});
 }
 
-void writeQueues(PrometheusText& text, const replica::QueueReport& report)
+void writeQueues(PrometheusText& text, const queues::QueueReport& report)
 {
-    using Queue = replica::QueueSummary;
+    using Queue = queues::QueueSummary;
     text.gauge("dsmsg_queues", "Leader: queues that have had a take or settings.", report.matching);
     text.gauge("dsmsg_queue_dead_messages", "Leader: dead jobs of all queues.", report.dead);
     text.family(Type::Gauge, "dsmsg_queue_messages",
@@ -197,7 +197,7 @@ void writeQueues(PrometheusText& text, const replica::QueueReport& report)
     }
     text.family(Type::Counter, "dsmsg_queue_jobs_total", "Leader: the totals of a queue, by event.");
     for (const Queue& queue : report.queues) {
-        const messaging::JobTotals& totals = queue.totals;
+        const queues::JobTotals& totals = queue.totals;
         if (queue.counted) // a counter that is too low would look like a restart
             text.sample(queue.sent(), {{"queue", queue.queue}, {"event", "sent"}});
         for (const auto& [event, jobs] :

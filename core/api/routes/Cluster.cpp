@@ -10,7 +10,7 @@
 #include "core/api/routes/Steering.h"
 #include "core/base/Json.h"
 #include "core/base/JsonWriter.h"
-#include "core/messaging/Snapshot.h"
+#include "core/state/snapshots/Snapshot.h"
 
 namespace dsmsg::api {
 
@@ -109,7 +109,7 @@ void compactLog(const Request& request, const Caller& caller)
     });
 }
 
-/// The next piece of this node's applied state (messaging/Snapshot.h), for a backup.
+/// The next piece of this node's applied state (state/snapshots/Snapshot.h), for a backup.
 void readState(const Request& request, const Caller& caller)
 {
     const auto query = Query::parse(request.query, caller.limits().queryPairsMax);

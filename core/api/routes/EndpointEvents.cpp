@@ -8,7 +8,7 @@
 #include "core/api/routes/Steering.h"
 #include "core/base/NewUuid.h"
 #include "core/front/Drafts.h"
-#include "core/messaging/queues/JobIndex.h"
+#include "core/queues/state/JobIndex.h"
 
 namespace dsmsg::api {
 
@@ -42,13 +42,13 @@ std::optional<Refusal> readTestEvent(const Request& request, const Caller& calle
     return refusal;
 }
 
-Response attemptsResponse(std::span<const replica::JobReport> jobs, const std::optional<std::string>& next,
+Response attemptsResponse(std::span<const queues::JobReport> jobs, const std::optional<std::string>& next,
                           bool onlyFailed)
 {
     Response response;
     JsonWriter json(response.body);
     json.beginObject().field("status", "ok").key("attempts").beginArray();
-    for (const replica::JobReport& job : jobs) {
+    for (const queues::JobReport& job : jobs) {
         const messaging::Message& message = job.message->message;
         for (std::size_t left = job.story.history.size(); left > 0; --left) {
             const messaging::Attempt& attempt = job.story.history[left - 1];
@@ -89,11 +89,11 @@ std::optional<Refusal> readReplayTime(std::string_view name, const JsonValue& va
 
 void testEndpoint(const Request& request, const Caller& caller)
 {
-    replica::SettleJobs test{queueOfEndpoint(request.segment), {}, {}};
+    queues::SettleJobs test{queueOfEndpoint(request.segment), {}, {}};
     if (const auto refusal = readTestEvent(request, caller, test.send.emplace_back()))
         return caller.refuse(*refusal);
-    const auto show = [](const replica::SettledJobs& settled) {
-        const replica::SentMessage& sent = settled.sent.front();
+    const auto show = [](const queues::SettledJobs& settled) {
+        const queues::SentMessage& sent = settled.sent.front();
         Response response;
         JsonWriter(response.body)
             .beginObject()
@@ -111,8 +111,8 @@ void listAttempts(const Request& request, const Caller& caller)
     const auto query = Query::parse(request.query, caller.limits().queryPairsMax);
     if (!query)
         return caller.refuse({400, query.error().text});
-    replica::ShowJobs list{queueOfEndpoint(request.segment)};
-    replica::ShowJob one{list.queue, {}};
+    queues::ShowJobs list{queueOfEndpoint(request.segment)};
+    queues::ShowJob one{list.queue, {}};
     const bool isOne = query->find("id") || query->find("seq");
     bool failed = false;
     auto refusal = readQueryFlag(*query, "failed", failed);
@@ -121,17 +121,17 @@ void listAttempts(const Request& request, const Caller& caller)
     if (refusal)
         return caller.refuse(*refusal);
     if (isOne)
-        return caller.administer(request, std::move(one), [failed](const replica::JobReport& job) {
+        return caller.administer(request, std::move(one), [failed](const queues::JobReport& job) {
             return attemptsResponse({&job, 1}, {}, failed);
         });
     if (const std::string_view after = query->find("after").value_or(""); !after.empty()) {
         const auto number = decodeCounter(after);
         if (!number)
             return caller.refuse({400, "after must be the next of the page before"});
-        list.after = messaging::JobIndex::placeOf(Seq(*number));
+        list.after = queues::JobIndex::placeOf(Seq(*number));
     }
-    list.attempts = failed ? replica::ShowJobs::Attempts::Failed : replica::ShowJobs::Attempts::All;
-    caller.administer(request, std::move(list), [](const replica::JobPage& page) {
+    list.attempts = failed ? queues::ShowJobs::Attempts::Failed : queues::ShowJobs::Attempts::All;
+    caller.administer(request, std::move(list), [](const queues::JobPage& page) {
         return attemptsResponse(page.jobs, page.next, false);
     });
 }
@@ -141,8 +141,8 @@ void replayEvents(const Request& request, const Caller& caller)
     constexpr std::array<std::string_view, 6> names{"id", "id_space", "seq", "failed", "since", "until"};
     std::array<JsonValue, names.size()> values;
     const auto& [id, idSpace, seq, failed, since, until] = values;
-    replica::ReviveJobs many{queueOfEndpoint(request.segment), {}};
-    replica::ChangeJob one{many.queue, {}, replica::ChangeJob::Action::Rerun};
+    queues::ReviveJobs many{queueOfEndpoint(request.segment), {}};
+    queues::ChangeJob one{many.queue, {}, queues::ChangeJob::Action::Rerun};
     auto refusal = changeRefusal(request, caller);
     if (!refusal)
         refusal = readOrder(request.body, caller.limits(), names, values);
@@ -161,8 +161,8 @@ void replayEvents(const Request& request, const Caller& caller)
         return caller.refuse(*refusal);
     if (isOne)
         return caller.administer(request, std::move(one),
-                                 [](const replica::JobReport&) { return CountedAs{"replayed"}({1}); });
-    many.which = onlyFailed ? replica::ReviveJobs::Which::Failed : replica::ReviveJobs::Which::All;
+                                 [](const queues::JobReport&) { return CountedAs{"replayed"}({1}); });
+    many.which = onlyFailed ? queues::ReviveJobs::Which::Failed : queues::ReviveJobs::Which::All;
     caller.administer(request, std::move(many), CountedAs{"replayed"});
 }
 

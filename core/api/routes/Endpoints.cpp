@@ -30,7 +30,7 @@ void writeEndpoint(JsonWriter& json, const std::string& queue, const messaging::
     writeMembers(json, {requests::endpointRule, &rule});
 }
 
-void writeEndpointStatus(JsonWriter& json, const replica::QueueSummary& queue, UnixTime now)
+void writeEndpointStatus(JsonWriter& json, const queues::QueueSummary& queue, UnixTime now)
 {
     writeEndpoint(json, queue.queue, queue.rule, now);
     writeCounts(json, queue);
@@ -74,7 +74,7 @@ std::optional<Refusal> readEndpoint(const Request& request, const Caller& caller
 }
 
 /// Only POST, which makes a secret, answers with it.
-void setEndpoint(const Request& request, const Caller& caller, replica::ChangeQueue change)
+void setEndpoint(const Request& request, const Caller& caller, queues::ChangeQueue change)
 {
     const auto show = [&clock = caller.services.clock, queue = change.queue,
                        showsSecret = request.method == Method::Post](const messaging::QueueRule& rule) {
@@ -90,11 +90,11 @@ void setEndpoint(const Request& request, const Caller& caller, replica::ChangeQu
 }
 
 /// `write` adds the members of the answer.
-void inspectEndpoints(const Request& request, const Caller& caller, replica::ShowQueues asked,
-                      const std::function<void(JsonWriter&, const replica::QueueReport&)>& write)
+void inspectEndpoints(const Request& request, const Caller& caller, queues::ShowQueues asked,
+                      const std::function<void(JsonWriter&, const queues::QueueReport&)>& write)
 {
     asked.onlyEndpoints = true;
-    caller.administer(request, std::move(asked), [write](const replica::QueueReport& report) {
+    caller.administer(request, std::move(asked), [write](const queues::QueueReport& report) {
         Response response;
         JsonWriter json(response.body);
         write(json.beginObject().field("status", "ok"), report);
@@ -110,7 +110,7 @@ void listEndpoints(const Request& request, const Caller& caller)
     const auto query = Query::parse(request.query, caller.limits().queryPairsMax);
     if (!query)
         return caller.refuse({400, query.error().text});
-    replica::ShowQueues asked;
+    queues::ShowQueues asked;
     if (const auto refusal = readListing(request, caller.limits(), asked))
         return caller.refuse(*refusal);
     if (!asked.search.empty() && query->find("prefix"))
@@ -118,12 +118,12 @@ void listEndpoints(const Request& request, const Caller& caller)
     if (asked.search.empty())
         asked.search = queueOfEndpoint(query->find("prefix").value_or(""));
     asked.after = queueOfEndpoint(asked.after);
-    const bool isByName = asked.sort == replica::ShowQueues::Sort::Name;
+    const bool isByName = asked.sort == queues::ShowQueues::Sort::Name;
     inspectEndpoints(request, caller, std::move(asked),
-                     [isByName](JsonWriter& json, const replica::QueueReport& report) {
+                     [isByName](JsonWriter& json, const queues::QueueReport& report) {
                          std::optional<std::string_view> last;
                          json.key("endpoints").beginArray();
-                         for (const replica::QueueSummary& queue : report.queues) {
+                         for (const queues::QueueSummary& queue : report.queues) {
                              writeEndpointStatus(json.beginObject(), queue, report.at);
                              json.endObject();
                              last = messaging::endpointNameOf(queue.queue);
@@ -137,7 +137,7 @@ void listEndpoints(const Request& request, const Caller& caller)
 void showEndpoint(const Request& request, const Caller& caller)
 {
     inspectEndpoints(request, caller, {queueOfEndpoint(request.segment)},
-                     [](JsonWriter& json, const replica::QueueReport& report) {
+                     [](JsonWriter& json, const queues::QueueReport& report) {
                          writeEndpointStatus(json, report.queues.front(), report.at);
                      });
 }
@@ -145,15 +145,15 @@ void showEndpoint(const Request& request, const Caller& caller)
 void showEndpointSecret(const Request& request, const Caller& caller)
 {
     inspectEndpoints(request, caller, {queueOfEndpoint(request.segment)},
-                     [](JsonWriter& json, const replica::QueueReport& report) {
+                     [](JsonWriter& json, const queues::QueueReport& report) {
                          json.field("secret", Endpoint::decoded(report.queues.front().rule.endpoint).secret);
                      });
 }
 
 void createEndpoint(const Request& request, const Caller& caller)
 {
-    replica::ChangeQueue change;
-    replica::EndpointChange& endpoint = change.endpoint.emplace();
+    queues::ChangeQueue change;
+    queues::EndpointChange& endpoint = change.endpoint.emplace();
     auto refusal = readEndpoint(request, caller, {{requests::endpointCreation, &change}}, change.rule,
                                 endpoint.settings);
     if (!refusal)
@@ -167,8 +167,8 @@ void createEndpoint(const Request& request, const Caller& caller)
 
 void changeEndpoint(const Request& request, const Caller& caller)
 {
-    replica::ChangeQueue change{queueOfEndpoint(request.segment)};
-    replica::EndpointChange& endpoint = change.endpoint.emplace();
+    queues::ChangeQueue change{queueOfEndpoint(request.segment)};
+    queues::EndpointChange& endpoint = change.endpoint.emplace();
     if (const auto refusal = readEndpoint(request, caller, {{requests::endpointChange, &endpoint}},
                                           change.rule, endpoint.settings))
         return caller.refuse(*refusal);
@@ -179,8 +179,8 @@ void rotateEndpoint(const Request& request, const Caller& caller)
 {
     constexpr std::array<std::string_view, 2> names{"secret", "overlap"};
     std::array<JsonValue, names.size()> values;
-    replica::ChangeQueue change{queueOfEndpoint(request.segment)};
-    replica::EndpointChange& endpoint = change.endpoint.emplace();
+    queues::ChangeQueue change{queueOfEndpoint(request.segment)};
+    queues::EndpointChange& endpoint = change.endpoint.emplace();
     endpoint.settings.set(&Endpoint::secret, newWebhookSecret());
     const std::string_view body = request.body.empty() ? "{}" : request.body;
     auto refusal = changeRefusal(request, caller);
@@ -199,7 +199,7 @@ void removeEndpoint(const Request& request, const Caller& caller)
     if (const auto refusal = changeRefusal(request, caller))
         return caller.refuse(*refusal);
     caller.administer(request,
-                      replica::PurgeQueue{queueOfEndpoint(request.segment), replica::PurgeQueue::What::Queue},
+                      queues::PurgeQueue{queueOfEndpoint(request.segment), queues::PurgeQueue::What::Queue},
                       CountedAs{nullptr});
 }
 

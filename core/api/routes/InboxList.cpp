@@ -12,7 +12,7 @@
 #include "core/api/routes/Handlers.h"
 #include "core/base/Json.h"
 #include "core/base/JsonWriter.h"
-#include "core/messaging/InboxWalk.h"
+#include "core/state/InboxWalk.h"
 
 namespace dsmsg::api {
 

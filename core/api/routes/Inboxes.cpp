@@ -13,7 +13,7 @@
 #include "core/api/routes/Handlers.h"
 #include "core/base/JsonWriter.h"
 #include "core/front/Drafts.h"
-#include "core/messaging/InboxWalk.h"
+#include "core/state/InboxWalk.h"
 
 namespace dsmsg::api {
 

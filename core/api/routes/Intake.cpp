@@ -168,7 +168,7 @@ struct Intake
         if (isAnother && otherwise)
             return Intake{caller, seesPeers, offersBasic, isDelivery}.send(std::move(*otherwise));
         if (isAnother && taken != nullptr)
-            return caller.refuse({409, replica::idBelongsToAnother(taken->message.msgId)});
+            return caller.refuse({409, messaging::idBelongsToAnother(taken->message.msgId)});
         Response response = SingleWrites::answerTo(result, {{}, acceptedResponse}, {}, seesPeers);
         response.offersBasic = offersBasic;
         caller.answer(std::move(response));

@@ -14,7 +14,7 @@
 #include "core/api/routes/Steering.h"
 #include "core/base/JsonWriter.h"
 #include "core/front/Drafts.h"
-#include "core/messaging/queues/JobIndex.h"
+#include "core/queues/state/JobIndex.h"
 
 namespace dsmsg::api {
 
@@ -36,7 +36,7 @@ void writeStory(JsonWriter& json, const messaging::JobStory& story)
         json.key("result").payload(story.result);
 }
 
-void writeJob(JsonWriter& json, const replica::JobReport& report, bool brief = false)
+void writeJob(JsonWriter& json, const queues::JobReport& report, bool brief = false)
 {
     const messaging::Job& job = report.job;
     if (brief)
@@ -50,7 +50,7 @@ void writeJob(JsonWriter& json, const replica::JobReport& report, bool brief = f
     if (report.status == JobStatus::Leased)
         json.field("worker", job.note).field("since", job.at).field("expires", report.expires);
     if (report.status == JobStatus::Delayed)
-        json.field("retrying", replica::awaitsRetry(report.status, job));
+        json.field("retrying", queues::awaitsRetry(report.status, job));
     if (job.stopping)
         json.field("cancelling", true);
     if (report.status == JobStatus::Dead)
@@ -60,7 +60,7 @@ void writeJob(JsonWriter& json, const replica::JobReport& report, bool brief = f
     json.endObject();
 }
 
-Response jobResponse(const replica::JobReport& report)
+Response jobResponse(const queues::JobReport& report)
 {
     Response response;
     JsonWriter json(response.body);
@@ -78,7 +78,7 @@ std::optional<Refusal> emptyReason(bool given, const std::string& reason)
 }
 
 std::optional<Refusal> readJobListing(const Request& request, const HttpLimits& limits,
-                                      replica::ShowJobs& asked)
+                                      queues::ShowJobs& asked)
 {
     const auto query = Query::parse(request.query, limits.queryPairsMax);
     if (!query)
@@ -110,7 +110,7 @@ std::optional<Refusal> readJobListing(const Request& request, const HttpLimits& 
     return readLimit(*query, limits, asked.limit);
 }
 
-std::optional<Refusal> readNewTime(const JsonValue& delay, const JsonValue& at, replica::ChangeJob& change)
+std::optional<Refusal> readNewTime(const JsonValue& delay, const JsonValue& at, queues::ChangeJob& change)
 {
     const auto seconds = doubleIn(delay.missing() ? at : delay);
     if (delay.missing() == at.missing() || !seconds || *seconds < 0)
@@ -125,7 +125,7 @@ std::optional<Refusal> readNewTime(const JsonValue& delay, const JsonValue& at, 
     return failure ? std::optional(refusalOf(*failure)) : std::nullopt;
 }
 
-std::optional<Refusal> readJobChange(const Request& request, const Caller& caller, replica::ChangeJob& change)
+std::optional<Refusal> readJobChange(const Request& request, const Caller& caller, queues::ChangeJob& change)
 {
     constexpr std::array<std::string_view, 7> names{"id", "seq", "do", "delay", "at", "id_space", "running"};
     std::array<JsonValue, names.size()> values;
@@ -138,7 +138,7 @@ std::optional<Refusal> readJobChange(const Request& request, const Caller& calle
     if (refusal)
         return refusal;
     change.queue = request.segment;
-    using Action = replica::ChangeJob::Action;
+    using Action = queues::ChangeJob::Action;
     change.action = action.raw == R"("cancel")"  ? Action::Cancel
                     : action.raw == R"("rerun")" ? Action::Rerun
                                                  : Action::Reschedule;
@@ -155,7 +155,7 @@ std::optional<Refusal> readJobChange(const Request& request, const Caller& calle
     return std::nullopt;
 }
 
-std::optional<Refusal> readRevival(const Request& request, const Caller& caller, replica::ReviveJobs& revive)
+std::optional<Refusal> readRevival(const Request& request, const Caller& caller, queues::ReviveJobs& revive)
 {
     constexpr std::array<std::string_view, 3> names{"seqs", "reason", "which"};
     std::array<JsonValue, names.size()> values;
@@ -167,7 +167,7 @@ std::optional<Refusal> readRevival(const Request& request, const Caller& caller,
     if (!refusal)
         refusal = emptyReason(!values[1].missing(), revive.reason);
     if (values[2].raw == R"("retrying")")
-        revive.which = replica::ReviveJobs::Which::Retrying;
+        revive.which = queues::ReviveJobs::Which::Retrying;
     else if (!refusal && !values[2].missing() && values[2].raw != R"("dead")")
         refusal = Refusal{400, R"(which must be "dead" or "retrying")"};
     if (refusal || values[0].missing())
@@ -190,17 +190,17 @@ std::optional<Refusal> readRevival(const Request& request, const Caller& caller,
 
 void listJobs(const Request& request, const Caller& caller)
 {
-    replica::ShowJobs asked;
+    queues::ShowJobs asked;
     if (const auto refusal = readJobListing(request, caller.limits(), asked))
         return caller.refuse(*refusal);
     const bool brief = asked.brief;
     const std::optional<bool> retrying = asked.retrying;
-    caller.administer(request, std::move(asked), [brief, retrying](const replica::JobPage& page) {
+    caller.administer(request, std::move(asked), [brief, retrying](const queues::JobPage& page) {
         Response response;
         JsonWriter json(response.body);
         json.beginObject().field("status", "ok").key("jobs").beginArray();
-        for (const replica::JobReport& job : page.jobs) {
-            if (retrying != !replica::awaitsRetry(job.status, job.job)) // a leader of 1.0 lists both kinds
+        for (const queues::JobReport& job : page.jobs) {
+            if (retrying != !queues::awaitsRetry(job.status, job.job)) // a leader of 1.0 lists both kinds
                 writeJob(json, job, brief);
         }
         const std::string next = QByteArray::fromStdString(page.next.value_or("")).toHex().toStdString();
@@ -216,15 +216,15 @@ void showDead(const Request& request, const Caller& caller)
     MessagesQuery query;
     if (const auto refusal = readMessagesQuery(request.query, caller.limits(), query))
         return caller.refuse(*refusal);
-    replica::ShowJobs dead{request.segment, JobStatus::Dead,
-                           messaging::JobIndex::placeOf(query.page.after.value_or(Seq())), query.page.limit};
+    queues::ShowJobs dead{request.segment, JobStatus::Dead,
+                          queues::JobIndex::placeOf(query.page.after.value_or(Seq())), query.page.limit};
     if (const auto parameters = Query::parse(request.query, caller.limits().queryPairsMax))
         dead.reason = parameters->find("reason").value_or("");
-    caller.administer(request, std::move(dead), [](const replica::JobPage& page) {
+    caller.administer(request, std::move(dead), [](const queues::JobPage& page) {
         Response response;
         JsonWriter json(response.body);
         json.beginObject().field("status", "ok").key("messages").beginArray();
-        for (const replica::JobReport& one : page.jobs) {
+        for (const queues::JobReport& one : page.jobs) {
             beginMessage(json, *one.message);
             json.field("attempts", one.job.attempts)
                 .field("died", one.job.at)
@@ -244,7 +244,7 @@ void showJob(const Request& request, const Caller& caller)
     const auto query = Query::parse(request.query, caller.limits().queryPairsMax);
     if (!query)
         return caller.refuse({400, query.error().text});
-    replica::ShowJob show{request.segment, {}};
+    queues::ShowJob show{request.segment, {}};
     if (const auto refusal = readJobName(*query, show.job))
         return caller.refuse(*refusal);
     if (const auto refusal =
@@ -259,7 +259,7 @@ void showJob(const Request& request, const Caller& caller)
 
 void changeJob(const Request& request, const Caller& caller)
 {
-    replica::ChangeJob change;
+    queues::ChangeJob change;
     if (const auto refusal = readJobChange(request, caller, change))
         return caller.refuse(*refusal);
     caller.administer(request, std::move(change), jobResponse);
@@ -267,7 +267,7 @@ void changeJob(const Request& request, const Caller& caller)
 
 void reviveJobs(const Request& request, const Caller& caller)
 {
-    replica::ReviveJobs revive{request.segment, {}};
+    queues::ReviveJobs revive{request.segment, {}};
     if (const auto refusal = readRevival(request, caller, revive))
         return caller.refuse(*refusal);
     caller.administer(request, std::move(revive), CountedAs{"revived"});
@@ -281,8 +281,8 @@ void purgeQueue(const Request& request, const Caller& caller)
     const auto query = Query::parse(request.query, caller.limits().queryPairsMax);
     const auto only = query ? query->find("only") : std::nullopt;
     const auto reason = query ? query->find("reason") : std::nullopt;
-    replica::PurgeQueue purge{request.segment, replica::PurgeQueue::What::All,
-                              std::string(reason.value_or(""))};
+    queues::PurgeQueue purge{request.segment, queues::PurgeQueue::What::All,
+                             std::string(reason.value_or(""))};
     if (only && *only != "dead")
         return caller.refuse({400, "only=dead purges the dead jobs; without it all are settled"});
     if (reason && !only)
@@ -290,9 +290,9 @@ void purgeQueue(const Request& request, const Caller& caller)
     if (const auto refusal = emptyReason(reason.has_value(), purge.reason))
         return caller.refuse(*refusal);
     if (only)
-        purge.what = replica::PurgeQueue::What::Dead;
+        purge.what = queues::PurgeQueue::What::Dead;
     else if (query && query->find("forget") == "true")
-        purge.what = replica::PurgeQueue::What::Queue;
+        purge.what = queues::PurgeQueue::What::Queue;
     caller.administer(request, std::move(purge), CountedAs{"settled"});
 }
 

@@ -17,7 +17,7 @@
 namespace dsmsg::api {
 
 /// The text of a lease is opaque: only these two functions know its form.
-inline std::string leaseText(const replica::Lease& lease)
+inline std::string leaseText(const queues::Lease& lease)
 {
     std::string text = std::to_string(lease.seq.value) + "." + std::to_string(lease.number);
     if (!lease.endpoint.empty())
@@ -25,9 +25,9 @@ inline std::string leaseText(const replica::Lease& lease)
     return text;
 }
 
-inline std::optional<replica::Lease> leaseIn(std::string_view text)
+inline std::optional<queues::Lease> leaseIn(std::string_view text)
 {
-    replica::Lease lease;
+    queues::Lease lease;
     const char* const end = text.data() + text.size();
     const auto seq = std::from_chars(text.data(), end, lease.seq.value);
     if (seq.ec != std::errc() || seq.ptr == end || *seq.ptr != '.')
@@ -72,7 +72,7 @@ inline std::optional<Refusal> readLimit(const Query& query, const HttpLimits& li
 
 /// Reads how a list of queues or of endpoints is searched, sorted and paged.
 std::optional<Refusal> readListing(const Request& request, const HttpLimits& limits,
-                                   replica::ShowQueues& asked);
+                                   queues::ShowQueues& asked);
 
 /// The value of an enumeration whose name `text` is. `names` are in the order of its values.
 template <class Enum>

@@ -25,12 +25,12 @@ constexpr std::array<std::string_view, 6> takeNames{"max", "lease", "take_id", "
 
 /// Reads the members of a take, except for `wait`.
 std::optional<Refusal> readTaker(std::span<const JsonValue> values, const HttpLimits& limits,
-                                 replica::TakeJobs& call)
+                                 queues::TakeJobs& call)
 {
     if (!values[0].missing()) {
         const auto max = decodeCounter(numberIn(values[0]));
-        if (!max || *max == 0 || *max > replica::takenMax)
-            return Refusal{400, "max must be a whole number from 1 to " + std::to_string(replica::takenMax)};
+        if (!max || *max == 0 || *max > queues::takenMax)
+            return Refusal{400, "max must be a whole number from 1 to " + std::to_string(queues::takenMax)};
         call.max = static_cast<std::uint32_t>(*max);
     }
     if (!values[5].missing()) {
@@ -50,7 +50,7 @@ std::optional<Refusal> readTaker(std::span<const JsonValue> values, const HttpLi
 }
 
 /// The leader sizes a take by its own budget, and does not know that of a follower.
-void fitIntoBudget(replica::TakeJobs& call, const Caller& caller)
+void fitIntoBudget(queues::TakeJobs& call, const Caller& caller)
 {
     if (caller.services.answers.budget().free() < AnswerBudget::bytesMax / 4 && caller.client.isForwarded()) {
         call.ahead = call.ahead == call.max ? 1 : 0;
@@ -58,7 +58,7 @@ void fitIntoBudget(replica::TakeJobs& call, const Caller& caller)
     }
 }
 
-std::optional<Refusal> readTake(const Request& request, const Caller& caller, replica::TakeJobs& call)
+std::optional<Refusal> readTake(const Request& request, const Caller& caller, queues::TakeJobs& call)
 {
     std::array<JsonValue, takeNames.size()> values;
     if (!request.body.empty()) {
@@ -78,13 +78,13 @@ void writeLeft(JsonWriter& json, Instant now, Instant until, UnixTime expires)
     json.field("expires", expires).field("expires_in", left);
 }
 
-void writeTaken(JsonWriter& json, const Caller& caller, const replica::TakenJobs& jobs, bool minimal)
+void writeTaken(JsonWriter& json, const Caller& caller, const queues::TakenJobs& jobs, bool minimal)
 {
     const Instant now = caller.services.clock.now();
     if (jobs.isUpgraded && !jobs.messages.empty())
         json.field("release", "1.1");
     json.key("messages").beginArray();
-    for (const replica::LeasedMessage& leased : jobs.messages) {
+    for (const queues::LeasedMessage& leased : jobs.messages) {
         minimal ? beginJob(json, *leased.message) : beginMessage(json, *leased.message);
         json.field("lease", leaseText(leased.lease)).field("attempt", leased.attempt);
         writeLeft(json, now, leased.until, leased.expires);
@@ -110,8 +110,7 @@ std::optional<Refusal> readReported(std::string_view name, const JsonValue& valu
     return std::nullopt;
 }
 
-std::optional<Refusal> readResult(const JsonValue& value, const HttpLimits& limits,
-                                  replica::JobResult& result)
+std::optional<Refusal> readResult(const JsonValue& value, const HttpLimits& limits, queues::JobResult& result)
 {
     constexpr std::array<std::string_view, 7> names{"lease",  "do",       "after", "reason",
                                                     "result", "progress", "answer"};
@@ -125,7 +124,7 @@ std::optional<Refusal> readResult(const JsonValue& value, const HttpLimits& limi
     if (!known)
         return Refusal{400, "lease must be the text that came with the message"};
     result.lease = *known;
-    using replica::SettleAction;
+    using queues::SettleAction;
     constexpr std::array actions{
         std::pair(std::string_view("\"done\""), SettleAction::Done),
         std::pair(std::string_view("\"extend\""), SettleAction::Extend),
@@ -161,7 +160,7 @@ std::optional<Refusal> readResult(const JsonValue& value, const HttpLimits& limi
     return refusal ? refusal : readText("reason", values[3], value.raw.size(), result.reason);
 }
 
-std::optional<Refusal> readSettle(const Request& request, const Caller& caller, replica::SettleJobs& call)
+std::optional<Refusal> readSettle(const Request& request, const Caller& caller, queues::SettleJobs& call)
 {
     const HttpLimits& limits = caller.limits();
     call.queue = request.segment;
@@ -223,12 +222,12 @@ std::string_view nameOf(std::optional<messaging::JobState> state)
     return "waiting";
 }
 
-void writeResults(JsonWriter& json, const Caller& caller, const replica::SettleJobs& call,
-                  const replica::SettledJobs& jobs, bool nothing)
+void writeResults(JsonWriter& json, const Caller& caller, const queues::SettleJobs& call,
+                  const queues::SettledJobs& jobs, bool nothing)
 {
     json.key("results").beginArray();
     for (std::size_t i = 0; i < jobs.results.size(); ++i) {
-        const replica::SettledJob& result = jobs.results[i];
+        const queues::SettledJob& result = jobs.results[i];
         json.beginObject().field("lease", leaseText(call.results[i].lease));
         if (!result.lost.empty()) {
             json.field("status", "lost")
@@ -245,7 +244,7 @@ void writeResults(JsonWriter& json, const Caller& caller, const replica::SettleJ
     json.endArray();
 }
 
-Response settled(const Caller& caller, const replica::SettleJobs& call, const replica::SettledJobs& jobs,
+Response settled(const Caller& caller, const queues::SettleJobs& call, const queues::SettledJobs& jobs,
                  bool minimal)
 {
     const bool anyLost =
@@ -266,7 +265,7 @@ Response settled(const Caller& caller, const replica::SettleJobs& call, const re
         writeResults(json, caller, call, jobs, nothing);
     if (!jobs.sent.empty()) {
         json.key("sent").beginArray();
-        for (const replica::SentMessage& sent : jobs.sent) {
+        for (const queues::SentMessage& sent : jobs.sent) {
             json.beginObject()
                 .field("seq", sent.seq)
                 .field("msg_id", sent.msgId)
@@ -289,11 +288,11 @@ Response settled(const Caller& caller, const replica::SettleJobs& call, const re
 
 void takeJobs(const Request& request, const Caller& caller)
 {
-    replica::TakeJobs call;
+    queues::TakeJobs call;
     if (const auto refusal = readTake(request, caller, call))
         return caller.refuse(*refusal);
     const auto show = [caller, queue = call.queue,
-                       minimal = request.prefersMinimal()](const replica::TakenJobs& jobs) {
+                       minimal = request.prefersMinimal()](const queues::TakenJobs& jobs) {
         Response response{.minimal = minimal};
         JsonWriter json(response.body);
         json.beginObject().field("status", "ok").field("queue", queue);
@@ -308,12 +307,12 @@ void takeJobs(const Request& request, const Caller& caller)
 
 void settleJobs(const Request& request, const Caller& caller)
 {
-    replica::SettleJobs call;
+    queues::SettleJobs call;
     if (const auto refusal = readSettle(request, caller, call))
         return caller.refuse(*refusal);
-    replica::SettleJobs shown{call.queue, call.results, {}, call.take};
+    queues::SettleJobs shown{call.queue, call.results, {}, call.take};
     shown.send.resize(call.send.size());
-    const auto show = [caller, shown, minimal = request.prefersMinimal()](const replica::SettledJobs& jobs) {
+    const auto show = [caller, shown, minimal = request.prefersMinimal()](const queues::SettledJobs& jobs) {
         return settled(caller, shown, jobs, minimal);
     };
     caller.client.settle(std::move(call), caller.answerWith(show, request.rawPath, request.query));

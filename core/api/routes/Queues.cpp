@@ -23,7 +23,7 @@ void writeSettings(JsonWriter& json, const messaging::QueueRule& rule)
     json.endObject();
 }
 
-void writeSummary(JsonWriter& json, const replica::QueueSummary& queue)
+void writeSummary(JsonWriter& json, const queues::QueueSummary& queue)
 {
     writeCounts(json.field("queue", queue.queue), queue);
     json.field("paused", queue.rule.paused);
@@ -33,7 +33,7 @@ void writeSummary(JsonWriter& json, const replica::QueueSummary& queue)
     json.endObject();
 }
 
-void writeSums(JsonWriter& json, const replica::QueueReport& report)
+void writeSums(JsonWriter& json, const queues::QueueReport& report)
 {
     json.beginObject()
         .field("ready", report.ready)
@@ -46,10 +46,10 @@ void writeSums(JsonWriter& json, const replica::QueueReport& report)
         .endObject();
 }
 
-void writeWorkers(JsonWriter& json, const replica::QueueSummary& queue)
+void writeWorkers(JsonWriter& json, const queues::QueueSummary& queue)
 {
-    std::map<std::string, std::vector<const replica::HeldLease*>> workers;
-    for (const replica::HeldLease& lease : queue.leases)
+    std::map<std::string, std::vector<const queues::HeldLease*>> workers;
+    for (const queues::HeldLease& lease : queue.leases)
         workers[lease.job.note].push_back(&lease);
     json.key("workers").beginArray();
     for (const auto& [worker, leases] : workers) {
@@ -58,7 +58,7 @@ void writeWorkers(JsonWriter& json, const replica::QueueSummary& queue)
             .field("leased", leases.size())
             .key("messages")
             .beginArray();
-        for (const replica::HeldLease* lease : leases)
+        for (const queues::HeldLease* lease : leases)
             json.beginObject()
                 .field("seq", lease->job.seq)
                 .field("attempt", lease->job.attempts)
@@ -68,7 +68,7 @@ void writeWorkers(JsonWriter& json, const replica::QueueSummary& queue)
         json.endArray().endObject();
     }
     json.endArray().key("blocked_keys").beginArray();
-    for (const replica::BusyKey& busy : queue.keys)
+    for (const queues::BusyKey& busy : queue.keys)
         json.beginObject()
             .field("waiting", busy.waiting)
             .field("seq", busy.first)
@@ -77,7 +77,7 @@ void writeWorkers(JsonWriter& json, const replica::QueueSummary& queue)
     json.endArray();
 }
 
-std::optional<Refusal> readChange(const Request& request, const Caller& caller, replica::ChangeQueue& change)
+std::optional<Refusal> readChange(const Request& request, const Caller& caller, queues::ChangeQueue& change)
 {
     change.queue = request.segment;
     messaging::FieldSet options;
@@ -93,19 +93,19 @@ std::optional<Refusal> readChange(const Request& request, const Caller& caller, 
 } // namespace
 
 std::optional<Refusal> readListing(const Request& request, const HttpLimits& limits,
-                                   replica::ShowQueues& asked)
+                                   queues::ShowQueues& asked)
 {
     constexpr std::array<std::string_view, 4> sorts{"name", "worst", "ready", "dead"};
     const auto query = Query::parse(request.query, limits.queryPairsMax);
     if (!query)
         return Refusal{400, query.error().text};
-    const auto sort = named<replica::ShowQueues::Sort>(sorts, query->find("sort").value_or("name"));
+    const auto sort = named<queues::ShowQueues::Sort>(sorts, query->find("sort").value_or("name"));
     if (!sort)
         return Refusal{400, "sort must be name, worst, ready or dead"};
     const auto offset = decodeCounter(query->find("offset").value_or("0"));
     if (!offset)
         return Refusal{400, "offset must be a whole number, 0 or more"};
-    if (query->find("after") && *sort != replica::ShowQueues::Sort::Name)
+    if (query->find("after") && *sort != queues::ShowQueues::Sort::Name)
         return Refusal{400, "after pages by name; with another sort, page with offset"};
     if (const auto idle = query->find("idle")) {
         const auto seconds = decodeCounter(*idle);
@@ -122,8 +122,8 @@ std::optional<Refusal> readListing(const Request& request, const HttpLimits& lim
 
 void showQueue(const Request& request, const Caller& caller)
 {
-    const auto show = [](const replica::QueueReport& report) {
-        const replica::QueueSummary& queue = report.queues.front();
+    const auto show = [](const queues::QueueReport& report) {
+        const queues::QueueSummary& queue = report.queues.front();
         Response response;
         JsonWriter json(response.body);
         json.beginObject().field("status", "ok");
@@ -133,19 +133,19 @@ void showQueue(const Request& request, const Caller& caller)
         json.field("exists", queue.exists).endObject();
         return response;
     };
-    caller.administer(request, replica::ShowQueues{request.segment, {}, 1, detailMax}, show);
+    caller.administer(request, queues::ShowQueues{request.segment, {}, 1, detailMax}, show);
 }
 
 void listQueues(const Request& request, const Caller& caller)
 {
-    replica::ShowQueues asked;
+    queues::ShowQueues asked;
     if (const auto refusal = readListing(request, caller.limits(), asked))
         return caller.refuse(*refusal);
-    caller.administer(request, std::move(asked), [](const replica::QueueReport& report) {
+    caller.administer(request, std::move(asked), [](const queues::QueueReport& report) {
         Response response;
         JsonWriter json(response.body);
         json.beginObject().field("status", "ok").key("queues").beginArray();
-        for (const replica::QueueSummary& queue : report.queues) {
+        for (const queues::QueueSummary& queue : report.queues) {
             json.beginObject();
             writeSummary(json, queue);
             json.endObject();
@@ -159,7 +159,7 @@ void listQueues(const Request& request, const Caller& caller)
 
 void changeQueue(const Request& request, const Caller& caller)
 {
-    replica::ChangeQueue change;
+    queues::ChangeQueue change;
     if (const auto refusal = readChange(request, caller, change))
         return caller.refuse(*refusal);
     caller.administer(request, std::move(change),

@@ -25,7 +25,7 @@ void writeSchedule(JsonWriter& json, const std::string& name, const messaging::S
     json.endObject();
 }
 
-void writeSchedules(JsonWriter& json, const replica::Schedules& all)
+void writeSchedules(JsonWriter& json, const queues::Schedules& all)
 {
     for (const messaging::SetSchedule& one : all.schedules) {
         if (one.schedule)
@@ -52,7 +52,7 @@ std::optional<Refusal> readTemplate(const JsonValue& value, const std::string& q
 }
 
 std::optional<Refusal> readSchedule(const Request& request, const Caller& caller,
-                                    replica::ChangeSchedule& change)
+                                    queues::ChangeSchedule& change)
 {
     constexpr std::array<std::string_view, 1> others{"message"};
     JsonValue message;
@@ -82,7 +82,7 @@ std::optional<Refusal> readSchedule(const Request& request, const Caller& caller
 
 void listSchedules(const Request& request, const Caller& caller)
 {
-    caller.administer(request, replica::ShowSchedules{request.segment}, [](const replica::Schedules& all) {
+    caller.administer(request, queues::ShowSchedules{request.segment}, [](const queues::Schedules& all) {
         Response response;
         JsonWriter json(response.body);
         json.beginObject().field("status", "ok").key("schedules").beginArray();
@@ -94,10 +94,10 @@ void listSchedules(const Request& request, const Caller& caller)
 
 void setSchedule(const Request& request, const Caller& caller)
 {
-    replica::ChangeSchedule change;
+    queues::ChangeSchedule change;
     if (const auto refusal = readSchedule(request, caller, change))
         return caller.refuse(*refusal);
-    caller.administer(request, std::move(change), [](const replica::Schedules& set) {
+    caller.administer(request, std::move(change), [](const queues::Schedules& set) {
         Response response;
         JsonWriter json(response.body);
         writeSchedules(json.beginObject().field("status", "ok").key("schedule"), set);
@@ -116,8 +116,8 @@ void removeSchedule(const Request& request, const Caller& caller)
     if (name.empty())
         return caller.refuse({400, "say which schedule is to be removed: ?name=NAME"});
     caller.administer(
-        request, replica::ChangeSchedule{request.segment, name, std::nullopt},
-        [](const replica::Schedules& removed) {
+        request, queues::ChangeSchedule{request.segment, name, std::nullopt},
+        [](const queues::Schedules& removed) {
             Response response;
             JsonWriter json(response.body);
             json.beginObject().field("status", "ok").field("removed", removed.schedules.size()).endObject();

@@ -98,9 +98,9 @@ void showMetrics(const Request&, const Caller& caller)
 {
     caller.client.ask(node::GetStatus{}, caller.then([caller](const node::NodeStatus& status) {
         caller.client.countQueues(
-            queuesCounted, [caller, status](front::Outcome<replica::QueueReport> queues) {
+            queuesCounted, [caller, status](front::Outcome<queues::QueueReport> queues) {
                 const auto figures = std::make_shared<StateFigures>(stateFigures(caller));
-                if (auto* report = std::get_if<replica::QueueReport>(&queues))
+                if (auto* report = std::get_if<queues::QueueReport>(&queues))
                     figures->queues = std::move(*report);
                 figures->bounds = boundsOf(status, caller);
                 judge(caller, status, figures->bounds,

@@ -40,7 +40,7 @@ Outcome<std::unique_ptr<Session>> Client::openSession(messaging::steps::Connect 
         return std::move(*failure);
     connect.owner = session->owner_;
     if (connect.will && will)
-        connect.will->message = replica::messageOf(std::move(*will), {}, {});
+        connect.will->message = messaging::messageOf(std::move(*will), {}, {});
     session->addStep({connection(), std::move(connect)});
     return session;
 }
@@ -155,20 +155,19 @@ bool Session::drop(const std::string& subscription)
     return bool(entered);
 }
 
-void Session::take(const replica::TakeJobs& request,
-                   std::function<bool(const replica::TakenJobs*)> then) const
+void Session::take(const queues::TakeJobs& request, std::function<bool(const queues::TakenJobs*)> then) const
 {
     client_.take(request, [&sessions = sessions_, queue = request.queue,
-                           then = std::move(then)](const Outcome<replica::TakenJobs>& outcome) {
-        const auto* jobs = std::get_if<replica::TakenJobs>(&outcome);
+                           then = std::move(then)](const Outcome<queues::TakenJobs>& outcome) {
+        const auto* jobs = std::get_if<queues::TakenJobs>(&outcome);
         if (then(jobs) || jobs == nullptr)
             return;
-        for (const replica::LeasedMessage& leased : jobs->messages)
-            sessions.settle(queue, {leased.lease, replica::SettleAction::Return, std::nullopt, {}});
+        for (const queues::LeasedMessage& leased : jobs->messages)
+            sessions.settle(queue, {leased.lease, queues::SettleAction::Return, std::nullopt, {}});
     });
 }
 
-void Session::settle(const std::string& queue, replica::JobResult result) const
+void Session::settle(const std::string& queue, queues::JobResult result) const
 {
     sessions_.settle(queue, std::move(result));
 }

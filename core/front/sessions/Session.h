@@ -77,9 +77,9 @@ public:
     bool isCongested() const;
 
     /// Takes jobs of a shared subscription. If `then` returns false, the jobs are returned to the queue.
-    void take(const replica::TakeJobs& request, std::function<bool(const replica::TakenJobs*)> then) const;
+    void take(const queues::TakeJobs& request, std::function<bool(const queues::TakenJobs*)> then) const;
     /// Settles a job without awaiting the answer. If that fails, the lease expires.
-    void settle(const std::string& queue, replica::JobResult result) const;
+    void settle(const std::string& queue, queues::JobResult result) const;
     /// The listener is not called after this. Without `how`, the cluster learns of it only by the end of this
     /// node's run, which gives the client time to come back.
     void close(const std::optional<messaging::steps::Disconnect>& how);

@@ -101,7 +101,7 @@ bool Sessions::isCongested() const
     return uplink_ && uplink_->waitingBytes() >= congestedBytes;
 }
 
-void Sessions::settle(const std::string& queue, replica::JobResult result)
+void Sessions::settle(const std::string& queue, queues::JobResult result)
 {
     results_[queue].push_back(std::move(result));
     sendSoon();
@@ -120,8 +120,8 @@ void Sessions::send()
     isSendPosted_ = false;
     for (auto& [queue, results] : std::exchange(results_, {})) {
         for (std::span rest(results); !rest.empty();) {
-            const auto some = rest.first(std::min<std::size_t>(rest.size(), replica::takenMax));
-            requests_.askLeader({replica::SettleJobs{queue, {some.begin(), some.end()}, {}},
+            const auto some = rest.first(std::min<std::size_t>(rest.size(), queues::takenMax));
+            requests_.askLeader({queues::SettleJobs{queue, {some.begin(), some.end()}, {}},
                                  replica::Requester::thisNode(), true},
                                 queue, [](const auto&) {});
             rest = rest.subspan(some.size());

@@ -58,7 +58,7 @@ private:
     std::size_t add(std::uint64_t account, messaging::Step step, std::optional<replica::Draft> message);
     bool isCongested() const;
     std::string newId() { return idPrefix_ + std::to_string(++lastId_); }
-    void settle(const std::string& queue, replica::JobResult result);
+    void settle(const std::string& queue, queues::JobResult result);
 
     bool ready() const override { return pacer_.isReady(); }
     bool isIdle() const override { return filters_.empty(); }
@@ -96,7 +96,7 @@ private:
     Instant idleSince_;
     std::unique_ptr<Subscription> following_;
     Seq tail_;
-    std::map<std::string, std::vector<replica::JobResult>> results_; ///< by queue
+    std::map<std::string, std::vector<queues::JobResult>> results_;  ///< by queue
     bool isUpgraded_ = false;                                        ///< as the leader has last said
     bool isAnnouncingStop_ = false;
     bool isSendPosted_ = false;

@@ -19,8 +19,7 @@ std::uint64_t increase(std::uint64_t before, std::uint64_t now)
 } // namespace
 
 /// A rise in both halves tells a steady growth from a burst.
-std::uint64_t QueueTrends::growthOf(std::deque<Depth>& depths, const replica::QueueSummary& queue,
-                                    Instant now)
+std::uint64_t QueueTrends::growthOf(std::deque<Depth>& depths, const queues::QueueSummary& queue, Instant now)
 {
     // While the leader is still counting a backlog, the number rises without any new job.
     if (!queue.counted) {
@@ -40,11 +39,11 @@ std::uint64_t QueueTrends::growthOf(std::deque<Depth>& depths, const replica::Qu
     return (waiting - first.waiting) * 60 / static_cast<std::uint64_t>(span.count());
 }
 
-std::vector<QueueTrend> QueueTrends::note(std::span<const replica::QueueSummary> queues, Instant now)
+std::vector<QueueTrend> QueueTrends::note(std::span<const queues::QueueSummary> queues, Instant now)
 {
     std::vector<QueueTrend> trends;
     std::map<std::string, Past> kept;
-    for (const replica::QueueSummary& queue : queues) {
+    for (const queues::QueueSummary& queue : queues) {
         const auto known = queues_.extract(queue.queue);
         // A new leader, or a queue that was empty, begins with the failures that the waiting retries show.
         Past past = known ? std::move(known.mapped()) : Past{{}, queue.totals, queue.failedAttempts};

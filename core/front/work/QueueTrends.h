@@ -7,7 +7,7 @@
 #include <map>
 #include <span>
 
-#include "core/replica/queues/QueueQueries.h"
+#include "core/queues/QueueQueries.h"
 
 namespace dsmsg::front {
 
@@ -21,7 +21,7 @@ class QueueTrends
 {
 public:
     /// Returns the trend of each queue, and forgets all other queues.
-    std::vector<QueueTrend> note(std::span<const replica::QueueSummary> queues, Instant now);
+    std::vector<QueueTrend> note(std::span<const queues::QueueSummary> queues, Instant now);
 
 private:
     struct Depth
@@ -32,11 +32,11 @@ private:
     struct Past
     {
         std::deque<Depth> depths{};
-        messaging::JobTotals totals{};
+        queues::JobTotals totals{};
         std::uint64_t failures = 0;
     };
 
-    static std::uint64_t growthOf(std::deque<Depth>& depths, const replica::QueueSummary& queue, Instant now);
+    static std::uint64_t growthOf(std::deque<Depth>& depths, const queues::QueueSummary& queue, Instant now);
 
     std::map<std::string, Past> queues_;
 };

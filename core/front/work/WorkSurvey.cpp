@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/front/work/WorkSurvey.h"
 
-#include "core/messaging/InboxWalk.h"
+#include "core/state/InboxWalk.h"
 
 namespace dsmsg::front {
 
@@ -69,10 +69,10 @@ void WorkSurvey::look(Whose whose)
         return;
     (isOwn ? began_.emplace() : followedAt_) = clock_.now();
     (isOwn ? applied_ : followed_) = applied();
-    replica::ShowQueues request{.queue = {}, .limit = isOwn ? surveyedQueuesMax : followedQueuesMax};
-    request.sort = replica::ShowQueues::Sort::Worst;
+    queues::ShowQueues request{.queue = {}, .limit = isOwn ? surveyedQueuesMax : followedQueuesMax};
+    request.sort = queues::ShowQueues::Sort::Worst;
     request.onlyBusy = true;
-    ask(request, whose, [this, request, whose](replica::QueueReport& report) mutable {
+    ask(request, whose, [this, request, whose](queues::QueueReport& report) mutable {
         const auto survey = std::make_shared<QueueSurvey>(QueueSurvey{true});
         if (report.more)
             survey->problem =
@@ -85,8 +85,8 @@ void WorkSurvey::look(Whose whose)
                 survey->queues, [](const auto& one) { return one.ready > 0 && one.idle > Duration::zero(); }))
             return finish(std::move(*survey), whose);
         request.idle = idleMax;
-        ask(request, whose, [this, survey, whose](replica::QueueReport& idle) {
-            for (replica::QueueSummary& queue : idle.queues) {
+        ask(request, whose, [this, survey, whose](queues::QueueReport& idle) {
+            for (queues::QueueSummary& queue : idle.queues) {
                 if (const auto known = idle_.find(queue.queue); known != idle_.end())
                     known->second.since = std::min<Instant>(known->second.since, clock_.now() - idleMax);
                 survey->unattended.insert(std::move(queue.queue));
@@ -103,7 +103,7 @@ void WorkSurvey::followIdle(QueueSurvey& survey)
     const Instant now = clock_.now();
     const auto state = reader_.applied();
     std::map<std::string, Idle> found;
-    for (const replica::QueueSummary& queue : survey.queues) {
+    for (const queues::QueueSummary& queue : survey.queues) {
         if (queue.ready == 0 || queue.idle == Duration::zero() || queue.rule.paused)
             continue;
         Idle idle{now - queue.idle, now - queue.idle, state ? state->term : Term(), queue.totals};
@@ -121,15 +121,14 @@ void WorkSurvey::followIdle(QueueSurvey& survey)
     idle_ = std::move(found);
 }
 
-void WorkSurvey::ask(replica::ShowQueues request, Whose whose,
-                     std::function<void(replica::QueueReport&)> then)
+void WorkSurvey::ask(queues::ShowQueues request, Whose whose, std::function<void(queues::QueueReport&)> then)
 {
     requests_.askLeader({std::move(request), replica::Requester::thisNode(), whose == Whose::Leaders}, {},
                         [this, whose, then = std::move(then)](Outcome<replica::LeaderAnswer> outcome) {
                             auto* answer = std::get_if<replica::LeaderAnswer>(&outcome);
                             if (answer == nullptr)
                                 return finish({last_.leads, std::get<Failure>(outcome).text}, whose);
-                            if (auto* report = std::get_if<replica::QueueReport>(answer))
+                            if (auto* report = std::get_if<queues::QueueReport>(answer))
                                 return then(*report);
                             const auto* error = std::get_if<Error>(answer);
                             finish({false, error != nullptr ? error->text : std::string()}, whose);

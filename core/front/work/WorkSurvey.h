@@ -20,7 +20,7 @@ struct QueueSurvey
 {
     bool leads = false;                          ///< false: another node reports on the queues
     std::string problem{};                       ///< why some or all queues could not be read; else empty
-    std::vector<replica::QueueSummary> queues{}; ///< those with open or dead jobs, and disabled endpoints
+    std::vector<queues::QueueSummary> queues{};  ///< those with open or dead jobs, and disabled endpoints
     std::vector<QueueTrend> trends{};            ///< one for each of `queues`
     std::set<std::string> unattended{};          ///< queues with ready jobs and no worker
 };
@@ -58,7 +58,7 @@ private:
         Instant since;     ///< when a worker last asked any leader
         Instant sinceHere; ///< by the leader of `term`, which counts from its election
         Term term;
-        messaging::JobTotals totals;
+        queues::JobTotals totals;
     };
     enum class Whose : std::uint8_t
     {
@@ -68,7 +68,7 @@ private:
 
     void lookIfDue();
     void look(Whose whose);
-    void ask(replica::ShowQueues request, Whose whose, std::function<void(replica::QueueReport&)> then);
+    void ask(queues::ShowQueues request, Whose whose, std::function<void(queues::QueueReport&)> then);
     void followIdle(QueueSurvey& survey);
     void finish(QueueSurvey survey, Whose whose);
 

@@ -90,12 +90,12 @@ void parts(auto& io, A<messaging::QueueRule> auto& v)
            v.maxTime, v.keepDone, v.filter, later(v));
 }
 
-void parts(auto& io, A<EndpointChange> auto& v)
+void parts(auto& io, A<queues::EndpointChange> auto& v)
 {
     record(io, later(v.settings.values, &v.settings.given), v.firstSecret, v.overlap, v.dropsUnmatched);
 }
 
-void parts(auto& io, A<ChangeQueue> auto& v)
+void parts(auto& io, A<queues::ChangeQueue> auto& v)
 {
     auto& rule = v.rule.values;
     const auto of = [&v](auto& field) { return ifGiven(v.rule, field); };
@@ -105,7 +105,7 @@ void parts(auto& io, A<ChangeQueue> auto& v)
            v.fromFirst, later(rule, &v.rule.given), v.endpoint);
 }
 
-void parts(auto& io, A<NewSchedule> auto& v)
+void parts(auto& io, A<queues::NewSchedule> auto& v)
 {
     record(io, v.settings.cron, v.settings.timezone, v.settings.skipsMissed, v.message, later(v.settings));
 }

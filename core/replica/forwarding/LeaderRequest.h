@@ -13,15 +13,17 @@ namespace dsmsg::replica {
 
 // Between nodes, an alternative of these two is known by its position. New ones go to the end.
 using LeaderRequest =
-    std::variant<TakeJobs, SettleJobs, ChangeQueue, PurgeQueue, ReviveJobs, ShowQueues, ShowJobs, AckInbox,
-                 SetInbox, SetRetention, PreviewRetention, RemoveMessage, ChangeToken, NoteBridge,
-                 ForceDelivery, ChangeMembers, TransferLeadership, ShowJob, ChangeJob, ShowSchedules,
-                 ChangeSchedule, AmendToken, ChangeHook, ExchangeSessions, ChangeUsers>;
+    std::variant<queues::TakeJobs, queues::SettleJobs, queues::ChangeQueue, queues::PurgeQueue,
+                 queues::ReviveJobs, queues::ShowQueues, queues::ShowJobs, AckInbox, SetInbox, SetRetention,
+                 PreviewRetention, RemoveMessage, ChangeToken, NoteBridge, ForceDelivery, ChangeMembers,
+                 TransferLeadership, queues::ShowJob, queues::ChangeJob, queues::ShowSchedules,
+                 queues::ChangeSchedule, AmendToken, ChangeHook, ExchangeSessions, ChangeUsers>;
 using LeaderAnswer =
-    std::variant<Redirected, Error, TakenJobs, SettledJobs, messaging::QueueRule, JobCount, QueueReport,
-                 JobPage, Seq, messaging::RetentionRule, messaging::RetentionEffect, RemoveMessage::Outcome,
-                 messaging::SetToken, messaging::SetBridge, ForcedDelivery, raft::Configuration, JobReport,
-                 Schedules, ExchangedSessions, ChangeUsers::Count>;
+    std::variant<Redirected, Error, queues::TakenJobs, queues::SettledJobs, messaging::QueueRule,
+                 queues::JobCount, queues::QueueReport, queues::JobPage, Seq, messaging::RetentionRule,
+                 messaging::RetentionEffect, RemoveMessage::Outcome, messaging::SetToken,
+                 messaging::SetBridge, ForcedDelivery, raft::Configuration, queues::JobReport,
+                 queues::Schedules, ExchangedSessions, ChangeUsers::Count>;
 
 /// The answer to such a request when it succeeds.
 template <class Request>
@@ -38,9 +40,9 @@ LeaderAnswer widened(FromLeader<Value>& answer)
 template <class Request>
 auto draftsIn(Request& request) -> std::span<std::conditional_t<std::is_const_v<Request>, const Draft, Draft>>
 {
-    if (auto* settle = std::get_if<SettleJobs>(&request); settle != nullptr && !settle->isTest())
+    if (auto* settle = std::get_if<queues::SettleJobs>(&request); settle != nullptr && !settle->isTest())
         return settle->send;
-    if (auto* change = std::get_if<ChangeSchedule>(&request); change != nullptr && change->schedule)
+    if (auto* change = std::get_if<queues::ChangeSchedule>(&request); change != nullptr && change->schedule)
         return {&change->schedule->message, 1};
     return {};
 }
@@ -48,9 +50,9 @@ auto draftsIn(Request& request) -> std::span<std::conditional_t<std::is_const_v<
 /// How long the leader may keep the request before it answers; null: it does not.
 inline Milliseconds* waitIn(LeaderRequest& request)
 {
-    if (auto* take = std::get_if<TakeJobs>(&request))
+    if (auto* take = std::get_if<queues::TakeJobs>(&request))
         return &take->wait;
-    auto* show = std::get_if<ShowJob>(&request);
+    auto* show = std::get_if<queues::ShowJob>(&request);
     return show != nullptr ? &show->wait : nullptr;
 }
 

@@ -170,15 +170,15 @@ std::size_t bytesOf(const PeerMessage& message)
 
 void shiftLeases(LeaderAnswer& answer, Duration by)
 {
-    auto* taken = std::get_if<TakenJobs>(&answer);
-    if (auto* settled = std::get_if<SettledJobs>(&answer)) {
-        for (SettledJob& job : settled->results)
+    auto* taken = std::get_if<queues::TakenJobs>(&answer);
+    if (auto* settled = std::get_if<queues::SettledJobs>(&answer)) {
+        for (queues::SettledJob& job : settled->results)
             job.until += by;
         taken = &settled->taken;
     }
     if (taken == nullptr)
         return;
-    for (LeasedMessage& leased : taken->messages)
+    for (queues::LeasedMessage& leased : taken->messages)
         leased.until += by;
 }
 

@@ -30,18 +30,18 @@ void parts(auto& io, A<Draft> auto& v)
     record(io, v.msgId, v.sender, v.recipient, v.payload, v.ts, v.clock, v.delay, properties);
 }
 
-void parts(auto& io, A<TakeJobs> auto& v) { record(io, v.queue, v.max, v.lease, v.takeId, v.worker, v.wait, v.ahead); }
+void parts(auto& io, A<queues::TakeJobs> auto& v) { record(io, v.queue, v.max, v.lease, v.takeId, v.worker, v.wait, v.ahead); }
 void parts(auto& io, A<messaging::HttpAnswer> auto& v) { record(io, later(v)); }
-void parts(auto& io, A<JobResult> auto& v) { record(io, v.lease.seq, v.lease.number, v.action, v.after, v.reason, v.result, v.progress, v.lease.endpoint, v.answer); }
-void parts(auto& io, A<SettleJobs> auto& v) { record(io, v.queue, v.results, v.send, v.take); }
-void parts(auto& io, A<PurgeQueue> auto& v) { record(io, v.queue, v.what, v.reason); }
-void parts(auto& io, A<ReviveJobs> auto& v) { record(io, v.queue, v.seqs, v.reason, v.which, v.since, v.until); }
-void parts(auto& io, A<ShowQueues> auto& v) { record(io, v.queue, v.after, v.limit, v.detail, v.search, v.sort, v.offset, v.idle, v.onlyEndpoints, v.onlyBusy); }
-void parts(auto& io, A<ShowJobs> auto& v) { record(io, v.queue, v.status, v.after, v.limit, v.reason, v.backwards, v.brief, v.attempts, v.retrying); }
-void parts(auto& io, A<ShowJob> auto& v) { record(io, v.queue, v.job.seq, v.job.msgId, v.job.idSpace, v.wait); }
-void parts(auto& io, A<ChangeJob> auto& v) { record(io, v.queue, v.job.seq, v.job.msgId, v.action, v.at, v.delay, v.job.idSpace); }
-void parts(auto& io, A<ShowSchedules> auto& v) { record(io, v.queue); }
-void parts(auto& io, A<ChangeSchedule> auto& v) { record(io, v.queue, v.name, v.schedule); }
+void parts(auto& io, A<queues::JobResult> auto& v) { record(io, v.lease.seq, v.lease.number, v.action, v.after, v.reason, v.result, v.progress, v.lease.endpoint, v.answer); }
+void parts(auto& io, A<queues::SettleJobs> auto& v) { record(io, v.queue, v.results, v.send, v.take); }
+void parts(auto& io, A<queues::PurgeQueue> auto& v) { record(io, v.queue, v.what, v.reason); }
+void parts(auto& io, A<queues::ReviveJobs> auto& v) { record(io, v.queue, v.seqs, v.reason, v.which, v.since, v.until); }
+void parts(auto& io, A<queues::ShowQueues> auto& v) { record(io, v.queue, v.after, v.limit, v.detail, v.search, v.sort, v.offset, v.idle, v.onlyEndpoints, v.onlyBusy); }
+void parts(auto& io, A<queues::ShowJobs> auto& v) { record(io, v.queue, v.status, v.after, v.limit, v.reason, v.backwards, v.brief, v.attempts, v.retrying); }
+void parts(auto& io, A<queues::ShowJob> auto& v) { record(io, v.queue, v.job.seq, v.job.msgId, v.job.idSpace, v.wait); }
+void parts(auto& io, A<queues::ChangeJob> auto& v) { record(io, v.queue, v.job.seq, v.job.msgId, v.action, v.at, v.delay, v.job.idSpace); }
+void parts(auto& io, A<queues::ShowSchedules> auto& v) { record(io, v.queue); }
+void parts(auto& io, A<queues::ChangeSchedule> auto& v) { record(io, v.queue, v.name, v.schedule); }
 void parts(auto& io, A<AckInbox> auto& v) { record(io, v.cursor.recipient, v.cursor.seq); }
 void parts(auto& io, A<SetInbox> auto& v) { record(io, v.order.recipient, v.order.seq, v.toLast, v.order.setsFilter, v.order.filter); }
 void parts(auto& io, A<SetRetention> auto& v) { record(io, v.rule); }
@@ -88,33 +88,33 @@ void parts(In& in, std::shared_ptr<const T>& shared)
     shared = read;
 }
 
-void parts(auto& io, A<LeasedMessage> auto& v) { record(io, v.message, v.lease.seq, v.lease.number, v.attempt, v.until, v.expires, v.allowed, v.lease.endpoint, v.endpoint); }
-void parts(auto& io, A<TakenJobs> auto& v) { record(io, v.messages, v.isUpgraded); }
-void parts(auto& io, A<SettledJob> auto& v) { record(io, v.state, v.lost, v.until, v.expires, v.isCancelled); }
-void parts(auto& io, A<SentMessage> auto& v) { record(io, v.msgId, v.seq, v.duplicate, v.yielded, v.isDropped); }
-void parts(auto& io, A<SettledJobs> auto& v) { record(io, v.results, v.sent, v.taken); }
-void parts(auto& io, A<JobCount> auto& v) { record(io, v.jobs); }
+void parts(auto& io, A<queues::LeasedMessage> auto& v) { record(io, v.message, v.lease.seq, v.lease.number, v.attempt, v.until, v.expires, v.allowed, v.lease.endpoint, v.endpoint); }
+void parts(auto& io, A<queues::TakenJobs> auto& v) { record(io, v.messages, v.isUpgraded); }
+void parts(auto& io, A<queues::SettledJob> auto& v) { record(io, v.state, v.lost, v.until, v.expires, v.isCancelled); }
+void parts(auto& io, A<queues::SentMessage> auto& v) { record(io, v.msgId, v.seq, v.duplicate, v.yielded, v.isDropped); }
+void parts(auto& io, A<queues::SettledJobs> auto& v) { record(io, v.results, v.sent, v.taken); }
+void parts(auto& io, A<queues::JobCount> auto& v) { record(io, v.jobs); }
 void parts(auto& io, A<messaging::Job> auto& v) { record(io, v.seq, v.state, v.attempts, v.lease, v.key, v.take, v.time, v.at, v.note, v.stopping); }
-void parts(auto& io, A<BusyKey> auto& v) { record(io, v.waiting, v.first, v.key); }
-void parts(auto& io, A<HeldLease> auto& v) { record(io, v.job, v.expires); }
-void parts(auto& io, A<messaging::JobTotals> auto& v) { record(io, v.done, v.retried, v.dead, v.dropped, v.expired); }
+void parts(auto& io, A<queues::BusyKey> auto& v) { record(io, v.waiting, v.first, v.key); }
+void parts(auto& io, A<queues::HeldLease> auto& v) { record(io, v.job, v.expires); }
+void parts(auto& io, A<queues::JobTotals> auto& v) { record(io, v.done, v.retried, v.dead, v.dropped, v.expired); }
 
-void parts(auto& io, A<QueueSummary> auto& v)
+void parts(auto& io, A<queues::QueueSummary> auto& v)
 {
     record(io, v.queue, v.rule, v.counted, v.ready, v.leased, v.delayed, v.dead, v.blocked, v.oldestAge,
            v.leases, v.keys, v.totals, v.exists, v.idle, later(v.health), v.failedAttempts);
 }
 
-void parts(auto& io, A<QueueReport> auto& v)
+void parts(auto& io, A<queues::QueueReport> auto& v)
 {
     record(io, v.queues, v.matching, v.dead, v.more, v.at, v.applied, v.ready, v.delayed, v.blocked, v.leased,
            v.done, v.withDead, v.ownOnly);
 }
 
 void parts(auto& io, A<messaging::Attempt> auto& v) { record(io, later(v)); }
-void parts(auto& io, A<JobReport> auto& v) { record(io, v.message, v.status, v.job, v.due, v.expires, v.story.history, v.story.progress, v.story.result); }
-void parts(auto& io, A<JobPage> auto& v) { record(io, v.jobs, v.next); }
-void parts(auto& io, A<Schedules> auto& v) { record(io, v.schedules); }
+void parts(auto& io, A<queues::JobReport> auto& v) { record(io, v.message, v.status, v.job, v.due, v.expires, v.story.history, v.story.progress, v.story.result); }
+void parts(auto& io, A<queues::JobPage> auto& v) { record(io, v.jobs, v.next); }
+void parts(auto& io, A<queues::Schedules> auto& v) { record(io, v.schedules); }
 
 inline void parts(Out& out, const std::map<std::string, std::uint64_t>& counts)
 {

@@ -41,7 +41,7 @@ bool mayRetry(const LeaderRequest& request, const Error& error)
 
 bool isCancelledTake(const LeaderRequest& request)
 {
-    const auto* take = std::get_if<TakeJobs>(&request);
+    const auto* take = std::get_if<queues::TakeJobs>(&request);
     return take != nullptr && take->isCancelled();
 }
 
@@ -71,7 +71,7 @@ void RequestForwarding::handle(const ToLeader& call, AnswerTo<ToLeader> answer)
 {
     if (!call.forward || engine_.stopped())
         return serving_.serve(call.request, call.requester, std::move(answer));
-    const auto* take = std::get_if<TakeJobs>(&call.request);
+    const auto* take = std::get_if<queues::TakeJobs>(&call.request);
     const Instant now = engine_.now();
     const auto open = std::make_shared<Open>(
         Open{nextId_++, call.request, call.requester, std::move(answer), now, now + retryTime});
@@ -80,7 +80,7 @@ void RequestForwarding::handle(const ToLeader& call, AnswerTo<ToLeader> answer)
     // With an id, a repeated take gets the leases of the first attempt instead of further jobs.
     open->hasOwnTakeId = take != nullptr && take->takeId.empty();
     if (open->hasOwnTakeId)
-        std::get<TakeJobs>(open->request).takeId = "forwarded " + std::to_string(open->id);
+        std::get<queues::TakeJobs>(open->request).takeId = "forwarded " + std::to_string(open->id);
     open_.emplace(open->id, open);
     engine_.wake();
     attempt(open);
@@ -89,7 +89,7 @@ void RequestForwarding::handle(const ToLeader& call, AnswerTo<ToLeader> answer)
 void RequestForwarding::attempt(const OpenPtr& open)
 {
     if (isCancelledTake(open->request))
-        return finish(open, TakenJobs{});
+        return finish(open, queues::TakenJobs{});
     const Instant now = open->given = engine_.now();
     if (Milliseconds* wait = waitIn(open->request))
         *wait = std::chrono::ceil<Milliseconds>(std::max(open->waitEnds - now, Duration::zero()));
@@ -122,7 +122,7 @@ void RequestForwarding::received(ServerId from, ForwardedAnswer forwarded)
     if (found == open_.end() || !fits(found->second->request, forwarded.answer))
         return;
     const OpenPtr open = found->second;
-    const auto* taken = std::get_if<TakenJobs>(&forwarded.answer);
+    const auto* taken = std::get_if<queues::TakenJobs>(&forwarded.answer);
     const bool hasResult = isSuccess(forwarded.answer) && (taken == nullptr || !taken->messages.empty());
     if (open->holder != from && !hasResult)
         return;
@@ -144,12 +144,12 @@ void RequestForwarding::answered(const OpenPtr& open, LeaderAnswer answer)
         return retry(open, {Error::Kind::Busy, "the leader changes; try again in a moment"});
     if (const auto* error = std::get_if<Error>(&answer); error != nullptr && mayRetry(open->request, *error))
         return retry(open, *error);
-    if (const auto* taken = std::get_if<TakenJobs>(&answer)) {
-        const auto& take = std::get<TakeJobs>(open->request);
+    if (const auto* taken = std::get_if<queues::TakenJobs>(&answer)) {
+        const auto& take = std::get<queues::TakeJobs>(open->request);
         // A take with the client's id may be repeated over another connection, and then gets the same leases.
         if (isCancelledTake(open->request) && open->hasOwnTakeId && !taken->messages.empty()) {
             giveBack(take, *taken);
-            return finish(open, TakenJobs{});
+            return finish(open, queues::TakenJobs{});
         }
         // The leader has cancelled the take, because it did not hear from this node.
         if (taken->messages.empty() && open->answer && engine_.now() + answerGrace < open->waitEnds) {
@@ -162,12 +162,12 @@ void RequestForwarding::answered(const OpenPtr& open, LeaderAnswer answer)
 }
 
 /// Returns the jobs of a worker that left while they were in flight. The attempt does not count.
-void RequestForwarding::giveBack(const TakeJobs& take, const TakenJobs& taken)
+void RequestForwarding::giveBack(const queues::TakeJobs& take, const queues::TakenJobs& taken)
 {
-    SettleJobs settle;
+    queues::SettleJobs settle;
     settle.queue = take.queue;
-    for (const LeasedMessage& leased : taken.messages)
-        settle.results.push_back({leased.lease, SettleAction::Return, std::nullopt, {}});
+    for (const queues::LeasedMessage& leased : taken.messages)
+        settle.results.push_back({leased.lease, queues::SettleAction::Return, std::nullopt, {}});
     handle({std::move(settle), Requester::thisNode(), true}, [](const LeaderAnswer&) {});
 }
 
@@ -256,7 +256,7 @@ void RequestForwarding::watchHolder(const OpenPtr& open, Instant now)
     if (open->due > now)
         return;
     if (open->cancelled)
-        finish(open, TakenJobs{});
+        finish(open, queues::TakenJobs{});
     else
         outcomeUnknown(open, deposed ? "the leader is gone" : "the leader did not answer in time");
 }

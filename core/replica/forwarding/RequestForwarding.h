@@ -72,7 +72,7 @@ private:
     void retry(const OpenPtr& open, Error why);
     void outcomeUnknown(const OpenPtr& open, const char* why);
     void finish(const OpenPtr& open, LeaderAnswer answer);
-    void giveBack(const TakeJobs& take, const TakenJobs& taken);
+    void giveBack(const queues::TakeJobs& take, const queues::TakenJobs& taken);
     void watchHolder(const OpenPtr& open, Instant now);
     void releaseDelayed();
     void remind(ServerId leader);

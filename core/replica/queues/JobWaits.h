@@ -6,7 +6,7 @@
 #include <functional>
 #include <map>
 
-#include "core/messaging/StateMachine.h"
+#include "core/messaging/AppliedEntry.h"
 
 namespace dsmsg::replica {
 

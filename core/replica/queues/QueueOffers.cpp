@@ -20,10 +20,11 @@ bool isPlainJob(const messaging::Message& message)
            message.priority.value_or(0) == 0 && messaging::carriedBytes(message) <= offeredBytesMax;
 }
 
-bool isRepeatOf(const QueueRequest& request, const QueueRequest& first)
+bool isRepeatOf(const queues::QueueRequest& request, const queues::QueueRequest& first)
 {
-    const auto* take = std::get_if<TakeJobs>(&request);
-    return take != nullptr && !take->takeId.empty() && take->takeId == std::get<TakeJobs>(first).takeId;
+    const auto* take = std::get_if<queues::TakeJobs>(&request);
+    return take != nullptr && !take->takeId.empty() &&
+           take->takeId == std::get<queues::TakeJobs>(first).takeId;
 }
 
 } // namespace
@@ -33,9 +34,10 @@ LogIndex& Queues::outdatedBefore(std::string_view queue)
     return outdated_[crc32(queue) % outdated_.size()];
 }
 
-bool Queues::awaitsOffers(const QueueRequest& request) const
+bool Queues::awaitsOffers(const queues::QueueRequest& request) const
 {
-    return std::holds_alternative<ChangeQueue>(request) || std::holds_alternative<PurgeQueue>(request) ||
+    return std::holds_alternative<queues::ChangeQueue>(request) ||
+           std::holds_alternative<queues::PurgeQueue>(request) ||
            std::ranges::any_of(
                offered_, [&](const Offered& offered) { return isRepeatOf(request, offered.open.request); });
 }
@@ -64,9 +66,9 @@ std::optional<Queues::Open> Queues::takeStandby(const std::string& queue)
     if (waiting == patient_.end())
         return std::nullopt;
     std::deque<Open>& takers = waiting->second;
-    const QueueDispatcher::Standby& standby = takers.front().standby;
-    const QueueRequest& request = takers.front().request;
-    const auto& take = std::get<TakeJobs>(request);
+    const queues::QueueDispatcher::Standby& standby = takers.front().standby;
+    const queues::QueueRequest& request = takers.front().request;
+    const auto& take = std::get<queues::TakeJobs>(request);
     if (!standby.seen || standby.seen < outdatedBefore(queue) || take.isCancelled() ||
         (take.ahead > 0 && !standby.allowsAhead) ||
         std::any_of(takers.begin() + 1, takers.end(),
@@ -87,10 +89,10 @@ bool Queues::offerTo(const std::string& queue, std::span<const std::size_t> posi
     messaging::JobOffer order{queue, {}};
     const UnixTime stamp = leadership_.stamp();
     while (auto taker = positions.empty() ? std::nullopt : takeStandby(queue)) {
-        const QueueDispatcher::Standby standby = taker->standby;
+        const queues::QueueDispatcher::Standby standby = taker->standby;
         Offered& offered =
             offered_.emplace_back(Offered{std::move(*taker), {}, engine_.now(), stamp + standby.lease});
-        const auto& take = std::get<TakeJobs>(offered.open.request);
+        const auto& take = std::get<queues::TakeJobs>(offered.open.request);
         messaging::Job lease{{},
                              messaging::JobState::Leased,
                              1,
@@ -143,7 +145,7 @@ void Queues::answerOffers(const messaging::AppliedEntry& entry)
     while (!offered_.empty() && offered_.front().index == entry.index) {
         Offered offered = std::move(offered_.front());
         offered_.pop_front();
-        TakenJobs taken{{}, true};
+        queues::TakenJobs taken{{}, true};
         for (messaging::StoredMessage& stored : offered.messages) {
             const messaging::AppliedMessage& applied = entry.messages[stored.seq.value - 1];
             stored.seq = applied.seq;

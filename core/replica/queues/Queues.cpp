@@ -19,37 +19,38 @@ constexpr std::size_t takersPerNews = 64;
 constexpr std::size_t turnsInLogMax = 2;
 constexpr Milliseconds ticksPause{1000}; ///< after the log has refused the messages of schedules
 
-std::size_t bytesSent(const QueueRequest& request)
+std::size_t bytesSent(const queues::QueueRequest& request)
 {
     std::size_t bytes = 0;
-    if (const auto* settle = std::get_if<SettleJobs>(&request)) {
+    if (const auto* settle = std::get_if<queues::SettleJobs>(&request)) {
         for (const Draft& draft : settle->send)
             bytes += messaging::contentBytes(draft) + draft.key.size();
     }
     return bytes;
 }
 
-bool isCancelled(const QueueRequest& request)
+bool isCancelled(const queues::QueueRequest& request)
 {
-    const auto* take = std::get_if<TakeJobs>(&request);
+    const auto* take = std::get_if<queues::TakeJobs>(&request);
     return take != nullptr && take->isCancelled();
 }
 
 /// Takes the leases out of an answer that its entry could not give. True: it is a take, and none is left.
-bool dropVoided(const messaging::AppliedEntry& entry, const QueueRequest& request, QueueAnswer& answer)
+bool dropVoided(const messaging::AppliedEntry& entry, const queues::QueueRequest& request,
+                queues::QueueAnswer& answer)
 {
-    TakenJobs* taken = entry.voided.empty() ? nullptr : takenIn(answer);
+    queues::TakenJobs* taken = entry.voided.empty() ? nullptr : takenIn(answer);
     if (taken == nullptr)
         return false;
-    std::erase_if(taken->messages, [&](const LeasedMessage& leased) {
+    std::erase_if(taken->messages, [&](const queues::LeasedMessage& leased) {
         return std::ranges::count(entry.voided, std::pair(queueOf(request), leased.lease.seq)) > 0;
     });
-    return taken->messages.empty() && std::holds_alternative<TakeJobs>(request);
+    return taken->messages.empty() && std::holds_alternative<queues::TakeJobs>(request);
 }
 
 } // namespace
 
-std::optional<Error> Queues::noRoomFor(const Holder& holder) const
+std::optional<Error> Queues::noRoomFor(const messaging::TokenPtr& holder) const
 {
     const messaging::Stock stock{open_, settings_.queueRequestsWaitingMax};
     if (stock.free() == 0)
@@ -61,9 +62,9 @@ std::optional<Error> Queues::noRoomFor(const Holder& holder) const
     return std::nullopt;
 }
 
-void Queues::add(QueueRequest request, Told told)
+void Queues::add(queues::QueueRequest request, Told told)
 {
-    const Holder holder = holderOf(request);
+    const messaging::TokenPtr holder = holderOf(request);
     if (auto why = noRoomFor(holder))
         return told(std::move(*why));
     const std::size_t sent = bytesSent(request);
@@ -71,14 +72,14 @@ void Queues::add(QueueRequest request, Told told)
         return told(Error{Error::Kind::Invalid,
                           "the messages in send are too large for one entry of the log; "
                           "send them by themselves"});
-    if (const auto* settle = std::get_if<SettleJobs>(&request)) {
+    if (const auto* settle = std::get_if<queues::SettleJobs>(&request)) {
         for (const Draft& draft : settle->send) {
             if (auto why = Screening::objection(draft, sequencing_.stamp()))
                 return told(std::move(*why));
         }
     }
     const Instant now = engine_.now();
-    const auto* take = std::get_if<TakeJobs>(&request);
+    const auto* take = std::get_if<queues::TakeJobs>(&request);
     const Instant waitEnd = now + (take != nullptr ? take->wait : Milliseconds::zero());
     fresh_.push_back(
         {std::move(request), std::move(told), waitEnd, waitEnd + settings_.writeTimeout, sent, holder});
@@ -89,10 +90,10 @@ void Queues::add(QueueRequest request, Told told)
 }
 
 /// A wait that finds no room is answered at once, as if its time were over.
-void Queues::await(const ShowJob& request, AnswerTo<ShowJob> answer, Instant end)
+void Queues::await(const queues::ShowJob& request, AnswerTo<queues::ShowJob> answer, Instant end)
 {
-    const auto look = [this, request, answer = std::move(answer), end](ShowJob::Answer shown) {
-        auto* job = request.wait > Milliseconds::zero() ? std::get_if<JobReport>(&shown) : nullptr;
+    const auto look = [this, request, answer = std::move(answer), end](queues::ShowJob::Answer shown) {
+        auto* job = request.wait > Milliseconds::zero() ? std::get_if<queues::JobReport>(&shown) : nullptr;
         if (job != nullptr && job->job.successor())
             return await({request.queue, {job->job.successor()}, request.holder, request.wait}, answer, end);
         if (job != nullptr && job->status == messaging::JobStatus::Done && job->job.attempts == 0 &&
@@ -110,7 +111,7 @@ void Queues::await(const ShowJob& request, AnswerTo<ShowJob> answer, Instant end
     show(request, look, engine_.now() + showTimeout);
 }
 
-QueueTime Queues::queueTime(bool maySend) const
+queues::QueueTime Queues::queueTime(bool maySend) const
 {
     return {engine_.now(), leadership_.stamp(), maySend, allKnow(Release::V1_1, engine_),
             leadership_.certainNow()};
@@ -128,7 +129,7 @@ bool Queues::hasTickToSend()
     return false;
 }
 
-void Queues::answer(const Open& open, QueueAnswer&& told)
+void Queues::answer(const Open& open, queues::QueueAnswer&& told)
 {
     --open_;
     if (open.holder && --openBy_[open.holder->name] == 0)
@@ -139,14 +140,15 @@ void Queues::answer(const Open& open, QueueAnswer&& told)
 /// A request that needs exclusive use of its queue goes first: behind busy workers it would starve.
 void Queues::askAgain(Open open)
 {
-    if (std::holds_alternative<TakeJobs>(open.request) || std::holds_alternative<SettleJobs>(open.request))
+    if (std::holds_alternative<queues::TakeJobs>(open.request) ||
+        std::holds_alternative<queues::SettleJobs>(open.request))
         fresh_.push_back(std::move(open));
     else
         fresh_.push_front(std::move(open));
 }
 
 /// A request that makes progress does not time out.
-void Queues::goOn(Open open, QueueRequest rest)
+void Queues::goOn(Open open, queues::QueueRequest rest)
 {
     open.request = std::move(rest);
     open.deadline = engine_.now() + settings_.writeTimeout;
@@ -230,7 +232,7 @@ std::shared_ptr<Queues::Round> Queues::gather()
         bytes += open.sent;
         round->sends = round->sends || open.sent > 0;
         if (isCancelled(open.request)) {
-            answer(open, TakenJobs{});
+            answer(open, queues::TakenJobs{});
         } else {
             round->requests.push_back(std::move(open.request));
             round->open.push_back(std::move(open));
@@ -246,7 +248,7 @@ void Queues::begin(const std::shared_ptr<Round>& round, bool ticks)
     asked_ = round;
     tend_ = false;
     due_ = Instant::max();
-    const QueueTime time = queueTime(ticks);
+    const queues::QueueTime time = queueTime(ticks);
     engine_.ports().state.ask(
         [this, round, time, before = lastTurn_](State& state) -> Result<StatePort::Then> {
             auto turn = state.dispatcher().serve(round->requests, time, before);
@@ -269,23 +271,23 @@ void Queues::decided(const std::shared_ptr<Round>& round)
     for (const std::string& warning : round->turn.warnings)
         engine_.ports().watcher.noticed({Severity::Warning, "schedule_stuck", warning});
     for (std::size_t i = 0; i < round->open.size(); ++i) {
-        QueueDispatcher::Reply& reply = round->turn.replies[i];
+        queues::QueueDispatcher::Reply& reply = round->turn.replies[i];
         Open& open = round->open[i];
-        if (reply.when == QueueDispatcher::Reply::When::Now) {
+        if (reply.when == queues::QueueDispatcher::Reply::When::Now) {
             answer(open, std::move(reply.answer));
-        } else if (reply.when == QueueDispatcher::Reply::When::NextTurn && reply.rest) {
+        } else if (reply.when == queues::QueueDispatcher::Reply::When::NextTurn && reply.rest) {
             goOn(std::move(open), std::move(*reply.rest));
             alone_ = true;
-        } else if (reply.when == QueueDispatcher::Reply::When::NextTurn &&
+        } else if (reply.when == queues::QueueDispatcher::Reply::When::NextTurn &&
                    open.deadline <= engine_.now() + settings_.writeTimeout / 10) {
-            answer(open, stillReading());
-        } else if (reply.when != QueueDispatcher::Reply::When::Applied) {
+            answer(open, queues::stillReading());
+        } else if (reply.when != queues::QueueDispatcher::Reply::When::Applied) {
             open.request = std::move(round->requests[i]);
             open.standby = reply.standby;
             const bool nothingReady =
-                reply.when == QueueDispatcher::Reply::When::Later && !awaitsOffers(open.request);
+                reply.when == queues::QueueDispatcher::Reply::When::Later && !awaitsOffers(open.request);
             if (nothingReady)
-                patient_[std::get<TakeJobs>(open.request).queue].push_back(std::move(open));
+                patient_[std::get<queues::TakeJobs>(open.request).queue].push_back(std::move(open));
             else
                 askAgain(std::move(open));
             alone_ = alone_ || !nothingReady;
@@ -306,10 +308,11 @@ void Queues::propose(const std::shared_ptr<Round>& round)
         messages.push_back(messageOf(std::move(draft), receiveTs, correction));
     };
     for (std::size_t i = 0; i < round->requests.size(); ++i) {
-        auto* settle = std::get_if<SettleJobs>(&round->requests[i]);
-        if (settle == nullptr || round->turn.replies[i].when != QueueDispatcher::Reply::When::Applied)
+        auto* settle = std::get_if<queues::SettleJobs>(&round->requests[i]);
+        if (settle == nullptr || round->turn.replies[i].when != queues::QueueDispatcher::Reply::When::Applied)
             continue;
-        const std::vector<SentMessage>& sent = std::get<SettledJobs>(round->turn.replies[i].answer).sent;
+        const std::vector<queues::SentMessage>& sent =
+            std::get<queues::SettledJobs>(round->turn.replies[i].answer).sent;
         for (std::size_t k = 0; k < sent.size(); ++k) {
             if (sent[k].duplicate) // the request is a repeat, and only its take is new
                 continue;
@@ -329,7 +332,7 @@ void Queues::propose(const std::shared_ptr<Round>& round)
         return turnOver();
     if (!at) {
         ticksWaitUntil_ = round->turn.ticks.empty() ? ticksWaitUntil_ : engine_.now() + ticksPause;
-        tellDispatcher(&QueueDispatcher::takeBackTurn);
+        tellDispatcher(&queues::QueueDispatcher::takeBackTurn);
         while (!patient_.empty()) // the dispatcher no longer knows that they wait
             fetch(std::string(patient_.begin()->first));
         alone_ = true;
@@ -338,8 +341,9 @@ void Queues::propose(const std::shared_ptr<Round>& round)
         return;
     }
     bypass(messages, at->index);
-    for (const QueueRequest& request : round->requests) {
-        if (!std::holds_alternative<TakeJobs>(request) && !std::holds_alternative<SettleJobs>(request))
+    for (const queues::QueueRequest& request : round->requests) {
+        if (!std::holds_alternative<queues::TakeJobs>(request) &&
+            !std::holds_alternative<queues::SettleJobs>(request))
             outdatedBefore(queueOf(request)) = at->index;
     }
     ++inLog_;
@@ -359,8 +363,8 @@ void Queues::settled(const std::shared_ptr<Round>& round, const Result<const mes
     std::size_t sent = 0;
     std::size_t jobs = 0;
     for (std::size_t i = 0; i < round->open.size(); ++i) {
-        QueueDispatcher::Reply& reply = round->turn.replies[i];
-        if (reply.when != QueueDispatcher::Reply::When::Applied)
+        queues::QueueDispatcher::Reply& reply = round->turn.replies[i];
+        if (reply.when != queues::QueueDispatcher::Reply::When::Applied)
             continue;
         if (!entry) {
             answer(round->open[i], entry.error());
@@ -377,9 +381,9 @@ void Queues::settled(const std::shared_ptr<Round>& round, const Result<const mes
             goOn(std::move(round->open[i]), std::move(*reply.rest));
             continue;
         }
-        if (auto* result = std::get_if<SettledJobs>(&reply.answer)) {
+        if (auto* result = std::get_if<queues::SettledJobs>(&reply.answer)) {
             jobs += result->results.size();
-            for (SentMessage& message : result->sent) {
+            for (queues::SentMessage& message : result->sent) {
                 if (message.duplicate) // propose() has left it out
                     continue;
                 const messaging::AppliedMessage& applied = (*entry)->messages[sent++];
@@ -397,8 +401,8 @@ void Queues::settled(const std::shared_ptr<Round>& round, const Result<const mes
     if (round->turn.ranDry || !offered_.empty())
         linger_.ranDry();
     // More takers may find messages now, so the next waiting takers of these queues are retried.
-    for (const QueueRequest& request : round->requests) {
-        if (const auto* take = std::get_if<TakeJobs>(&request))
+    for (const queues::QueueRequest& request : round->requests) {
+        if (const auto* take = std::get_if<queues::TakeJobs>(&request))
             fetch(take->queue);
     }
     due_ = std::min(due_, engine_.now() + untilLeasesRun); // if no turn comes before
@@ -457,7 +461,7 @@ void Queues::expire(Instant now)
         std::deque<Open> kept;
         for (Open& open : std::exchange(queue->second, {})) {
             if (isOver(open))
-                answer(open, TakenJobs{});
+                answer(open, queues::TakenJobs{});
             else
                 kept.push_back(std::move(open));
         }
@@ -491,7 +495,7 @@ void Queues::refuseAll(const std::string& why)
     waits_.expire(Instant::max());
 }
 
-void Queues::tellDispatcher(void (QueueDispatcher::*what)())
+void Queues::tellDispatcher(void (queues::QueueDispatcher::*what)())
 {
     engine_.ports().state.ask([what](State& state) -> Result<StatePort::Then> {
         (state.dispatcher().*what)();
@@ -510,7 +514,7 @@ void Queues::leadershipLost()
     unknown_ = {};
     due_ = Instant::max();
     sequencing_.goOnAfter({});
-    tellDispatcher(&QueueDispatcher::close);
+    tellDispatcher(&queues::QueueDispatcher::close);
     refuseAll("another node leads now; ask again");
 }
 

@@ -14,13 +14,13 @@
 #include <string>
 #include <vector>
 
+#include "core/queues/dispatch/QueueDispatcher.h"
 #include "core/replica/Orders.h"
 #include "core/replica/Screening.h"
 #include "core/replica/Timekeeper.h"
 #include "core/replica/queues/BatchLinger.h"
 #include "core/replica/queues/JobWaits.h"
 #include "core/replica/queues/Offering.h"
-#include "core/replica/queues/QueueDispatcher.h"
 
 namespace dsmsg::replica {
 
@@ -47,25 +47,25 @@ public:
     {
     }
 
-    template <ChangesQueues Request>
+    template <queues::ChangesQueues Request>
     void handle(const Request& request, AnswerTo<Request> answer)
     {
         using Value = std::variant_alternative_t<0, typename Request::Answer>;
         if (const auto why = leadership_.cannotOrder())
             return answer(Leadership::refused<Value>(*why));
-        add(request, [answer = std::move(answer)](QueueAnswer&& told) {
+        add(request, [answer = std::move(answer)](queues::QueueAnswer&& told) {
             if (const auto* error = std::get_if<Error>(&told))
                 answer(*error);
             else
                 answer(std::move(std::get<Value>(told)));
         });
     }
-    template <ReadsQueues Request>
+    template <queues::ReadsQueues Request>
     void handle(const Request& request, AnswerTo<Request> answer)
     {
         show(request, std::move(answer), engine_.now() + showTimeout);
     }
-    void handle(const ShowJob& request, AnswerTo<ShowJob> answer)
+    void handle(const queues::ShowJob& request, AnswerTo<queues::ShowJob> answer)
     {
         await(request, std::move(answer), engine_.now() + request.wait);
     }
@@ -89,16 +89,16 @@ public:
 private:
     static constexpr Milliseconds untilLeasesRun{10}; ///< the dispatcher begins them in the turn after
     static constexpr Duration showTimeout = std::chrono::seconds(3);
-    using Told = std::function<void(QueueAnswer&&)>;
+    using Told = std::function<void(queues::QueueAnswer&&)>;
     struct Open
     {
-        QueueRequest request;
+        queues::QueueRequest request;
         Told told;
         Instant waitEnd;  ///< how long a taker waits for messages
         Instant deadline; ///< the request times out then
         std::size_t sent; ///< bytes of its messages
-        Holder holder;
-        QueueDispatcher::Standby standby{};
+        messaging::TokenPtr holder;
+        queues::QueueDispatcher::Standby standby{};
     };
     /// A take whose leases are in the entry of their messages.
     struct Offered
@@ -112,20 +112,20 @@ private:
     /// The requests of one turn of the dispatcher.
     struct Round
     {
-        std::vector<QueueRequest> requests;
+        std::vector<queues::QueueRequest> requests;
         std::vector<Open> open; ///< their entries, with the requests moved out
-        QueueDispatcher::Turn turn;
+        queues::QueueDispatcher::Turn turn;
         bool sends = false;
         std::uint64_t epoch = 0;
     };
 
-    void add(QueueRequest request, Told told);
-    std::optional<Error> noRoomFor(const Holder& holder) const;
+    void add(queues::QueueRequest request, Told told);
+    std::optional<Error> noRoomFor(const messaging::TokenPtr& holder) const;
     /// Answers from the applied state, even while the log does not move. Until `end` it waits for the index.
     template <class Request>
     void show(const Request& request, AnswerTo<Request> answer, Instant end);
-    void await(const ShowJob& request, AnswerTo<ShowJob> answer, Instant end);
-    QueueTime queueTime(bool maySend) const;
+    void await(const queues::ShowJob& request, AnswerTo<queues::ShowJob> answer, Instant end);
+    queues::QueueTime queueTime(bool maySend) const;
     bool hasTickToSend();
     void refuseMessagesIfFull();
     /// Retries some of the takers that wait for messages of that queue.
@@ -136,8 +136,8 @@ private:
     void propose(const std::shared_ptr<Round>& round);
     void settled(const std::shared_ptr<Round>& round, const Result<const messaging::AppliedEntry*>& entry);
     void askAgain(Open open);
-    void goOn(Open open, QueueRequest rest);
-    void answer(const Open& open, QueueAnswer&& told);
+    void goOn(Open open, queues::QueueRequest rest);
+    void answer(const Open& open, queues::QueueAnswer&& told);
     void refuseAll(const std::string& why);
 
     // --- QueueOffers.cpp ---
@@ -148,13 +148,13 @@ private:
     std::optional<Open> takeStandby(const std::string& queue);
     void answerOffers(const messaging::AppliedEntry& entry);
     /// Whether the dispatcher must know all offers before it decides on the request.
-    bool awaitsOffers(const QueueRequest& request) const;
+    bool awaitsOffers(const queues::QueueRequest& request) const;
     /// The takers of the queue get no offer until they have seen the state after this entry. Some queues
     /// share one value.
     LogIndex& outdatedBefore(std::string_view queue);
 
     void turnOver();
-    void tellDispatcher(void (QueueDispatcher::*what)());
+    void tellDispatcher(void (queues::QueueDispatcher::*what)());
     bool busy() const { return asked_ || inLog_ > 0 || unknown_; }
     bool mayBegin(bool sends) const;
 
@@ -176,18 +176,18 @@ private:
     bool holdsOffers_ = false; ///< for a request that awaitsOffers()
     BatchLinger linger_;
     JobWaits waits_;
-    bool tend_ = false;                               ///< a turn is due without a request
-    std::uint64_t stepsBack_ = 0;                     ///< of the time, as last seen
-    std::shared_ptr<Round> asked_;                    ///< the turn that the dispatcher is deciding
-    std::size_t inLog_ = 0;                           ///< turns that are not applied yet
-    LogIndex lastTurn_;                               ///< the entry of the last one
-    bool alone_ = true;                               ///< the next turn waits until none is in the log
-    bool hasQueues_ = false;                          ///< without queues no upkeep is needed
-    std::optional<UnixTime> nextTick_;                ///< of a schedule
-    Instant ticksWaitUntil_;                          ///< the log has refused their messages
-    Instant quietUntil_;                              ///< about expired jobs
-    LogIndex unknown_;                                ///< a turn with an unknown outcome, until it is applied
-    std::uint64_t epoch_ = 0;                         ///< of leaderships; answers to earlier ones are void
+    bool tend_ = false;                ///< a turn is due without a request
+    std::uint64_t stepsBack_ = 0;      ///< of the time, as last seen
+    std::shared_ptr<Round> asked_;     ///< the turn that the dispatcher is deciding
+    std::size_t inLog_ = 0;            ///< turns that are not applied yet
+    LogIndex lastTurn_;                ///< the entry of the last one
+    bool alone_ = true;                ///< the next turn waits until none is in the log
+    bool hasQueues_ = false;           ///< without queues no upkeep is needed
+    std::optional<UnixTime> nextTick_; ///< of a schedule
+    Instant ticksWaitUntil_;           ///< the log has refused their messages
+    Instant quietUntil_;               ///< about expired jobs
+    LogIndex unknown_;                 ///< a turn with an unknown outcome, until it is applied
+    std::uint64_t epoch_ = 0;          ///< of leaderships; answers to earlier ones are void
     Instant due_ = Instant::max();
 };
 

@@ -3,10 +3,10 @@
 // What the MQTT front of a node asks of the cluster.
 #pragma once
 
-#include "core/messaging/sessions/Retained.h"
-#include "core/messaging/sessions/SessionState.h"
 #include "core/messaging/sessions/Unstored.h"
 #include "core/replica/Submission.h"
+#include "core/state/sessions/Retained.h"
+#include "core/state/sessions/SessionState.h"
 
 namespace dsmsg::replica {
 

@@ -64,7 +64,7 @@ void Sessions::relay(messaging::UnstoredBatch batch)
 void Sessions::handle(const FindRetained& request, AnswerTo<FindRetained> answer)
 {
     engine_.ports().state.ask([request, answer = std::move(answer)](State& state) -> Result<StatePort::Then> {
-        const messaging::QueueState& queues = state.machine().queues();
+        const queues::QueueState& queues = state.machine().queues();
         auto page = messaging::findRetained(queues.rows(), request.filter, request.from, request.rowsMax);
         if (auto health = queues.health(); !health)
             return health.error();

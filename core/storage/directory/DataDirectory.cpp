@@ -8,7 +8,7 @@
 
 #include <sys/statvfs.h>
 
-#include "core/messaging/Tail.h"
+#include "core/state/Tail.h"
 #include "core/storage/directory/DirectoryIdentity.h"
 #include "core/storage/faults/FaultVfs.h"
 #include "core/storage/files/EntryCatalog.h"

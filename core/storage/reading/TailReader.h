@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Reads the whole applied state: the store, and the in-memory tail after it (messaging/Tail.h).
+// Reads the whole applied state: the store, and the in-memory tail after it (state/Tail.h).
 #pragma once
 
-#include "core/messaging/Tail.h"
+#include "core/state/Tail.h"
 
 namespace dsmsg::storage {
 

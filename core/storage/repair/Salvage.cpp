@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "core/messaging/Command.h"
-#include "core/messaging/StateMachine.h"
+#include "core/state/StateMachine.h"
 #include "core/storage/directory/Quarantine.h"
 #include "core/storage/files/Seals.h"
 #include "core/storage/log/BaseRow.h"

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "core/messaging/Snapshot.h"
+#include "core/state/snapshots/Snapshot.h"
 #include "core/storage/sqlite/Bytes.h"
 #include "core/storage/tables/AppliedRow.h"
 #include "core/storage/tables/BatchSegments.h"

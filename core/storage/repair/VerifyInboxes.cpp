@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/messaging/compat/LegacyQueues.h"
+#include "core/queues/state/compat/LegacyQueues.h"
 #include "core/storage/repair/VerifyParts.h"
 #include "core/storage/tables/CursorTable.h"
 #include "core/storage/tables/ExpiryTable.h"
@@ -68,7 +68,7 @@ void verifyInboxes(Database& database, const messaging::AppliedState& applied, s
     if (const auto tokens = TokenTable(database).all(); !tokens)
         complaints.add(tokens.error());
     const auto parts = PartTable(database).all();
-    messaging::LegacyQueues queues;
+    queues::LegacyQueues queues;
     if (const auto loaded = parts ? queues.load(*parts) : Result<void>(parts.error()); !loaded)
         complaints.add(loaded.error());
     std::string next;

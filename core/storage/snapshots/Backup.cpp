@@ -17,7 +17,7 @@
 #include <unistd.h>
 
 #include "core/base/Cbor.h"
-#include "core/messaging/Snapshot.h"
+#include "core/state/snapshots/Snapshot.h"
 #include "core/storage/directory/SystemFiles.h"
 #include "core/storage/sqlite/Bytes.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A backup: the state of a cluster in one file, made of the chunks of a snapshot (messaging/Snapshot.h). It
-// can be checked and restored without the cluster it came from.
+// A backup: the state of a cluster in one file, made of the chunks of a snapshot
+// (state/snapshots/Snapshot.h). It can be checked and restored without the cluster it came from.
 #pragma once
 
 #include <functional>
@@ -15,9 +15,9 @@
 #include "core/base/Clock.h"
 #include "core/base/Ids.h"
 #include "core/base/Result.h"
-#include "core/messaging/Snapshot.h"
-#include "core/messaging/SnapshotTally.h"
 #include "core/messaging/Store.h"
+#include "core/state/snapshots/Snapshot.h"
+#include "core/state/snapshots/SnapshotTally.h"
 
 namespace dsmsg::storage {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/storage/snapshots/SnapshotStaging.h"
 
-#include "core/messaging/Snapshot.h"
+#include "core/state/snapshots/Snapshot.h"
 #include "core/storage/directory/SystemFiles.h"
 
 namespace dsmsg::storage {

@@ -10,7 +10,7 @@
 #include <string_view>
 
 #include "core/base/Result.h"
-#include "core/messaging/Snapshot.h"
+#include "core/state/snapshots/Snapshot.h"
 #include "core/storage/directory/DataDirectory.h"
 #include "core/storage/state/StateStore.h"
 

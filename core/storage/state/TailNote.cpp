@@ -5,7 +5,7 @@
 #include <unistd.h>
 
 #include "core/base/Hash.h"
-#include "core/messaging/StateMachine.h"
+#include "core/state/StateMachine.h"
 #include "core/storage/sqlite/Bytes.h"
 
 namespace dsmsg::storage {

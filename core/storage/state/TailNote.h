@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The file `tail` names the last entry that was applied in memory (messaging/Tail.h). So a killed node can
+// The file `tail` names the last entry that was applied in memory (state/Tail.h). So a killed node can
 // replay all that its clients have seen, even without a leader. The note is not synced: if it is missing or
 // damaged, the node waits for a leader's commit index.
 //

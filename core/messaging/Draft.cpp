@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/messaging/Draft.h"
+
+namespace dsmsg::messaging {
+
+namespace {
+
+/// About 63 000 years. Added to any time before the year 11 000, it is a time that a command can carry.
+constexpr std::chrono::seconds delayMax{2'000'000'000'000};
+
+constexpr const char* neverDue = "ttl ends before the message is due, so no worker could get it. ttl counts "
+                                 "from the arrival: make it longer than the delay";
+
+} // namespace
+
+std::string flawOf(const Draft& draft)
+{
+    if (draft.delay && (*draft.delay < Duration::zero() || *draft.delay > delayMax))
+        return "delay must be a number of seconds from 0 to " + std::to_string(delayMax.count());
+    if (draft.job && draft.recipient == everybody)
+        return "job needs a recipient, because messages to all are in no queue";
+    return draft.ttl && draft.delay >= draft.ttl ? neverDue : "";
+}
+
+std::string flawOf(const Draft& draft, UnixTime now)
+{
+    return draft.ttl && draft.at >= now + *draft.ttl ? neverDue : flawOf(draft);
+}
+
+std::string idBelongsToAnother(const std::string& msgId)
+{
+    return "another message has the id \"" + msgId +
+           "\", so this one was not stored; give each an id of its own";
+}
+
+Message messageOf(Draft&& draft, UnixTime receiveTs, const Correction& correction)
+{
+    if (draft.delay)
+        draft.at = receiveTs + *draft.delay;
+    // A job that replaces a running one waits for its end.
+    if (draft.job && !draft.job->unique.empty() && draft.key.empty())
+        draft.key =
+            "unique:" + toHex(hashMessageId(draft.job->unique, draft.idSpace + '\xff' + draft.recipient));
+    return {std::move(static_cast<Properties&>(draft)),
+            std::move(draft.msgId),
+            std::move(draft.sender),
+            std::move(draft.recipient),
+            std::move(draft.payload),
+            draft.ts.value_or(receiveTs),
+            receiveTs,
+            correction};
+}
+
+} // namespace dsmsg::messaging

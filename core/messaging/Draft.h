@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// A message as a client has sent it.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "core/messaging/Message.h"
+#include "core/timesync/Correction.h"
+
+namespace dsmsg::messaging {
+
+/// A message before the leader fixed its times. Every field is valid: the front has checked sizes and types.
+struct Draft : Properties
+{
+    std::string msgId;
+    std::string sender;
+    std::string recipient;
+    std::string payload;                          ///< in the form of Message
+    std::optional<UnixTime> ts;                   ///< the client's timestamp; none: the leader's time
+    std::optional<timesync::StatedClock> clock{}; ///< what the client knows of its clock; checked
+    std::optional<Duration> delay{};              ///< like `at`, but counted from the arrival
+};
+
+/// Why no leader takes this draft, whenever it arrives; empty: nothing is wrong with its times.
+std::string flawOf(const Draft& draft);
+/// Also checks the times against the arrival at `now`.
+std::string flawOf(const Draft& draft, UnixTime now);
+/// The sentence for Denied::Cause::Conflict. It shows nothing of the first message.
+std::string idBelongsToAnother(const std::string& msgId);
+
+Message messageOf(Draft&& draft, UnixTime receiveTs, const Correction& correction);
+
+} // namespace dsmsg::messaging

@@ -1,0 +1,200 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The requests that only read queues. The leader answers them from its applied state (QueueInspector.h).
+#pragma once
+
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "core/messaging/FromLeader.h"
+#include "core/queues/JobTypes.h"
+#include "core/queues/state/JobLedger.h"
+
+namespace dsmsg::queues {
+
+inline constexpr Need needOfEndpoints{Release::V1_1, "an endpoint"};
+inline bool concernsEndpoints(std::string_view queue)
+{
+    return queue == messaging::endpointPool || queue.starts_with(messaging::endpointPrefix);
+}
+
+struct HeldLease
+{
+    Job job;
+    UnixTime expires{};
+};
+
+struct BusyKey
+{
+    std::uint64_t waiting = 0; ///< blocked jobs
+    Seq first;                 ///< the job that blocks them
+    std::string key;
+};
+
+struct QueueSummary
+{
+    std::string queue;
+    QueueRule rule;
+    bool counted = true; ///< false: the leader is still reading a backlog, and the numbers are too low
+    std::uint64_t ready = 0;
+    std::uint64_t leased = 0;
+    std::uint64_t delayed = 0;
+    std::uint64_t dead = 0;
+    std::uint64_t blocked = 0;
+    std::optional<Duration> oldestAge; ///< since the oldest ready, blocked or leased job became due
+    JobTotals totals;
+    std::vector<HeldLease> leases; ///< at most ShowQueues::detail
+    std::vector<BusyKey> keys;     ///< same; those with the most waiting
+    bool exists = true;            ///< false: the recipient has had no take and no settings
+    Duration idle{};               ///< see Attendance; 0 while a job is leased
+    messaging::EndpointHealth health{};
+    std::uint64_t failedAttempts = 0; ///< of its next few delayed jobs; only with ShowQueues::onlyBusy
+
+    /// Each job that was sent is open, done or dropped.
+    std::uint64_t sent() const
+    {
+        return ready + leased + delayed + dead + blocked + totals.done + totals.dropped;
+    }
+};
+
+struct QueueReport
+{
+    std::vector<QueueSummary> queues;
+    std::uint64_t matching = 0; ///< queues that the search finds
+    std::uint64_t dead = 0;     ///< jobs in all of those
+    bool more = false;
+    UnixTime at{};      ///< the numbers are those of this time ...
+    LogIndex applied{}; ///< ... and of the log up to here
+    // More sums over the queues that the search finds.
+    std::uint64_t ready = 0;
+    std::uint64_t delayed = 0;
+    std::uint64_t blocked = 0;
+    std::uint64_t leased = 0;
+    std::uint64_t done = 0;
+    std::uint64_t withDead = 0; ///< the number of queues with dead jobs
+    bool ownOnly = false;       ///< the client's rights do not cover all names
+};
+
+/// Asks for the summary of one queue, or for a page of all.
+struct ShowQueues
+{
+    using Answer = messaging::FromLeader<QueueReport>;
+    enum class Sort : std::uint8_t
+    {
+        Name,
+        Worst, ///< the oldest job first, then the most dead
+        Ready,
+        Dead
+    };
+    std::optional<std::string> queue;
+    std::string after{}; ///< only names after this one
+    std::size_t limit = 1000;
+    std::size_t detail = 0; ///< leases and busy keys that are named, at most
+    std::string search{};   ///< only names that contain this
+    Sort sort = Sort::Name;
+    std::size_t offset = 0;
+    /// Only queues that have ready jobs, are not paused, and have been idle for at least so long.
+    std::optional<Duration> idle{};
+    messaging::TokenPtr holder{};
+    bool onlyEndpoints = false; ///< those that the client may change, and whose queues begin with `search`
+    /// Only queues with open or dead jobs, and disabled endpoints. A leader before release 1.2 ignores it.
+    bool onlyBusy = false;
+
+    Need need() const { return onlyEndpoints ? needOfEndpoints : Need(); }
+};
+
+/// A job is named by its seq, or else by the id of its message.
+struct JobName
+{
+    Seq seq;
+    std::string msgId{};
+    std::optional<std::string> idSpace{}; ///< none: that of the client
+};
+
+/// Whether the job waits for the end of the pause after an attempt. A job that was sent for later has had no
+/// attempt, and one that an operator has rescheduled has no lease.
+inline bool awaitsRetry(JobStatus status, const Job& job)
+{
+    return status == JobStatus::Delayed && job.attempts > 0 && job.lease != 0;
+}
+
+struct JobReport
+{
+    std::shared_ptr<const messaging::StoredMessage> message;
+    JobStatus status = JobStatus::Done;
+    Job job{};                         ///< all empty if no command has touched it
+    std::optional<UnixTime> due{};     ///< none: it is dead or settled
+    std::optional<UnixTime> expires{}; ///< its lease
+    messaging::JobStory story{};
+};
+
+struct ShowJob
+{
+    using Answer = messaging::FromLeader<JobReport>;
+    std::string queue;
+    JobName job;
+    messaging::TokenPtr holder{};
+    Milliseconds wait{}; ///< until it is dead, cancelled or done
+};
+
+struct JobPage
+{
+    std::vector<JobReport> jobs;
+    std::optional<std::string> next; ///< for ShowJobs::after; none: the list has ended
+};
+
+/// Asks for a page of the jobs with one status: open ones in the order of JobIndex::next(), and
+/// settled ones by their seqs.
+struct ShowJobs
+{
+    using Answer = messaging::FromLeader<JobPage>;
+    std::string queue;
+    JobStatus status = JobStatus::Dead;
+    std::string after{}; ///< a JobIndex::Place
+    std::size_t limit = 50;
+    std::string reason{};   ///< only those whose reason contains this
+    bool backwards = false; ///< only where the jobs ascend by their seqs
+    bool brief = false;     ///< of each message only the seq
+    messaging::TokenPtr holder{};
+    /// The page has the last attempts of an endpoint instead, the newest first: each as its job with that one
+    /// attempt.
+    enum class Attempts : std::uint8_t
+    {
+        None,
+        All,
+        Failed
+    };
+    Attempts attempts = Attempts::None;
+    std::optional<bool>
+        retrying{}; ///< only the jobs for which awaitsRetry() says this; release 1.0 ignores it
+
+    Need need() const { return status < JobStatus::Cancelled ? Need() : Need{Release::V1_1, "this state"}; }
+};
+
+struct Schedules
+{
+    std::vector<SetSchedule> schedules; ///< by name
+};
+
+struct ShowSchedules
+{
+    using Answer = messaging::FromLeader<Schedules>;
+    std::string queue;
+};
+
+template <class Request>
+concept ReadsQueues = std::is_same_v<Request, ShowQueues> || std::is_same_v<Request, ShowJob> ||
+    std::is_same_v<Request, ShowJobs> || std::is_same_v<Request, ShowSchedules>;
+
+/// What a leader knows when it works on its queues.
+struct QueueTime
+{
+    Instant now;
+    UnixTime stamp;         ///< in the cluster's time
+    bool maySend = false;   ///< the turn may send the messages of schedules
+    bool isUpgraded = true; ///< every member knows what release 1.1 has added
+    UnixTime certain{};     ///< this time has certainly come
+};
+
+} // namespace dsmsg::queues

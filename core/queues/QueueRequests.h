@@ -1,0 +1,319 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The requests that change a queue. The leader answers them (QueueDispatcher.h).
+#pragma once
+
+#include <atomic>
+#include <memory>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "core/base/CronFields.h"
+#include "core/base/Result.h"
+#include "core/messaging/Draft.h"
+#include "core/messaging/Message.h"
+#include "core/queues/JobTypes.h"
+#include "core/queues/QueueQueries.h"
+
+namespace dsmsg::queues {
+
+struct SettledJobs;
+struct JobCount;
+
+/// Becomes true, in any thread, when the client no longer waits for the answer. Null: it always waits.
+using Cancellation = std::shared_ptr<const std::atomic<bool>>;
+
+/// Identifies a lease within its queue.
+struct Lease
+{
+    Seq seq;
+    std::uint64_t number = 0;
+    std::string endpoint{}; ///< the name of its endpoint, if it was taken from the pool
+    bool operator==(const Lease&) const = default;
+};
+
+struct LeasedMessage
+{
+    std::shared_ptr<const messaging::StoredMessage> message;
+    Lease lease;
+    std::uint32_t attempt = 0;         ///< the first is 1
+    Instant until{};                   ///< by this node's clock
+    UnixTime expires{};                ///< `until` in the cluster's time
+    std::optional<Duration> allowed{}; ///< until its max_time is over; none: it has none
+    std::string endpoint{};            ///< QueueRule::endpoint
+};
+
+struct TakenJobs
+{
+    std::vector<LeasedMessage> messages; ///< in the order of their turns; none: nothing was ready in time
+    bool isUpgraded = false;             ///< see QueueTime
+};
+
+/// Leases the next messages of a queue.
+struct TakeJobs
+{
+    using Answer = messaging::FromLeader<TakenJobs>;
+    std::string queue;
+    std::uint32_t max = 1;         ///< 1 to takenMax
+    std::optional<Duration> lease; ///< none: as the queue says
+    std::string takeId;            ///< a repeat with the same id gets the same leases; empty: no id
+    std::string worker;            ///< shown in reports
+    Milliseconds wait{};           ///< for the first message
+    Cancellation cancelled;
+    messaging::TokenPtr holder{};
+    /// So many of `max`, the last ones, wait in the worker before they begin. They are never on their last
+    /// attempt, and the end of their first lease costs them none.
+    std::uint32_t ahead = 0;
+
+    Need need() const { return ahead > 0 ? Need{Release::V1_1, "ahead"} : Need(); }
+    bool isCancelled() const { return cancelled != nullptr && cancelled->load(); }
+};
+inline constexpr std::uint32_t takenMax = 1000;
+
+enum class SettleAction : std::uint8_t
+{
+    Done,
+    Extend, ///< for `after`, or as long as it was taken for
+    Return, ///< another worker may take it now; the attempt does not count
+    Retry,  ///< after `after`, or as the queue says
+    Dead,
+    Check ///< whether the lease could be extended; changes nothing
+};
+
+struct JobResult
+{
+    Lease lease;
+    SettleAction action = SettleAction::Done;
+    std::optional<Duration> after;
+    std::string reason;
+    std::string result{};   ///< of Done: one JSON value; empty: none
+    std::string progress{}; ///< likewise, of any action
+    std::optional<messaging::HttpAnswer> answer{};
+
+    std::size_t reportedBytes() const { return result.size() + progress.size(); }
+};
+/// JobResult::reportedBytes() of one request.
+inline constexpr std::size_t reportedBytesMax = std::size_t{256} * 1024;
+
+/// Settles leased messages and sends follow-up messages. With follow-up messages it is all or nothing.
+struct SettleJobs
+{
+    using Answer = messaging::FromLeader<SettledJobs>;
+    std::string queue;
+    std::vector<JobResult> results;
+    std::vector<messaging::Draft> send;
+    /// Also takes the next messages if some are ready, without waiting. One log entry holds both.
+    std::optional<TakeJobs> take{};
+    messaging::TokenPtr holder{};
+
+    /// It only sends a test event to an endpoint.
+    bool isTest() const { return results.empty() && !take && queue.starts_with(messaging::endpointPrefix); }
+    Need need() const
+    {
+        Need need = take ? take->need() : Need();
+        for (const JobResult& one : results) {
+            if (one.reportedBytes() > 0)
+                need = {Release::V1_1, one.result.empty() ? "progress" : "result"};
+            else if (one.action == SettleAction::Check)
+                need = {Release::V1_1, "check"};
+            else if (one.answer)
+                need = {Release::V1_1, "answer"};
+        }
+        return need;
+    }
+};
+
+struct SettledJob
+{
+    std::optional<JobState> state; ///< none: it is done
+    std::string lost;              ///< why the lease was lost; empty: it was valid
+    Instant until{};               ///< of an extended lease, as LeasedMessage has them
+    UnixTime expires{};
+    bool isCancelled = false; ///< the cause of `lost`
+};
+
+struct SentMessage
+{
+    std::string msgId;
+    Seq seq;
+    bool duplicate = false;
+    bool yielded = false;   ///< see messaging::AppliedMessage
+    bool isDropped = false; ///< a duplicate, and not because the request is a repeat
+};
+
+struct SettledJobs
+{
+    std::vector<SettledJob> results; ///< in the order of the request
+    std::vector<SentMessage> sent;   ///< likewise; empty despite `send`: the request had no effect
+    TakenJobs taken{};
+};
+
+/// How far a request for many jobs has come. It takes as many entries of the log as they need.
+struct Sweep
+{
+    Seq through;
+    std::uint64_t jobs = 0;
+    Seq end{}; ///< of a replay; later jobs have had no attempt when it began
+};
+
+struct EndpointChange
+{
+    messaging::Patch<messaging::Endpoint>
+        settings{}; ///< with a new secret, the present one becomes the previous one
+    std::string
+        firstSecret{}; ///< of a new endpoint, unless `settings` has one; empty: the endpoint is not new
+    std::optional<Duration> overlap{}; ///< from now until the previous secret ends
+    bool dropsUnmatched = false;       ///< open jobs that new filters do not match
+};
+
+/// Changes the rule of a queue. Settings that are left out stay as they are.
+struct ChangeQueue
+{
+    using Answer = messaging::FromLeader<QueueRule>;
+    std::string queue;
+    messaging::Patch<QueueRule> rule{};
+    bool fromFirst = false; ///< a new filter also takes the messages that are already stored
+    messaging::TokenPtr holder{};
+    std::optional<EndpointChange> endpoint{};
+    Sweep sweep{};
+    bool applied = false; ///< the rule is set; only the retries of its endpoint are still to be made due
+
+    bool setsFilter() const { return rule.gives(rule.values.filter); }
+    Need need() const { return rule.need(); }
+};
+
+/// Settles all messages of a queue, or only the dead ones, or forgets the queue itself.
+struct PurgeQueue
+{
+    using Answer = messaging::FromLeader<JobCount>;
+    static constexpr bool isUnrepeatable = true; ///< a second run would drop later messages
+    enum class What : std::uint8_t
+    {
+        All,
+        Dead,
+        Queue
+    };
+    std::string queue;
+    What what = What::All;
+    std::string reason{}; ///< only the dead whose reason contains this
+    Sweep sweep{};
+    messaging::TokenPtr holder{};
+};
+
+/// Dead messages get all their attempts again. Jobs that await a retry only become due.
+struct ReviveJobs
+{
+    using Answer = messaging::FromLeader<JobCount>;
+    std::string queue;
+    std::vector<Seq> seqs; ///< none: all
+    std::string reason{};  ///< only those whose reason contains this
+    Sweep sweep{};
+    messaging::TokenPtr holder{};
+
+    /// Failed and All are for endpoints, and go by times instead of `seqs` and `reason`.
+    enum class Which : std::uint8_t
+    {
+        Dead,
+        Retrying, ///< those that wait for their next attempt
+        Failed,   ///< both
+        All       ///< the done ones, too
+    };
+    Which which = Which::Dead;
+    std::optional<UnixTime> since{};
+    std::optional<UnixTime> until{}; ///< exclusive
+
+    Need need() const
+    {
+        return which == Which::Dead ? Need() : Need{Release::V1_1, "running all jobs that await a retry"};
+    }
+};
+
+/// The answer to PurgeQueue and ReviveJobs.
+struct JobCount
+{
+    std::uint64_t jobs = 0;
+};
+
+/// Cancels a job, or reschedules it. A dead job gets all its attempts again.
+struct ChangeJob
+{
+    using Answer = messaging::FromLeader<JobReport>;
+    enum class Action : std::uint8_t
+    {
+        Cancel,
+        Reschedule, ///< without `at` and `delay`: due at once
+        Rerun,      ///< a job that has ended is due at once, with all its attempts; any other stays as it is,
+                    ///< except for the retry of an endpoint
+        Stop        ///< as Cancel, and a leased job is cancelled when its attempt ends without success
+    };
+    std::string queue;
+    JobName job;
+    Action action = Action::Cancel;
+    std::optional<UnixTime> at{};
+    std::optional<Duration> delay{};
+    bool applied = false; ///< the change is done; only the report is missing
+    messaging::TokenPtr holder{};
+
+    bool cancels() const { return action == Action::Cancel || action == Action::Stop; }
+    Need need() const
+    {
+        return action > Action::Reschedule ? Need{Release::V1_1, "this change of a job"} : Need();
+    }
+};
+
+struct NewSchedule
+{
+    Schedule settings; ///< the leader sets its message and its times
+    messaging::Draft message;
+};
+
+/// Creates or replaces a schedule; without one, removes it. The answer has the one that was set or removed.
+struct ChangeSchedule
+{
+    using Answer = messaging::FromLeader<Schedules>;
+    std::string queue;
+    std::string name;
+    std::optional<NewSchedule> schedule;
+    messaging::TokenPtr holder{};
+
+    Need need() const
+    {
+        if (!schedule)
+            return {};
+        if (schedule->message.recipient != queue)
+            return {Release::V1_1, "the recipient of a schedule"};
+        const auto cron = CronFields::parse(schedule->settings.cron);
+        return cron && cron->countsWeeks() ? Need{Release::V1_1, "a weekday with # or L"}
+                                           : needOf(schedule->settings);
+    }
+};
+
+using QueueRequest =
+    std::variant<TakeJobs, SettleJobs, ChangeQueue, PurgeQueue, ReviveJobs, ChangeJob, ChangeSchedule>;
+using QueueAnswer = std::variant<Error, TakenJobs, SettledJobs, QueueRule, JobCount, JobReport, Schedules>;
+
+inline const std::string& queueOf(const QueueRequest& request)
+{
+    return std::visit([](const auto& typed) -> const std::string& { return typed.queue; }, request);
+}
+
+/// The jobs that an answer hands out; null: it is of another kind.
+inline TakenJobs* takenIn(QueueAnswer& answer)
+{
+    auto* settled = std::get_if<SettledJobs>(&answer);
+    return settled != nullptr ? &settled->taken : std::get_if<TakenJobs>(&answer);
+}
+
+inline const messaging::TokenPtr& holderOf(const QueueRequest& request)
+{
+    return std::visit([](const auto& typed) -> const messaging::TokenPtr& { return typed.holder; }, request);
+}
+
+template <class Request>
+concept ChangesQueues = requires(QueueRequest any, Request request)
+{
+    any.template emplace<Request>(request);
+};
+
+} // namespace dsmsg::queues

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Finds a job by the name that a person has for it, and the jobs of an endpoint's last attempts.
+#include <QByteArray>
+
+#include "core/queues/dispatch/QueueInspector.h"
+
+namespace dsmsg::queues {
+
+namespace {
+
+std::string percentDecoded(const std::string& text)
+{
+    return QByteArray::fromPercentEncoding(QByteArray::fromStdString(text)).toStdString();
+}
+
+} // namespace
+
+messaging::Headers spacesNamedIn(const std::string& id)
+{
+    messaging::Headers readings;
+    for (const std::string& text : {id, percentDecoded(id)}) {
+        if (const std::size_t slash = text.find('/'); text.starts_with('@') && slash != std::string::npos)
+            readings.emplace_back(percentDecoded(text.substr(1, slash - 1)), text.substr(slash + 1));
+    }
+    return readings;
+}
+
+/// A source shows an id without the space of its hook, and a receiver of webhooks sees "@SPACE/ID",
+/// percent-encoded.
+messaging::Headers QueueInspector::readingsOf(const ShowJob& request) const
+{
+    const std::string& id = request.job.msgId;
+    const std::string space = request.job.idSpace.value_or("");
+    messaging::Headers readings{{space, id}};
+    if (space != (request.holder ? request.holder->idSpace : "")) // the client has chosen it
+        return readings;
+    for (auto& named : spacesNamedIn(id))
+        readings.push_back(std::move(named));
+    if (concernsEndpoints(request.queue)) {
+        for (std::string text : {id, percentDecoded(id)})
+            readings.emplace_back(std::string(), std::move(text));
+    }
+    for (const auto& [name, hook] : machine_.access()->hooks()) {
+        if (queues_.ledger().takes(request.queue, hook->grants.front().names))
+            readings.emplace_back(std::string(hook->idSpace), std::string(id));
+    }
+    return readings;
+}
+
+/// A message of another queue counts as one that does not exist.
+Result<std::optional<messaging::StoredMessage>> QueueInspector::find(const ShowJob& request)
+{
+    for (const auto& [space, id] : request.job.seq ? messaging::Headers(1) : readingsOf(request)) {
+        const auto seq = request.job.seq ? Result<std::optional<Seq>>(request.job.seq)
+                                         : machine_.findId(messaging::hashMessageId(id, space));
+        if (!seq)
+            return seq.error();
+        const Seq wanted = seq->value_or(Seq());
+        auto found = reader_.bySeqs({&wanted, 1});
+        if (!found)
+            return found.error();
+        if (!found->empty() && queues_.ledger().takes(request.queue, found->front().message.recipient))
+            return std::optional(std::move(found->front()));
+    }
+    return std::optional<messaging::StoredMessage>();
+}
+
+/// An attempt is a part of the story of its job, and so it goes with the message.
+Result<JobPage> QueueInspector::attemptPage(const TrackedQueue& queue, const ShowJobs& request)
+{
+    constexpr std::size_t readBytesMax = std::size_t{16} << 20;
+    JobPage page;
+    const QueueHead* head = queues_.ledger().find(queue.name);
+    if (head == nullptr)
+        return page;
+    std::size_t bytes = 0;
+    std::uint64_t number = request.after.empty() ? head->health.attempts : messaging::numberIn(request.after);
+    for (; const auto listed = queues_.ledger().listedAttempt(*head, number); --number) {
+        JobReport job = report(queue, listed->first);
+        job.story = queues_.ledger().stories().find(queue.name, listed->first);
+        std::erase_if(job.story.history, [&, ended = listed->second](const Attempt& attempt) {
+            return attempt.ended != ended || (request.attempts == ShowJobs::Attempts::Failed &&
+                                              attempt.outcome == messaging::outcomes::done);
+        });
+        if (job.story.history.empty())
+            continue;
+        if (page.jobs.size() == request.limit || bytes >= readBytesMax) {
+            page.next = JobIndex::placeOf(Seq(number));
+            break;
+        }
+        auto found = reader_.bySeq(listed->first);
+        if (!found)
+            return found.error();
+        if (std::optional<messaging::StoredMessage>& stored = *found;
+            stored && (!request.holder || stored->message.recipient == queue.name ||
+                       request.holder->mayRead(stored->message.recipient))) {
+            bytes += std::exchange(stored->message.payload, "null").size();
+            stored->message.headers.clear();
+            job.message = std::make_shared<const messaging::StoredMessage>(std::move(*stored));
+            page.jobs.push_back(std::move(job));
+        }
+    }
+    return page;
+}
+
+} // namespace dsmsg::queues

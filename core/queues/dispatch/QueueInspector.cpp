@@ -1,0 +1,503 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/queues/dispatch/QueueInspector.h"
+
+#include <algorithm>
+
+namespace dsmsg::queues {
+
+namespace {
+
+constexpr std::size_t shownBytesMax = std::size_t{4} << 20; // of one page; the first job always fits
+
+/// The lower rank stands first. Queues of equal rank keep the order of their names.
+std::pair<std::int64_t, std::int64_t> rankOf(const TrackedQueue& queue, ShowQueues::Sort sort)
+{
+    const auto most = [&](JobStatus status) { return -static_cast<std::int64_t>(queue.count(status)); };
+    switch (sort) {
+    case ShowQueues::Sort::Worst:
+        return {queue.oldestDue.value_or(UnixTime::max()).time_since_epoch().count(), most(JobStatus::Dead)};
+    case ShowQueues::Sort::Ready:
+        return {most(JobStatus::Ready), 0};
+    case ShowQueues::Sort::Dead:
+        return {most(JobStatus::Dead), 0};
+    case ShowQueues::Sort::Name:
+        break;
+    }
+    return {};
+}
+
+/// No name of an endpoint contains endpointPrefix. So a `search` that has it is a prefix, and any other is a
+/// part of the name.
+bool isEndpointFound(std::string_view queue, std::string_view search)
+{
+    const std::string_view name = messaging::endpointNameOf(queue);
+    return !name.empty() &&
+           (search.starts_with(messaging::endpointPrefix) ? queue.starts_with(search)
+                                                          : name.find(search) != std::string_view::npos);
+}
+
+/// The age of a failing endpoint's jobs tells little, because they are delayed.
+void putAilingEndpointsFirst(std::vector<const TrackedQueue*>& queues, const JobLedger& ledger)
+{
+    const auto isDisabled = [&](const TrackedQueue* queue) {
+        return !ledger.find(queue->name)->rule.disabled.empty();
+    };
+    const auto isAiling = [&](const TrackedQueue* queue) {
+        const QueueHead* head = ledger.find(queue->name);
+        return head != nullptr && (!head->rule.disabled.empty() || head->health.failures > 0 ||
+                                   queue->count(JobStatus::Dead) > 0);
+    };
+    std::stable_partition(queues.begin(), std::stable_partition(queues.begin(), queues.end(), isAiling),
+                          isDisabled);
+}
+
+/// A message needs an id to travel between nodes.
+messaging::StoredMessage withOnly(Seq seq)
+{
+    messaging::StoredMessage bare{};
+    bare.seq = seq;
+    bare.message.msgId = "-";
+    return bare;
+}
+
+bool isBusy(const TrackedQueue& queue, const QueueHead* head)
+{
+    const auto has = [&](JobStatus status) { return queue.count(status) > 0; };
+    return has(JobStatus::Ready) || has(JobStatus::Leased) || has(JobStatus::Delayed) ||
+           has(JobStatus::Dead) || has(JobStatus::Blocked) ||
+           (head != nullptr && !head->rule.disabled.empty());
+}
+
+void addTo(QueueReport& report, const TrackedQueue& queue, const QueueHead* head)
+{
+    ++report.matching;
+    report.dead += queue.count(JobStatus::Dead);
+    report.withDead += queue.count(JobStatus::Dead) > 0 ? 1U : 0U;
+    report.ready += queue.count(JobStatus::Ready);
+    report.delayed += queue.count(JobStatus::Delayed);
+    report.blocked += queue.count(JobStatus::Blocked);
+    report.leased += queue.count(JobStatus::Leased);
+    report.done += head != nullptr ? head->totals.done : 0;
+}
+
+} // namespace
+
+std::string whyNotReadJobs(const messaging::Token& token, const QueueRule& rule)
+{
+    const std::vector<messaging::TopicFilter> filters = rule.allFilters();
+    std::string why;
+    // The first filter of an endpoint is its own name.
+    for (std::size_t i = rule.filters.empty() ? 0 : 1; i < filters.size() && why.empty(); ++i)
+        why = token.whyNotReadAll(filters[i]);
+    return why;
+}
+
+Error noSuchEndpoint(std::string_view queue)
+{
+    return {Error::Kind::NotFound, "there is no endpoint of the name \"" +
+                                       std::string(messaging::endpointNameOf(queue)) +
+                                       "\"; see dsmsg endpoint list"};
+}
+
+std::optional<Error> filterDenial(const JobLedger& ledger, const std::string& queue,
+                                  const messaging::TokenPtr& holder)
+{
+    const QueueHead* head = ledger.find(queue);
+    if (head == nullptr && queue.starts_with(messaging::endpointPrefix))
+        return noSuchEndpoint(queue);
+    std::string why = head != nullptr && holder ? whyNotReadJobs(*holder, head->rule) : "";
+    return why.empty() ? std::nullopt : std::optional(Error{Error::Kind::Forbidden, std::move(why)});
+}
+
+std::uint32_t attemptsOfDone(const QueueHead& queue, Seq seq, const messaging::JobStory& story)
+{
+    if (!story.history.empty())
+        return story.history.back().outcome == messaging::outcomes::done
+                   ? std::max(story.history.back().number, 1U)
+                   : 0;
+    return !queue.rule.isEndpoint() && queue.toldAfter && seq > std::max(*queue.toldAfter, queue.beganAfter)
+               ? 1
+               : 0;
+}
+
+Error stillReading()
+{
+    return {Error::Kind::Busy, "the leader is still working through this queue; ask again"};
+}
+
+template <class Request, class With>
+Result<QueueInspector::Shown<Request>> QueueInspector::withQueue(const std::string& name, const With& with)
+{
+    TrackedQueue* queue = queues_.tryToTrack(name);
+    if (queue == nullptr)
+        return Shown<Request>{
+            Error{Error::Kind::LimitReached,
+                  "The leader counts the jobs of no more recipients without a queue. Create this "
+                  "queue first, by a take or by giving it settings."}};
+    if (auto advanced = queues_.advance(*queue, reader_, time_.stamp, budget_); !advanced)
+        return advanced.error();
+    Result<Shown<Request>> shown = with(*queue);
+    queues_.release(name);
+    if (auto written = queues_.writeIfOverdue(); !written)
+        return written.error();
+    return shown;
+}
+
+UnixTime QueueInspector::expiryOf(const std::string& queue, const Job& job) const
+{
+    return time_.stamp + leases_.left(queue, job, time_.now);
+}
+
+Duration QueueInspector::idle(const TrackedQueue& queue) const
+{
+    return queue.count(JobStatus::Leased) > 0
+               ? Duration::zero()
+               : attendance_.idle(concernsEndpoints(queue.name) ? std::string(messaging::endpointPool)
+                                                                : queue.name,
+                                  time_.now);
+}
+
+/// An election must not hide an idle queue for another `least`. Workers find a new leader within seconds.
+/// After that, the age of the oldest job replaces the idle time from before this leader's election.
+bool QueueInspector::lacksWorkers(const TrackedQueue& queue, Duration least) const
+{
+    constexpr std::chrono::seconds findingTime(10);
+    const Duration inOffice = attendance_.idle({}, time_.now); // no queue has an empty name
+    const Duration idleFor = idle(queue);
+    const bool wasLeft = idleFor == inOffice && idleFor >= findingTime && queue.oldestDue &&
+                         time_.stamp - *queue.oldestDue >= least;
+    const QueueHead* head = queues_.ledger().find(queue.name);
+    return queue.count(JobStatus::Ready) > 0 && (head == nullptr || !head->rule.paused) &&
+           (idleFor >= least || wasLeft);
+}
+
+Result<QueueSummary> QueueInspector::summary(const TrackedQueue& queue, std::size_t detail)
+{
+    QueueSummary summary;
+    summary.queue = queue.name;
+    summary.counted = queue.isExact();
+    summary.ready = queue.count(JobStatus::Ready);
+    summary.leased = queue.count(JobStatus::Leased);
+    summary.delayed = queue.count(JobStatus::Delayed);
+    summary.dead = queue.count(JobStatus::Dead);
+    summary.blocked = queue.count(JobStatus::Blocked);
+    if (queue.oldestDue)
+        summary.oldestAge = std::max(time_.stamp - *queue.oldestDue, Duration::zero());
+    summary.idle = idle(queue);
+    const QueueHead* head = queues_.ledger().find(queue.name);
+    summary.exists =
+        head != nullptr || std::ranges::any_of(machine_.access()->hooks(), [&](const auto& hook) {
+            return hook.second->grants.front().names == queue.name;
+        });
+    if (head != nullptr) {
+        summary.rule = head->rule;
+        summary.totals = head->totals;
+        summary.health = head->health;
+    }
+    for (JobIndex::Place place; summary.leases.size() < detail;) {
+        const auto seq = queues_.index().next(queue, JobStatus::Leased, place);
+        if (!seq)
+            break;
+        const Job job = report(queue, *seq).job;
+        summary.leases.push_back({job, expiryOf(queue.name, job)});
+    }
+    for (const auto& busy : queues_.index().busyKeys(queue, detail)) {
+        const auto first = reader_.bySeqs({&busy.first, 1});
+        if (!first)
+            return first.error();
+        summary.keys.push_back({busy.blocked, busy.first, first->empty() ? "" : first->front().message.key});
+    }
+    return summary;
+}
+
+std::uint64_t QueueInspector::failedAttempts(const TrackedQueue& queue) const
+{
+    constexpr int jobsMax = 5;
+    std::uint64_t attempts = 0;
+    JobIndex::Place place;
+    for (int left = jobsMax; left > 0; --left) {
+        const auto seq = queues_.index().next(queue, JobStatus::Delayed, place);
+        if (!seq)
+            break;
+        attempts += report(queue, *seq).job.attempts;
+    }
+    return attempts;
+}
+
+Result<QueueInspector::Shown<ShowQueues>> QueueInspector::answer(const ShowQueues& request)
+{
+    if (!request.queue)
+        return list(request);
+    if (request.queue == messaging::endpointPool)
+        return Shown<ShowQueues>{sumOfEndpoints()};
+    const auto denial = filterDenial(queues_.ledger(), *request.queue, request.holder);
+    if (denial && denial->kind == Error::Kind::NotFound)
+        return Shown<ShowQueues>{*denial};
+    const bool shows = !denial; // its details name the keys of messages
+    return withQueue<ShowQueues>(*request.queue, [&](const TrackedQueue& queue) -> Result<Shown<ShowQueues>> {
+        const auto one = summary(queue, shows ? request.detail : 0);
+        if (!one)
+            return one.error();
+        return Shown<ShowQueues>{
+            QueueReport{{*one}, 1, one->dead, false, time_.stamp, machine_.applied().index}, one->counted};
+    });
+}
+
+QueueReport QueueInspector::sumOfEndpoints()
+{
+    QueueReport report{{}, 0, 0, false, time_.stamp, machine_.applied().index};
+    for (const auto& [name, head] : queues_.ledger().all()) {
+        if (head.rule.isEndpoint() && !head.rule.paused)
+            addTo(report, queues_.track(name), &head);
+    }
+    QueueSummary& sum = report.queues.emplace_back();
+    sum.queue = messaging::endpointPool;
+    sum.ready = report.ready;
+    sum.leased = report.leased;
+    sum.delayed = report.delayed;
+    sum.dead = report.dead;
+    sum.blocked = report.blocked;
+    sum.totals.done = report.done;
+    sum.idle = attendance_.idle(sum.queue, time_.now);
+    return report;
+}
+
+/// The queue of a hook is listed before its first worker, unless an inbox, an endpoint or another queue takes
+/// the events. It is not put into the ledger, because retention would then keep the events of a hook that
+/// only streams read.
+Result<std::vector<const std::string*>> QueueInspector::listed(const ShowQueues& request)
+{
+    const auto isAsked = [&request](const std::string& name) {
+        const messaging::TokenPtr& holder = request.holder;
+        if (request.onlyEndpoints)
+            return isEndpointFound(name, request.search) &&
+                   (!holder || holder->may(messaging::Act::Endpoint, messaging::endpointNameOf(name)));
+        return name.find(request.search) != std::string::npos && (!holder || holder->mayList(name));
+    };
+    std::vector<const std::string*> names;
+    for (const auto& [name, head] : queues_.ledger().all()) {
+        if (isAsked(name))
+            names.push_back(&name);
+    }
+    for (const auto& [hook, token] : machine_.access()->hooks()) {
+        const std::string& name = token->grants.front().names;
+        const auto place =
+            std::ranges::partition_point(names, [&](const std::string* other) { return *other < name; });
+        bool isLeftOut = !isAsked(name) || concernsEndpoints(name) || name == messaging::everybody ||
+                         (place != names.end() && **place == name);
+        queues_.ledger().forEachFiltered(name, [&](const QueueHead&) { isLeftOut = true; });
+        if (isLeftOut)
+            continue;
+        const auto cursor = store_.findCursor(name);
+        if (!cursor)
+            return cursor.error();
+        if (!*cursor)
+            names.insert(place, &name);
+    }
+    return names;
+}
+
+Result<QueueInspector::Shown<ShowQueues>> QueueInspector::list(const ShowQueues& request)
+{
+    QueueReport report{{}, 0, 0, false, time_.stamp, machine_.applied().index};
+    report.ownOnly = request.holder && !request.holder->mayList({});
+    bool exact = true;
+    std::vector<const TrackedQueue*> found;
+    const auto names = listed(request);
+    if (!names)
+        return names.error();
+    for (const std::string* name : *names) {
+        TrackedQueue& queue = queues_.track(*name);
+        if (auto advanced = queues_.advance(queue, reader_, time_.stamp, budget_); !advanced)
+            return advanced.error();
+        exact = exact && queue.isExact();
+        const QueueHead* head = queues_.ledger().find(*name);
+        if ((request.idle && !lacksWorkers(queue, *request.idle)) ||
+            (request.onlyBusy && !isBusy(queue, head)))
+            continue;
+        addTo(report, queue, head);
+        if (request.after.empty() || *name > request.after)
+            found.push_back(&queue);
+    }
+    std::ranges::stable_sort(found, {},
+                             [&](const TrackedQueue* queue) { return rankOf(*queue, request.sort); });
+    if (request.sort == ShowQueues::Sort::Worst &&
+        (request.onlyEndpoints || request.search.starts_with(messaging::endpointPrefix)))
+        putAilingEndpointsFirst(found, queues_.ledger());
+    std::size_t next = request.offset;
+    for (; next < found.size() && report.queues.size() < request.limit; ++next) {
+        auto one = summary(*found[next], request.detail);
+        if (!one)
+            return one.error();
+        if (request.onlyBusy && !one->rule.isEndpoint())
+            one->failedAttempts = failedAttempts(*found[next]);
+        report.queues.push_back(std::move(*one));
+    }
+    report.more = next < found.size();
+    if (auto written = queues_.writeIfOverdue(); !written)
+        return written.error();
+    return Shown<ShowQueues>{std::move(report), exact};
+}
+
+void QueueInspector::addStory(const std::string& queue, Seq seq, JobReport& report) const
+{
+    report.story = queues_.ledger().stories().find(queue, seq);
+    if (report.status != JobStatus::Done) {
+        report.story.result.clear(); // of an earlier run
+        return;
+    }
+    if (const QueueHead* head = queues_.ledger().find(queue))
+        report.job.attempts = attemptsOfDone(*head, seq, report.story);
+}
+
+/// Fills in everything except the message and the story.
+JobReport QueueInspector::report(const TrackedQueue& queue, Seq seq) const
+{
+    JobReport report;
+    if (const QueueHead* head = queues_.ledger().find(queue.name))
+        report.job = queues_.ledger().job(*head, seq).value_or(Job());
+    const auto indexed = queues_.index().job(queue, seq);
+    if (!indexed) {
+        report.status = report.job.state == JobState::Cancelled ? JobStatus::Cancelled : JobStatus::Done;
+        return report;
+    }
+    report.status = indexed->status;
+    if (report.status != JobStatus::Dead)
+        report.due = indexed->due;
+    if (report.status == JobStatus::Leased)
+        report.expires = expiryOf(queue.name, report.job);
+    return report;
+}
+
+Result<QueueInspector::Shown<ShowJob>> QueueInspector::answer(const ShowJob& request)
+{
+    if (auto why = filterDenial(queues_.ledger(), request.queue, request.holder))
+        return Shown<ShowJob>{std::move(*why)};
+    auto found = find(request);
+    if (!found)
+        return found.error();
+    std::optional<messaging::StoredMessage>& stored = *found;
+    if (!stored)
+        return Shown<ShowJob>{Error{
+            Error::Kind::NotFound,
+            "this queue has no such job: it was not sent to it, or has been removed by its ttl, by keep_done or by retention"}};
+    const Seq wanted = stored->seq;
+    const auto message = std::make_shared<const messaging::StoredMessage>(std::move(*stored));
+    return withQueue<ShowJob>(request.queue, [&](const TrackedQueue& queue) {
+        if (!queue.covers(wanted))
+            return Shown<ShowJob>{stillReading(), false};
+        JobReport job = report(queue, wanted);
+        addStory(queue.name, wanted, job);
+        job.message = message;
+        return Shown<ShowJob>{std::move(job), queue.isExact()};
+    });
+}
+
+std::size_t QueueInspector::addToPage(JobPage& page, JobReport job, messaging::StoredMessage stored,
+                                      const ShowJobs& request) const
+{
+    addStory(request.queue, stored.seq, job);
+    if (request.brief)
+        job.story = {};
+    std::size_t bytes = messaging::carriedBytes(stored.message) + job.job.note.size() +
+                        job.story.progress.size() + job.story.result.size();
+    for (const Attempt& attempt : job.story.history)
+        bytes += sizeof attempt + attempt.worker.size() + attempt.reason.size() + attempt.answer.body.size();
+    job.message = std::make_shared<const messaging::StoredMessage>(std::move(stored));
+    page.jobs.push_back(std::move(job));
+    return bytes;
+}
+
+Result<JobPage> QueueInspector::page(const TrackedQueue& queue, const ShowJobs& request)
+{
+    JobPage page;
+    JobIndex::Place place = request.after;
+    std::size_t bytes = 0;
+    for (std::size_t looked = 0;; ++looked) {
+        const JobIndex::Place before = place;
+        const auto seq = request.backwards ? queues_.index().previous(queue, request.status, place)
+                                           : queues_.index().next(queue, request.status, place);
+        if (!seq)
+            return page;
+        if (page.jobs.size() == request.limit || bytes >= shownBytesMax ||
+            looked == std::max(request.limit, queues_.limits().slice)) {
+            page.next = before;
+            return page;
+        }
+        JobReport job = report(queue, *seq);
+        const std::string_view reason = job.status != JobStatus::Leased ? job.job.note : std::string_view();
+        if (reason.find(request.reason) == std::string_view::npos ||
+            request.retrying == !awaitsRetry(job.status, job.job))
+            continue;
+        auto message = request.brief ? std::vector{withOnly(*seq)} : reader_.bySeqs({&*seq, 1});
+        if (!message)
+            return message.error();
+        if (message->empty())
+            continue;
+        bytes += addToPage(page, std::move(job), std::move(message->front()), request);
+    }
+}
+
+/// No index has the settled jobs, so this reads one page of the queue's messages.
+Result<JobPage> QueueInspector::settledPage(const TrackedQueue& queue, const ShowJobs& request)
+{
+    constexpr std::size_t readMin = 250;
+    const QueueHead* head = queues_.ledger().find(queue.name);
+    if (head == nullptr)
+        return JobPage();
+    messaging::PageQuery query = head->messages();
+    query.limit = static_cast<std::uint32_t>(std::max(request.limit, readMin));
+    query.bytesMax = shownBytesMax;
+    const Seq place(messaging::lastNumberIn(request.after));
+    if (request.backwards)
+        query.before = place ? place : head->reach.next();
+    else
+        query.after = std::max(place, head->beganAfter);
+    auto read = reader_.page(query);
+    if (!read)
+        return read.error();
+    JobPage page;
+    std::size_t bytes = 0;
+    for (messaging::StoredMessage& stored : read->messages) {
+        if (stored.seq <= head->beganAfter || stored.seq > head->reach)
+            return page;
+        JobReport job = report(queue, stored.seq);
+        if (job.status != request.status || job.job.note.find(request.reason) == std::string::npos)
+            continue;
+        if (page.jobs.size() == request.limit || bytes >= shownBytesMax) {
+            page.next = JobIndex::placeOf(page.jobs.back().message->seq);
+            return page;
+        }
+        bytes += addToPage(page, std::move(job), request.brief ? withOnly(stored.seq) : std::move(stored),
+                           request);
+    }
+    if (read->more)
+        page.next = JobIndex::placeOf(read->scannedThrough);
+    return page;
+}
+
+Result<QueueInspector::Shown<ShowJobs>> QueueInspector::answer(const ShowJobs& request)
+{
+    if (auto why = filterDenial(queues_.ledger(), request.queue, request.holder))
+        return Shown<ShowJobs>{std::move(*why)};
+    return withQueue<ShowJobs>(request.queue, [&](const TrackedQueue& queue) -> Result<Shown<ShowJobs>> {
+        if (!queue.isExact())
+            return Shown<ShowJobs>{stillReading(), false};
+        auto jobs = request.attempts != ShowJobs::Attempts::None ? attemptPage(queue, request)
+                    : request.status < JobStatus::Cancelled      ? page(queue, request)
+                                                                 : settledPage(queue, request);
+        if (!jobs)
+            return jobs.error();
+        return Shown<ShowJobs>{std::move(*jobs)};
+    });
+}
+
+Result<QueueInspector::Shown<ShowSchedules>> QueueInspector::answer(const ShowSchedules& request)
+{
+    Schedules all;
+    for (const auto& [name, known] : queues_.schedules().of(request.queue))
+        all.schedules.push_back({request.queue, name, queues_.schedules().find(request.queue, name)});
+    return Shown<ShowSchedules>{std::move(all)};
+}
+
+} // namespace dsmsg::queues

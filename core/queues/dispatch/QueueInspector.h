@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Answers the requests that read queues. Where the index is behind, each call takes it a bounded step
+// further. Belongs to the apply thread.
+#pragma once
+
+#include "core/queues/QueueQueries.h"
+#include "core/queues/dispatch/Attendance.h"
+#include "core/queues/dispatch/RunningLeases.h"
+#include "core/queues/dispatch/StateView.h"
+#include "core/queues/state/QueueState.h"
+
+namespace dsmsg::queues {
+
+/// 0: no attempt is known to have succeeded, because the job was purged, or done under release 1.0.
+std::uint32_t attemptsOfDone(const QueueHead& queue, Seq seq, const messaging::JobStory& story);
+/// The space and the id in "@SPACE/ID", as a receiver of webhooks sees it, also percent-encoded; none for
+/// another id.
+messaging::Headers spacesNamedIn(const std::string& id);
+
+class QueueInspector
+{
+public:
+    template <class Request>
+    struct Shown
+    {
+        typename Request::Answer answer;
+        bool final = true; ///< false: a further call gives a better answer
+    };
+
+    /// All arguments outlive the inspector.
+    QueueInspector(const StateView& machine, QueueState& queues, messaging::Store& store,
+                   messaging::MessageReader& reader, const RunningLeases& leases,
+                   const Attendance& attendance)
+        : machine_(machine)
+        , queues_(queues)
+        , store_(store)
+        , reader_(reader)
+        , leases_(leases)
+        , attendance_(attendance)
+    {
+    }
+
+    /// An error of the result is a failure of the store; the request's own errors are in the answer.
+    template <ReadsQueues Request>
+    Result<Shown<Request>> show(const Request& request, const QueueTime& time)
+    {
+        time_ = time;
+        budget_ = queues_.limits().slice;
+        auto shown = answer(request);
+        if (auto health = queues_.health(); !health)
+            return health.error();
+        return shown;
+    }
+
+private:
+    Result<Shown<ShowQueues>> answer(const ShowQueues& request);
+    Result<Shown<ShowJob>> answer(const ShowJob& request);
+    Result<Shown<ShowJobs>> answer(const ShowJobs& request);
+    Result<Shown<ShowSchedules>> answer(const ShowSchedules& request);
+
+    /// Calls `with` for the queue as the index has it after one more step, and tracks it only if that is
+    /// needed.
+    template <class Request, class With>
+    Result<Shown<Request>> withQueue(const std::string& name, const With& with);
+    Result<Shown<ShowQueues>> list(const ShowQueues& request);
+    /// The names that a list may show, in their order.
+    Result<std::vector<const std::string*>> listed(const ShowQueues& request);
+    std::uint64_t failedAttempts(const TrackedQueue& queue) const;
+    QueueReport sumOfEndpoints();
+    Duration idle(const TrackedQueue& queue) const;
+    bool lacksWorkers(const TrackedQueue& queue, Duration least) const;
+    Result<QueueSummary> summary(const TrackedQueue& queue, std::size_t detail);
+    Result<JobPage> page(const TrackedQueue& queue, const ShowJobs& request);
+    Result<JobPage> settledPage(const TrackedQueue& queue, const ShowJobs& request);
+    JobReport report(const TrackedQueue& queue, Seq seq) const;
+    void addStory(const std::string& queue, Seq seq, JobReport& report) const;
+    /// Returns the bytes by which the page has grown.
+    std::size_t addToPage(JobPage& page, JobReport job, messaging::StoredMessage stored,
+                          const ShowJobs& request) const;
+    UnixTime expiryOf(const std::string& queue, const Job& job) const;
+
+    // --- JobLookup.cpp ---
+    /// The message of a job; none: the queue has no such job.
+    Result<std::optional<messaging::StoredMessage>> find(const ShowJob& request);
+    /// Each id space and id that the request may mean, the likeliest first.
+    messaging::Headers readingsOf(const ShowJob& request) const;
+    Result<JobPage> attemptPage(const TrackedQueue& queue, const ShowJobs& request);
+
+    const StateView& machine_;
+    QueueState& queues_;
+    messaging::Store& store_;
+    messaging::MessageReader& reader_;
+    const RunningLeases& leases_;
+    const Attendance& attendance_;
+    QueueTime time_{};
+    std::size_t budget_ = 0;
+};
+
+/// Why the token may not read all that the filters of the rule match; empty: it may.
+std::string whyNotReadJobs(const messaging::Token& token, const QueueRule& rule);
+Error noSuchEndpoint(std::string_view queue);
+/// Why the holder may not use this queue: whyNotReadJobs() or noSuchEndpoint().
+std::optional<Error> filterDenial(const JobLedger& ledger, const std::string& queue,
+                                  const messaging::TokenPtr& holder);
+
+/// The error of a request that needs jobs which the index has not reached yet.
+Error stillReading();
+
+} // namespace dsmsg::queues

@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Sets schedules, and sends their messages. Only the leader computes ticks, because the nodes may have
+// different tables of time zones.
+#include "core/base/Utf8Prefix.h"
+#include "core/messaging/Allowance.h"
+#include "core/queues/dispatch/QueueDispatcher.h"
+#include "core/queues/dispatch/ScheduleTicks.h"
+
+namespace dsmsg::queues {
+
+using When = QueueDispatcher::Reply::When;
+
+namespace {
+
+/// A tick that is later than this counts as missed. An election or a restart takes less.
+constexpr Duration tickGrace = std::chrono::seconds(60);
+
+messaging::Draft draftOf(const SetSchedule& order, const Schedule& schedule, UnixTime tick)
+{
+    constexpr std::size_t nameBytes = 128;
+    const std::string created = std::to_string(schedule.created.time_since_epoch().count());
+    const std::uint64_t origin = messaging::hashOf(created + '/' + order.queue + '/' + order.name);
+    messaging::Draft draft;
+    static_cast<messaging::Properties&>(draft) = schedule.message;
+    draft.at = tick;
+    draft.msgId = std::string(utf8Prefix(order.name, nameBytes)) + '/' +
+                  std::to_string(tick.time_since_epoch() / std::chrono::seconds(1)) + '/' +
+                  toHex(ServerId(origin));
+    draft.sender = schedule.message.sender;
+    draft.recipient = schedule.message.recipient;
+    draft.payload = schedule.message.payload;
+    if (schedule.skipsOverlap) {
+        JobOptions& options = draft.job ? *draft.job : draft.job.emplace();
+        if (options.unique.empty())
+            options.unique = "schedule:" + toHex(ServerId(messaging::hashOf(order.queue + '/' + order.name)));
+    }
+    return draft;
+}
+
+} // namespace
+
+std::optional<Error> QueueDispatcher::noRoomFor(const SetSchedule& order) const
+{
+    const auto& others = queues_.schedules().of(order.queue);
+    std::size_t bytes = order.schedule ? messaging::contentBytes(order.schedule->message) : 0;
+    if (bytes > messaging::scheduleBytesMax)
+        return Error{Error::Kind::Invalid, "the message of a schedule may have " +
+                                               std::to_string(messaging::scheduleBytesMax) +
+                                               " bytes; make it smaller"};
+    for (const auto& [name, known] : others)
+        bytes += name != order.name ? known.bytes : 0;
+    const bool isNew = !others.contains(order.name);
+    const auto count = [this](const messaging::Grant& grant, std::size_t enough) {
+        return messaging::countCovered(queues_.schedules().byQueue(), grant, enough,
+                                       [](const auto& names) { return names.size(); });
+    };
+    const messaging::NamedThings schedules{
+        "schedules", {queues_.schedules().count(), messaging::schedulesMax}, count, 0, false};
+    if (auto why = isNew && holder_ ? messaging::beyondAllowance(*holder_, schedules) : std::nullopt)
+        return why;
+    if (bytes <= messaging::scheduleBytesPerQueueMax &&
+        (!isNew || (others.size() < messaging::schedulesPerQueueMax &&
+                    queues_.schedules().count() < messaging::schedulesMax)))
+        return noMoreQueues(order.queue);
+    return Error{Error::Kind::LimitReached, "A cluster keeps " + std::to_string(messaging::schedulesMax) +
+                                                " schedules, and a queue " +
+                                                std::to_string(messaging::schedulesPerQueueMax) + " with " +
+                                                std::to_string(messaging::scheduleBytesPerQueueMax) +
+                                                " bytes of messages. Remove one first."};
+}
+
+Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ChangeSchedule& request)
+{
+    Decision& decision = this->decision(request.queue);
+    if (!decision.isUndisturbed() || !isRoomy())
+        return Reply{When::NextTurn};
+    const auto before = queues_.schedules().find(request.queue, request.name);
+    SetSchedule order{request.queue, request.name, std::nullopt};
+    if (!request.schedule && !before)
+        return Reply{When::Now, Schedules{}};
+    if (request.schedule) {
+        if (!queues_.ledger().takes(request.queue, request.schedule->message.recipient))
+            return Reply{
+                When::Now,
+                Error{
+                    Error::Kind::Refused,
+                    decision.rule().filter
+                        ? "the message of the schedule needs a recipient that the filter of the queue matches"
+                        : "the queue has no filter, so it gets only messages to its name; leave recipient out"}};
+        Schedule schedule = request.schedule->settings;
+        schedule.created = time_.stamp;
+        const auto ticks = ScheduleTicks::of(schedule);
+        if (!ticks)
+            return Reply{When::Now, ticks.error()};
+        schedule.message = messageOf(messaging::Draft(request.schedule->message), {}, {});
+        schedule.message.msgId = "schedule"; // each tick gets its own
+        if (before && before->last && !isFromWrongClock(*before->last, time_.stamp))
+            schedule.last = before->last;
+        // A program that sets its schedules at each start must neither lose a tick nor get it twice.
+        const bool goesOn = before && before->cron == schedule.cron &&
+                            before->timezone == schedule.timezone && before->every == schedule.every;
+        schedule.next =
+            goesOn ? before->next : ticks->after(std::max(time_.stamp, schedule.last.value_or(time_.stamp)));
+        used_.noteBytes += messaging::contentBytes(schedule.message);
+        order.schedule = std::move(schedule);
+        if (auto why = noRoomFor(order))
+            return Reply{When::Now, std::move(*why)};
+    }
+    known_.stuck.erase({request.queue, request.name});
+    decision.sweeps = true;
+    decision.orders.emplace_back(order);
+    if (!order.schedule)
+        order.schedule = before;
+    return Reply{When::Applied, Schedules{{std::move(order)}}};
+}
+
+bool QueueDispatcher::Decision::maySetSchedule(const std::string& name) const
+{
+    return before == nullptr && std::ranges::all_of(orders, [&](const messaging::Order& order) {
+               const auto* set = std::get_if<SetSchedule>(&order);
+               return set != nullptr && set->name != name;
+           });
+}
+
+void QueueDispatcher::sendTicks(Turn& turn)
+{
+    for (const auto& [tick, queue, name] : queues_.schedules().ticks()) {
+        if (known_.stuck.contains({queue, name}))
+            continue;
+        if (!turn.nextTick)
+            turn.nextTick = tick;
+        if (tick > time_.stamp || !time_.maySend || !isRoomy())
+            break;
+        sendTicks(turn, queue, name);
+    }
+}
+
+void QueueDispatcher::sendTicks(Turn& turn, const std::string& queue, const std::string& name)
+{
+    Decision& decision = this->decision(queue);
+    SetSchedule order{queue, name, queues_.schedules().find(queue, name)};
+    if (!order.schedule || !decision.maySetSchedule(name))
+        return;
+    Schedule& schedule = *order.schedule;
+    const auto ticks = ScheduleTicks::of(schedule);
+    if (!ticks) {
+        known_.stuck.emplace(queue, name);
+        turn.warnings.push_back(
+            "The schedule \"" + name + "\" of the queue \"" + queue +
+            "\" waits for another leader, or for a restart with tzdata installed: " + ticks.error().text);
+        return;
+    }
+    constexpr std::size_t bytesAroundMessage = 1024;
+    const std::size_t bytes = messaging::contentBytes(schedule.message) + bytesAroundMessage;
+    while (schedule.next && *schedule.next <= time_.stamp && isRoomy()) {
+        const UnixTime tick = *schedule.next;
+        const bool missed = tick + tickGrace < time_.stamp;
+        schedule.next = ticks->after(missed ? time_.stamp - tickGrace - Duration(1) : tick);
+        if (missed && schedule.skipsMissed)
+            continue;
+        schedule.last = tick;
+        turn.ticks.push_back(draftOf(order, schedule, tick));
+        used_.noteBytes += bytes;
+    }
+    used_.noteBytes += bytes;
+    decision.sweeps = true;
+    decision.orders.emplace_back(std::move(order));
+}
+
+} // namespace dsmsg::queues

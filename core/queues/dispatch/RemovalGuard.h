@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Keeps retention and the queues from deciding on the same message. Each goes by the applied state, and does
+// not see what the other has put into the log since. So both register their decisions here, and the first one
+// wins.
+#pragma once
+
+#include <set>
+#include <string>
+#include <vector>
+
+#include "core/messaging/Orders.h"
+#include "core/queues/state/JobLedger.h"
+
+namespace dsmsg::queues {
+
+class RemovalGuard
+{
+public:
+    /// A turn hands out the messages that `change` leases or reopens. `leases`: the greatest number that it
+    /// gives out.
+    void handsOut(const JobChange& change, std::uint64_t leases);
+    /// Forgets a turn that did not get into the log.
+    void takeBack(const std::string& queue, std::uint64_t leases);
+    bool isHandedOut(const messaging::SeqRange& range) const;
+    /// Forgets the turns that are applied: the queue state has their leases.
+    void dropApplied(const JobLedger& queues);
+    /// The queue was reset, and its lease numbers start again.
+    void dropQueue(const std::string& queue);
+
+    /// Announces the messages that retention is about to remove, replacing the previous announcement. False:
+    /// one of them is handed out, and none is removed.
+    bool mayGo(const std::vector<messaging::SeqRange>& ranges);
+    bool isGoing(Seq seq) const { return going_.contains(seq); }
+    bool isAnyGoing() const { return !going_.empty(); }
+    void gone(Seq seq) { going_.erase(seq); }
+
+private:
+    /// The messages that one turn hands out from one queue.
+    struct HandedOut
+    {
+        std::string queue;
+        std::uint64_t leases = 0;
+        std::vector<Seq> seqs; ///< ascending
+    };
+
+    std::vector<HandedOut> handedOut_;
+    std::set<Seq> going_; ///< at most a messaging::RemovalQuota
+};
+
+} // namespace dsmsg::queues

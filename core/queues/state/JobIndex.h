@@ -1,0 +1,201 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The open jobs of each queue, sorted into lists by their status and counted. The cost of the next job, of a
+// page of a list and of every count does not depend on the backlog.
+//
+// The index is not replicated. Every node derives it from the messages and the ledger, and stores it in the
+// transaction that applies an entry, so a new leader has it at once. A queue that the index begins to track
+// is behind until QueueState has read its earlier messages.
+#pragma once
+
+#include <array>
+#include <map>
+#include <set>
+
+#include "core/queues/JobTypes.h"
+#include "core/queues/state/QueueRows.h"
+
+namespace dsmsg::queues {
+
+struct IndexedJob
+{
+    Seq seq;
+    JobStatus status = JobStatus::Ready;
+    Suspicion suspicion = Suspicion::None;
+    std::int8_t priority = 0;
+    bool recorded = false;   ///< the ledger has a Job for it
+    std::uint64_t bytes = 0; ///< carriedBytes()
+    UnixTime received{};
+    UnixTime due{};                    ///< `received`, unless it has a time
+    std::string key{};                 ///< shortName() of it
+    std::string group{};               ///< same
+    std::optional<UnixTime> expires{}; ///< the end of its ttl
+
+    bool waits() const { return status != JobStatus::Leased && status != JobStatus::Dead; }
+    void follow(const Job& job);
+    /// hashOf() the whole key; 0: it has none.
+    std::uint64_t keyHash() const;
+};
+
+/// A text itself if it is short, else its beginning and its hash. Similar names stay neighbours in the index.
+std::string shortName(std::string_view text);
+
+struct TrackedQueue
+{
+    std::string name;
+    std::uint64_t number = 0; ///< of its rows
+    Seq indexed{};            ///< the messages up to here are in the index, unless `current`
+    bool current = false;     ///< all messages are in the index
+    bool deadHold = false;
+    std::optional<Seq>
+        rechecked{}; ///< after a change of `deadHold`: the keys of later dead jobs are not sorted yet
+    UnixTime now{};  ///< no job counts as due whose time is later
+    std::array<std::uint64_t, messaging::openStatuses> counts{};
+    std::optional<UnixTime> nextDue{};   ///< of the delayed jobs; see JobIndex::refresh()
+    std::optional<UnixTime> oldestDue{}; ///< of the ready, blocked and leased jobs; same
+    bool stale = false;                  ///< these two are to be refreshed
+    bool changed = false;                ///< since it was written
+    bool news = false;                   ///< changed since JobIndex::takeNews()
+
+    std::uint64_t count(JobStatus status) const { return counts[static_cast<std::size_t>(status)]; }
+    std::uint64_t open() const;
+    bool covers(Seq seq) const { return current || indexed >= seq; }
+    /// Whether every job has its true status at `now`. Valid after refresh().
+    bool isExact() const { return current && !rechecked && nextDue.value_or(UnixTime::max()) > now; }
+};
+
+class JobIndex
+{
+public:
+    using Queues = std::map<std::string, TrackedQueue, std::less<>>;
+
+    /// `rows` outlives the index.
+    explicit JobIndex(QueueRows& rows)
+        : rows_(rows)
+    {
+    }
+
+    /// From now on jobs are stored with their expiries, which release 1.0 cannot read.
+    void keepExpiries() { keepsExpiries_ = true; }
+
+    // --- queues (JobIndexQueues.cpp) ---
+    Result<void> load();
+    const Queues& all() const { return queues_; }
+    /// Null: it is not tracked.
+    TrackedQueue* find(std::string_view queue);
+    TrackedQueue& track(const std::string& queue);
+    void drop(const std::string& queue);
+    void indexedThrough(TrackedQueue& queue, Seq seq, bool current);
+    void setDeadHold(TrackedQueue& queue, bool deadHold);
+    /// Brings `nextDue` and `oldestDue` up to date.
+    void refresh(TrackedQueue& queue);
+    /// Notes a change.
+    void touch(TrackedQueue& queue);
+    /// A queue that is behind or has jobs to recheck, or else one with a delayed job that is due at `now`.
+    TrackedQueue* needingWork(UnixTime now);
+    /// The queues that have changed since the last call.
+    std::vector<std::string> takeNews();
+    /// Puts the changed heads into the rows.
+    void putHeads();
+
+    // --- changes of jobs (JobIndex.cpp) ---
+    void add(TrackedQueue& queue, IndexedJob job);
+    /// These two do nothing with a job that is not in the index.
+    void change(TrackedQueue& queue, const Job& job);
+    void erase(TrackedQueue& queue, Seq seq);
+    /// Sorts the jobs that are due at `now`, or are no longer due, and those that wait for a recheck.
+    /// Subtracts the work from `budget`.
+    void advance(TrackedQueue& queue, UnixTime now, std::size_t& budget);
+
+    // --- reading (JobIndexLists.cpp) ---
+    std::optional<IndexedJob> job(const TrackedQueue& queue, Seq seq) const;
+    std::optional<IndexedJob> jobAfter(const TrackedQueue& queue, Seq after) const;
+    /// A place in a list. The empty place lies before the first job; that of a dead job is its placeOf().
+    using Place = std::string;
+    static Place placeOf(Seq seq);
+    /// The next job of a list, to which `place` is moved. Delayed jobs ascend by their times, ready ones by
+    /// their lanes, and all others by their seqs.
+    std::optional<Seq> next(const TrackedQueue& queue, JobStatus status, Place& place) const;
+    /// As next(), backwards, in a list that ascends by seqs. The empty place lies behind the last job.
+    std::optional<Seq> previous(const TrackedQueue& queue, JobStatus status, Place& place) const;
+    /// The ready jobs of one suspicion, priority and group.
+    struct Lane
+    {
+        Suspicion suspicion = Suspicion::None;
+        std::int8_t priority = 0;
+        std::string group;
+    };
+    /// The first lane of that suspicion whose priority is at most `priority`.
+    std::optional<Lane> firstLane(const TrackedQueue& queue, Suspicion suspicion, int priority) const;
+    /// The lane of the next group with the same suspicion and priority.
+    std::optional<Lane> laneAfter(const TrackedQueue& queue, const Lane& lane) const;
+    std::optional<Seq> next(const TrackedQueue& queue, const Lane& lane, Seq after) const;
+    struct BusyKey
+    {
+        std::uint64_t blocked = 0;
+        Seq first; ///< the job that blocks them
+    };
+    /// The keys with the most blocked jobs.
+    std::vector<BusyKey> busyKeys(const TrackedQueue& queue, std::size_t limit) const;
+
+private:
+    /// Ordered so that the lists which a take and a settlement change are stored next to the head.
+    enum List : char // NOLINT(performance-enum-size)
+    {
+        LeasedJobs = 1,
+        JobsByAge,
+        DeadJobs,
+        BlockedJobs,
+        KeysByBlocked,
+        DelayedJobs,
+        AllJobs,
+        JobsByKey,
+        ReadyJobs
+    };
+    /// Sorts the rows of one job key: its jobs by state, and then the count of its blocked jobs.
+    enum Rank : char
+    {
+        Running,
+        Waiting,
+        Dead,
+        BlockedCount
+    };
+    /// The first waiting job of a key.
+    struct Front
+    {
+        Seq seq;     ///< 0: none waits
+        Seq blocker; ///< 0: it may be handed out
+    };
+
+    static List listOf(JobStatus status);
+    std::string listKey(const TrackedQueue& queue, const IndexedJob& job) const;
+    std::string timeKey(const TrackedQueue& queue, List list, UnixTime time, Seq seq) const;
+    static UnixTime timeIn(std::string_view key);
+    std::string laneKey(const TrackedQueue& queue, const Lane& lane) const;
+    std::optional<Lane> laneAt(std::string_view from, std::size_t prefixBytes) const;
+    std::string lineKey(const TrackedQueue& queue, std::string_view key, Rank rank) const;
+    Front frontOf(const TrackedQueue& queue, std::string_view key) const;
+    std::optional<IndexedJob> decode(Seq seq, std::string_view value) const;
+    void put(const TrackedQueue& queue, const IndexedJob& job);
+
+    /// Either may be null.
+    void update(TrackedQueue& queue, const IndexedJob* before, IndexedJob* after);
+    void reline(const TrackedQueue& queue, const IndexedJob* before, const IndexedJob* after);
+    void relist(TrackedQueue& queue, const IndexedJob* before, const IndexedJob* after);
+    void countBlocked(const TrackedQueue& queue, const std::string& key, bool more);
+    /// Gives a waiting job the status that it has now. `front`: of its key, if that is known.
+    void sort(TrackedQueue& queue, Seq seq, const Front* front = nullptr);
+    void rewind(TrackedQueue& queue);
+    void enter(TrackedQueue& queue);
+
+    QueueRows& rows_;
+    Queues queues_;
+    std::set<std::string> unsorted_;                  ///< queues that are behind, or have jobs to recheck
+    std::set<std::pair<UnixTime, std::string>> dues_; ///< `nextDue` of each queue
+    std::vector<std::string> changed_;
+    std::vector<std::string> news_;
+    bool keepsExpiries_ = false;
+    CborWriter writer_;
+};
+
+} // namespace dsmsg::queues

@@ -1,0 +1,217 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The keys and values of the index, and reading its lists. Most keys end with the seq of a job. Only AllJobs
+// has values: status, suspicion, recorded, priority, bytes, received, due - received, key, group, and expires
+// if it has a ttl.
+#include "core/queues/state/JobIndex.h"
+
+namespace dsmsg::queues {
+
+namespace {
+
+constexpr std::uint64_t timeOffset = std::uint64_t{1} << 63; // makes times before 1970 sort first
+constexpr std::size_t laneBytes = QueueRows::listBytes + 2;  // up to the priority
+
+void appendName(std::string& key, std::string_view name)
+{
+    key += static_cast<char>(name.size());
+    key += name;
+}
+
+} // namespace
+
+JobIndex::List JobIndex::listOf(JobStatus status)
+{
+    constexpr std::array<List, messaging::openStatuses> lists{ReadyJobs, DelayedJobs, BlockedJobs, LeasedJobs,
+                                                              DeadJobs};
+    return lists[static_cast<std::size_t>(status)];
+}
+
+JobIndex::Place JobIndex::placeOf(Seq seq)
+{
+    Place place;
+    messaging::appendNumber(place, seq.value);
+    return place;
+}
+
+std::string JobIndex::timeKey(const TrackedQueue& queue, List list, UnixTime time, Seq seq) const
+{
+    const auto micros = static_cast<std::uint64_t>(time.time_since_epoch().count());
+    std::string key = rows_.key(queue.number, list, micros + timeOffset);
+    messaging::appendNumber(key, seq.value);
+    return key;
+}
+
+UnixTime JobIndex::timeIn(std::string_view key)
+{
+    const std::uint64_t number = messaging::numberIn(key.substr(QueueRows::listBytes, sizeof(std::uint64_t)));
+    return UnixTime(Duration(static_cast<std::int64_t>(number - timeOffset)));
+}
+
+std::string JobIndex::laneKey(const TrackedQueue& queue, const Lane& lane) const
+{
+    std::string key = rows_.key(queue.number, ReadyJobs);
+    key += static_cast<char>(lane.suspicion);
+    key += static_cast<char>(messaging::priorityMax - lane.priority);
+    appendName(key, lane.group);
+    return key;
+}
+
+std::string JobIndex::lineKey(const TrackedQueue& queue, std::string_view key, Rank rank) const
+{
+    std::string line = rows_.key(queue.number, JobsByKey);
+    appendName(line, key);
+    line += static_cast<char>(rank);
+    return line;
+}
+
+std::string JobIndex::listKey(const TrackedQueue& queue, const IndexedJob& job) const
+{
+    if (job.status == JobStatus::Delayed)
+        return timeKey(queue, DelayedJobs, job.due, job.seq);
+    std::string key = job.status == JobStatus::Ready
+                          ? laneKey(queue, {job.suspicion, job.priority, job.group})
+                          : rows_.key(queue.number, listOf(job.status));
+    messaging::appendNumber(key, job.seq.value);
+    return key;
+}
+
+void JobIndex::put(const TrackedQueue& queue, const IndexedJob& job)
+{
+    writer_.clear();
+    writer_.unsignedInteger(static_cast<std::uint64_t>(job.status));
+    writer_.unsignedInteger(static_cast<std::uint64_t>(job.suspicion));
+    writer_.boolean(job.recorded);
+    writer_.integer(job.priority);
+    writer_.unsignedInteger(job.bytes);
+    writer_.integer(job.received.time_since_epoch().count());
+    writer_.integer((job.due - job.received).count());
+    writer_.bytes(job.key);
+    writer_.bytes(job.group);
+    if (job.expires && keepsExpiries_)
+        writer_.integer(job.expires->time_since_epoch().count());
+    rows_.put(rows_.key(queue.number, AllJobs, job.seq.value), writer_.buffer());
+}
+
+std::optional<IndexedJob> JobIndex::decode(Seq seq, std::string_view value) const
+{
+    CborReader reader(value);
+    IndexedJob job{seq};
+    const std::uint64_t status = reader.unsignedInteger();
+    job.status = static_cast<JobStatus>(status);
+    job.suspicion = static_cast<Suspicion>(reader.unsignedInteger());
+    job.recorded = reader.boolean();
+    job.priority = static_cast<std::int8_t>(reader.integer());
+    job.bytes = reader.unsignedInteger();
+    job.received = UnixTime(Duration(reader.integer()));
+    job.due = job.received + Duration(reader.integer());
+    job.key = reader.bytes();
+    job.group = reader.bytes();
+    if (!reader.finished())
+        job.expires = UnixTime(Duration(reader.integer()));
+    if (reader.finished() && status < messaging::openStatuses)
+        return job;
+    rows_.damaged();
+    return std::nullopt;
+}
+
+std::optional<IndexedJob> JobIndex::job(const TrackedQueue& queue, Seq seq) const
+{
+    const auto value = rows_.find(rows_.key(queue.number, AllJobs, seq.value));
+    return value ? decode(seq, *value) : std::nullopt;
+}
+
+std::optional<IndexedJob> JobIndex::jobAfter(const TrackedQueue& queue, Seq after) const
+{
+    const auto row = rows_.first(rows_.key(queue.number, AllJobs, after.value + 1), QueueRows::listBytes);
+    return row ? decode(Seq(messaging::lastNumberIn(row->key)), row->value) : std::nullopt;
+}
+
+std::optional<Seq> JobIndex::next(const TrackedQueue& queue, JobStatus status, Place& place) const
+{
+    const auto row =
+        rows_.first(rows_.key(queue.number, listOf(status)) + place + '\0', QueueRows::listBytes);
+    if (!row)
+        return std::nullopt;
+    place = row->key.substr(QueueRows::listBytes);
+    return Seq(messaging::lastNumberIn(place));
+}
+
+/// The rows can only be searched forwards. So it looks back by growing distances, and then bisects.
+std::optional<Seq> JobIndex::previous(const TrackedQueue& queue, JobStatus status, Place& place) const
+{
+    const std::uint64_t end = place.empty() ? UINT64_MAX : messaging::lastNumberIn(place);
+    const auto firstFrom = [&](std::uint64_t from) {
+        const auto row = rows_.first(rows_.key(queue.number, listOf(status), from), QueueRows::listBytes);
+        return row ? std::min(messaging::lastNumberIn(row->key), end) : end;
+    };
+    std::uint64_t clear = end; // no job lies between this and `end`
+    std::uint64_t found = end;
+    while (found == end) {
+        if (clear == 0)
+            return std::nullopt;
+        const std::uint64_t from = clear - std::min(clear, end - clear + 1);
+        found = firstFrom(from);
+        clear = found == end ? from : clear;
+    }
+    while (found + 1 < clear) {
+        const std::uint64_t middle = found + (clear - found) / 2;
+        if (const std::uint64_t later = firstFrom(middle); later == end)
+            clear = middle;
+        else
+            found = later;
+    }
+    place = placeOf(Seq(found));
+    return Seq(found);
+}
+
+std::optional<JobIndex::Lane> JobIndex::laneAt(std::string_view from, std::size_t prefixBytes) const
+{
+    const auto row = rows_.first(from, prefixBytes);
+    if (!row)
+        return std::nullopt;
+    const std::string_view key = row->key;
+    return Lane{static_cast<Suspicion>(key[laneBytes - 2]),
+                static_cast<std::int8_t>(messaging::priorityMax - key[laneBytes - 1]),
+                std::string(key.substr(laneBytes + 1, static_cast<unsigned char>(key[laneBytes])))};
+}
+
+std::optional<JobIndex::Lane> JobIndex::firstLane(const TrackedQueue& queue, Suspicion suspicion,
+                                                  int priority) const
+{
+    return laneAt(laneKey(queue, {suspicion, static_cast<std::int8_t>(priority), {}}), laneBytes - 1);
+}
+
+std::optional<JobIndex::Lane> JobIndex::laneAfter(const TrackedQueue& queue, const Lane& lane) const
+{
+    return laneAt(laneKey(queue, lane) + placeOf(Seq(UINT64_MAX)), laneBytes);
+}
+
+std::optional<Seq> JobIndex::next(const TrackedQueue& queue, const Lane& lane, Seq after) const
+{
+    std::string from = laneKey(queue, lane);
+    const std::size_t prefixBytes = from.size();
+    messaging::appendNumber(from, after.value + 1);
+    const auto row = rows_.first(from, prefixBytes);
+    return row ? std::optional(Seq(messaging::lastNumberIn(row->key))) : std::nullopt;
+}
+
+std::vector<JobIndex::BusyKey> JobIndex::busyKeys(const TrackedQueue& queue, std::size_t limit) const
+{
+    std::vector<BusyKey> keys;
+    std::string from = rows_.key(queue.number, KeysByBlocked);
+    while (keys.size() < limit) {
+        const auto row = rows_.first(from, QueueRows::listBytes);
+        if (!row)
+            break;
+        from = row->key;
+        const std::string_view rest = std::string_view(from).substr(QueueRows::listBytes);
+        const Front front = frontOf(queue, rest.substr(sizeof(std::uint64_t)));
+        keys.push_back({~messaging::numberIn(rest.substr(0, sizeof(std::uint64_t))),
+                        front.blocker ? front.blocker : front.seq});
+        from += '\0';
+    }
+    return keys;
+}
+
+} // namespace dsmsg::queues

@@ -1,0 +1,480 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// A head is [name, through, reach, leases, rule, done, retried, dead, dropped, [at, count, ...]], and goes
+// on with [told after, began after, expired] since release 1.1. The health of an endpoint follows the array.
+// A queue has two lists: its jobs by seq, and its marks, 64 seqs in a row. DoneTimes adds two more, and an
+// endpoint one of its last attempts.
+#include "core/queues/state/JobLedger.h"
+
+#include <algorithm>
+
+#include "core/messaging/MessageCodec.h"
+
+namespace dsmsg::queues {
+
+namespace {
+
+constexpr char recordList = 'j';
+constexpr char markList = 'm';
+constexpr char attemptList = 'a';
+constexpr std::uint64_t marksPerRow = 64;
+constexpr std::uint64_t ledgerHeadFields = 10;
+constexpr std::uint64_t laterHeadFields = 13;
+
+void writeQueueHead(CborWriter& writer, const QueueHead& queue)
+{
+    writer.array(queue.toldAfter ? laterHeadFields : ledgerHeadFields);
+    writer.text(queue.name);
+    for (const std::uint64_t number : {queue.through.value, queue.reach.value, queue.leases})
+        writer.unsignedInteger(number);
+    writeRecord(writer, queue.rule);
+    const JobTotals& totals = queue.totals;
+    for (const std::uint64_t number : {totals.done, totals.retried, totals.dead, totals.dropped})
+        writer.unsignedInteger(number);
+    writer.array(2 * queue.starts.size());
+    for (const Starts& starts : queue.starts) {
+        writer.integer(starts.at.time_since_epoch().count());
+        writer.unsignedInteger(starts.count);
+    }
+    if (!queue.toldAfter)
+        return;
+    for (const std::uint64_t number : {queue.toldAfter->value, queue.beganAfter.value, totals.expired})
+        writer.unsignedInteger(number);
+    if (queue.rule.isEndpoint())
+        writeRecord(writer, queue.health);
+}
+
+QueueHead readQueueHead(CborReader& reader, std::uint64_t rows)
+{
+    const std::uint64_t fields = reader.array();
+    if (fields != ledgerHeadFields && fields != laterHeadFields)
+        reader.fail();
+    QueueHead queue{std::string(reader.text()), rows};
+    for (std::uint64_t* number : {&queue.through.value, &queue.reach.value, &queue.leases})
+        *number = reader.unsignedInteger();
+    queue.rule = messaging::readRecord<QueueRule>(reader);
+    JobTotals& totals = queue.totals;
+    for (std::uint64_t* number : {&totals.done, &totals.retried, &totals.dead, &totals.dropped})
+        *number = reader.unsignedInteger();
+    for (std::uint64_t left = reader.array(); left > 1 && reader.ok(); left -= 2) {
+        const UnixTime at(messaging::readDuration(reader, messaging::timeMax));
+        queue.starts.push_back({at, reader.unsignedInteger()});
+    }
+    if (fields == laterHeadFields) {
+        for (std::uint64_t* number :
+             {&queue.toldAfter.emplace().value, &queue.beganAfter.value, &totals.expired})
+            *number = reader.unsignedInteger();
+        if (queue.rule.isEndpoint())
+            messaging::readRecord(reader, queue.health);
+    }
+    return queue;
+}
+
+/// Starts within a 32nd of the period share an item, and count as the last of them. So the rate is never
+/// exceeded, and at most that share of it is lost.
+void noteStart(QueueHead& queue, UnixTime at)
+{
+    constexpr int itemsPerPeriod = 32;
+    std::vector<Starts>& starts = queue.starts;
+    if (queue.rule.rate == 0)
+        return starts.clear();
+    std::erase_if(starts, [&](const Starts& old) { return isFromWrongClock(old.at, at); });
+    const Duration grain = queue.rule.ratePeriod / itemsPerPeriod + Duration(1);
+    if (!starts.empty() && starts.back().at.time_since_epoch() / grain >= at.time_since_epoch() / grain) {
+        starts.back() = {std::max(starts.back().at, at), starts.back().count + 1};
+        return;
+    }
+    std::erase_if(starts, [&](const Starts& old) { return old.at + queue.rule.ratePeriod <= at; });
+    starts.push_back({at, 1});
+}
+
+void countTransition(JobTotals& totals, const std::optional<Job>& before, const Job& job)
+{
+    // A job that is given back has its attempt taken off.
+    if (job.state == JobState::Waiting && before && before->state == JobState::Leased &&
+        before->attempts == job.attempts)
+        ++totals.retried;
+    if (job.state == JobState::Dead && (!before || before->state != JobState::Dead))
+        ++totals.dead;
+    if (job.state == JobState::Cancelled)
+        ++totals.dropped;
+}
+
+} // namespace
+
+Result<void> JobLedger::load(const std::vector<messaging::StatePart>& parts)
+{
+    heads_.clear();
+    filtered_ = {};
+    changed_.clear();
+    if (auto old = legacy_.load(parts); !old)
+        return old;
+    for (const auto& [name, queue] : legacy_.all())
+        follow(heads_.try_emplace(name, QueueHead{name}).first->second);
+    auto loaded = rows_.load([this](std::uint64_t number, std::string_view head) {
+        CborReader reader(head);
+        const QueueHead queue = readQueueHead(reader, number);
+        const auto [place, isNew] = heads_.try_emplace(queue.name, queue);
+        listFilters(place->second);
+        return reader.finished() && isNew;
+    });
+    stories_.load();
+    return loaded;
+}
+
+/// Copies the state of a legacy queue from LegacyQueues into its head.
+void JobLedger::follow(QueueHead& queue) const
+{
+    const LegacyQueue& legacy = *legacy_.find(queue.name);
+    queue.rule = legacy.rule;
+    queue.through = queue.reach = legacy.through;
+    queue.leases = legacy.leases;
+}
+
+const QueueHead* JobLedger::find(std::string_view queue) const
+{
+    const auto found = heads_.find(queue);
+    return found == heads_.end() ? nullptr : &found->second;
+}
+
+const LegacyQueue* JobLedger::withLines(const QueueHead& queue) const
+{
+    const LegacyQueue* legacy = queue.number == 0 ? legacy_.find(queue.name) : nullptr;
+    return legacy != nullptr && !legacy->lines.empty() ? legacy : nullptr;
+}
+
+std::optional<Job> JobLedger::decode(Seq seq, std::string_view value) const
+{
+    CborReader reader(value);
+    Job job = messaging::readJob(reader, seq);
+    if (reader.finished() && job.seq == seq)
+        return job;
+    rows_.damaged();
+    return std::nullopt;
+}
+
+std::optional<Job> JobLedger::job(const QueueHead& queue, Seq seq) const
+{
+    if (queue.number == 0) {
+        const Job* job = legacy_.find(queue.name)->find(seq);
+        return job != nullptr ? std::optional(*job) : std::nullopt;
+    }
+    const auto value =
+        seq <= queue.reach ? rows_.find(rows_.key(queue.number, recordList, seq.value)) : std::nullopt;
+    return value ? decode(seq, *value) : std::nullopt;
+}
+
+std::optional<Job> JobLedger::jobAfter(const QueueHead& queue, Seq after) const
+{
+    if (queue.number == 0) {
+        const std::map<Seq, Job>& jobs = legacy_.find(queue.name)->jobs;
+        const auto next = jobs.upper_bound(after);
+        return next != jobs.end() ? std::optional(next->second) : std::nullopt;
+    }
+    const auto row = rows_.first(rows_.key(queue.number, recordList, after.value + 1), QueueRows::listBytes);
+    return row ? decode(Seq(messaging::lastNumberIn(row->key)), row->value) : std::nullopt;
+}
+
+std::uint64_t JobLedger::marks(const QueueHead& queue, Seq seq) const
+{
+    return messaging::numberIn(
+        rows_.find(rows_.key(queue.number, markList, seq.value / marksPerRow)).value_or(""));
+}
+
+bool JobLedger::isOpen(const QueueHead& queue, Seq seq, const std::optional<Job>& record, Seq through) const
+{
+    if (record)
+        return record->state != JobState::Cancelled;
+    return seq > queue.reach || (seq > through && (marks(queue, seq) >> (seq.value % marksPerRow) & 1U) == 0);
+}
+
+bool JobLedger::isOpen(const QueueHead& queue, Seq seq, std::string_view key) const
+{
+    return queue.number == 0 ? legacy_.isOpen(queue.name, seq, key)
+                             : isOpen(queue, seq, job(queue, seq), queue.through);
+}
+
+bool JobLedger::takes(std::string_view queue, std::string_view recipient) const
+{
+    const QueueHead* head = find(queue);
+    return head != nullptr && head->rule.filter ? head->rule.firstMatch(recipient).has_value()
+                                                : queue == recipient;
+}
+
+bool JobLedger::isOpenAnywhere(std::string_view recipient, Seq seq, std::string_view key) const
+{
+    bool open = false;
+    forEachQueueOf(recipient, [&](const QueueHead& queue) { open = open || isOpen(queue, seq, key); });
+    return open;
+}
+
+QueueHead* JobLedger::open(const std::string& name, bool paged)
+{
+    const bool isNew = !heads_.contains(name);
+    if (isNew && heads_.size() >= messaging::queuesMax)
+        return nullptr;
+    QueueHead& queue = heads_.try_emplace(name, QueueHead{name}).first->second;
+    headChanges_ += isNew ? 1U : 0U;
+    if (isNew && !paged)
+        legacy_.set({name, queue.rule});
+    if (paged && queue.number == 0 && withLines(queue) == nullptr)
+        moveIntoRows(queue);
+    if (queue.number != 0)
+        touch(queue);
+    return &queue;
+}
+
+void JobLedger::touch(QueueHead& queue)
+{
+    changed_.insert(queue.name);
+    if (!tells_ || queue.toldAfter)
+        return;
+    queue.toldAfter = queue.reach;
+    queue.beganAfter = queue.rule.filter ? queue.through : Seq(); // release 1.0 has not noted it
+}
+
+void JobLedger::countExpiry(QueueHead& queue)
+{
+    ++queue.totals.expired;
+    if (!queue.name.starts_with(messaging::sharePrefix)) // for MQTT an expiry is the usual end
+        expiredIn_ = queue.name;
+}
+
+void JobLedger::moveIntoRows(QueueHead& queue)
+{
+    queue.number = rows_.open();
+    if (const LegacyQueue* legacy = legacy_.find(queue.name)) {
+        for (const auto& [seq, job] : legacy->jobs) {
+            put(queue, job);
+            queue.reach = std::max(queue.reach, seq);
+        }
+        legacy_.set({queue.name, std::nullopt});
+    }
+}
+
+void JobLedger::listFilters(QueueHead& queue)
+{
+    for (std::size_t place = 0; const messaging::TopicFilter& filter : queue.rule.allFilters())
+        filtered_.insert(filter, {&queue, place++});
+}
+
+void JobLedger::unlistFilters(QueueHead& queue)
+{
+    for (std::size_t place = 0; const messaging::TopicFilter& filter : queue.rule.allFilters())
+        filtered_.erase(filter, {&queue, place++});
+}
+
+void JobLedger::setRule(QueueHead& queue, const QueueRule& rule)
+{
+    ++headChanges_;
+    queue.keepChanges += queue.rule.keepDone != rule.keepDone ? 1U : 0U;
+    queue.health.throttledUntil = {};
+    if (rule.startsAfresh(queue.rule))
+        queue.health.clearFailures();
+    unlistFilters(queue);
+    queue.rule = rule;
+    listFilters(queue);
+    if (queue.number == 0)
+        legacy_.set({queue.name, rule});
+}
+
+void JobLedger::forget(const std::string& queue)
+{
+    const auto found = heads_.find(queue);
+    if (found == heads_.end())
+        return;
+    if (found->second.number == 0)
+        legacy_.set({queue, std::nullopt});
+    else
+        rows_.drop(found->second.number);
+    unlistFilters(found->second);
+    changed_.erase(queue);
+    heads_.erase(found);
+    ++headChanges_;
+}
+
+std::vector<Seq> JobLedger::change(QueueHead& queue, const JobChange& change, UnixTime stamp)
+{
+    if (queue.number == 0) {
+        legacy_.change(change);
+        follow(queue);
+        return {};
+    }
+    if (change.anew)
+        beginAnew(queue, change);
+    else if (tells_ && queue.rule.filter && change.jobs.empty() && change.settled.empty() &&
+             change.dropped.empty() && !(queue.rule.isEndpoint() && queue.reach))
+        queue.beganAfter =
+            std::max(queue.beganAfter, change.through); // a new filter skips the stored messages
+    std::vector<Seq> voided = changeRows(queue, change, stamp);
+    queue.reach = std::max(queue.reach, queue.through);
+    dropPassedMarks(queue);
+    return voided;
+}
+
+bool JobLedger::reopen(QueueHead& queue, Seq seq)
+{
+    if (queue.number == 0 || isOpen(queue, seq, job(queue, seq), queue.through))
+        return false;
+    put(queue, {.seq = seq, .note = {}});
+    doneTimes_.erase(queue.number, seq);
+    stories_.reopened(queue.name, seq);
+    return true;
+}
+
+void JobLedger::beginAnew(QueueHead& queue, const JobChange& change)
+{
+    std::vector<Job> replaced; // these have come since the leader decided
+    for (auto job = jobAfter(queue, change.through); job; job = jobAfter(queue, job->seq)) {
+        if (job->state == JobState::Cancelled)
+            replaced.push_back(*job);
+    }
+    rows_.drop(std::exchange(queue.number, rows_.open()));
+    for (const Job& job : replaced)
+        put(queue, job);
+    if (queue.toldAfter)
+        queue.toldAfter = std::max(*queue.toldAfter, change.through);
+    JobTotals& totals = queue.totals;
+    totals.dropped = std::max(totals.dropped + totals.done, change.sent + replaced.size()) - totals.done;
+}
+
+std::vector<Seq> JobLedger::changeRows(QueueHead& queue, const JobChange& change, UnixTime stamp)
+{
+    const Seq before = std::exchange(queue.through, std::max(queue.through, change.through));
+    const auto noteDone = [&](Seq seq) {
+        if (queue.rule.keepDone)
+            doneTimes_.note(queue.number, {stamp, seq});
+    };
+    const auto settleAll = [&](const std::vector<Seq>& seqs, std::uint64_t& total) {
+        for (const Seq seq : seqs) {
+            if (const auto record = job(queue, seq); isOpen(queue, seq, record, before)) {
+                settle(queue, seq, record.has_value());
+                noteDone(seq);
+                ++total;
+            }
+        }
+    };
+    for (const JobNote& note : change.notes) {
+        if (isOpen(queue, note.seq, job(queue, note.seq), before))
+            tell(queue, note);
+    }
+    settleAll(change.settled, queue.totals.done);
+    settleAll(change.dropped, queue.totals.dropped);
+    std::vector<Seq> voided;
+    for (const Job& next : change.jobs) {
+        if (next.lease > queue.leases) {
+            queue.leases = next.lease;
+            if (next.state == JobState::Leased)
+                noteStart(queue, next.at);
+        }
+        if (const auto record = job(queue, next.seq); isOpen(queue, next.seq, record, before)) {
+            countTransition(queue.totals, record, next);
+            if (next.attempts == 0 && record &&
+                record->state != JobState::Leased) // a replay is to go at once
+                queue.health.throttledUntil = {};
+            put(queue, next);
+            if (next.state == JobState::Cancelled)
+                noteDone(next.seq);
+            if (next.expired)
+                countExpiry(queue);
+            queue.reach = std::max(queue.reach, next.seq);
+        } else if (next.state == JobState::Leased) {
+            voided.push_back(next.seq);
+        }
+    }
+    return voided;
+}
+
+void JobLedger::tell(QueueHead& queue, const JobNote& note)
+{
+    stories_.add(queue.name, note);
+    if (!note.attempt || !queue.rule.isEndpoint())
+        return;
+    queue.health.note(*note.attempt);
+    std::string row;
+    messaging::appendNumber(row, note.seq.value);
+    messaging::appendNumber(row, static_cast<std::uint64_t>(note.attempt->ended.time_since_epoch().count()));
+    rows_.put(rows_.key(queue.number, attemptList, queue.health.attempts % messaging::listedAttemptsMax),
+              row);
+}
+
+std::optional<std::pair<Seq, UnixTime>> JobLedger::listedAttempt(const QueueHead& queue,
+                                                                 std::uint64_t number) const
+{
+    const auto row =
+        number > 0 && queue.health.attempts - number < messaging::listedAttemptsMax
+            ? rows_.find(rows_.key(queue.number, attemptList, number % messaging::listedAttemptsMax))
+            : std::nullopt;
+    if (!row)
+        return std::nullopt;
+    return std::pair(Seq(messaging::numberIn(row->substr(0, sizeof number))),
+                     UnixTime(Duration(messaging::lastNumberIn(*row))));
+}
+
+void JobLedger::put(const QueueHead& queue, const Job& job)
+{
+    writer_.clear();
+    writeJob(writer_, job, job.seq);
+    rows_.put(rows_.key(queue.number, recordList, job.seq.value), writer_.buffer());
+}
+
+void JobLedger::settle(QueueHead& queue, Seq seq, bool recorded)
+{
+    if (recorded)
+        rows_.erase(rows_.key(queue.number, recordList, seq.value));
+    if (seq <= queue.through)
+        return;
+    std::string bits;
+    messaging::appendNumber(bits, marks(queue, seq) | std::uint64_t{1} << (seq.value % marksPerRow));
+    rows_.put(rows_.key(queue.number, markList, seq.value / marksPerRow), bits);
+    queue.reach = std::max(queue.reach, seq);
+}
+
+void JobLedger::dropPassedMarks(const QueueHead& queue)
+{
+    for (std::size_t left = messaging::changesMax; left > 0; --left) {
+        const auto row = rows_.first(rows_.key(queue.number, markList));
+        const std::uint64_t stretch = row ? messaging::lastNumberIn(row->key) : 0;
+        if (!row || (queue.through < queue.reach && (stretch + 1) * marksPerRow > queue.through.value + 1))
+            return;
+        rows_.erase(rows_.key(queue.number, markList, stretch));
+    }
+}
+
+void JobLedger::removed(const std::string& recipient, Seq seq)
+{
+    stories_.removed(seq);
+    if (const auto own = heads_.find(recipient); own != heads_.end() && !own->second.rule.filter)
+        removed(own->second, seq);
+    matchOnce(recipient, [&](QueueHead& queue) { removed(queue, seq); });
+}
+
+void JobLedger::removed(QueueHead& queue, Seq seq)
+{
+    if (queue.number == 0)
+        return legacy_.removed(queue.name, seq);
+    const auto record = job(queue, seq);
+    const bool open = isOpen(queue, seq, record, queue.through);
+    if (!open)
+        doneTimes_.erase(queue.number, seq);
+    if (!open && !record)
+        return;
+    settle(queue, seq, record.has_value());
+    queue.totals.dropped += open ? 1U : 0U;
+    touch(queue);
+    if (open && tells_)
+        countExpiry(queue);
+}
+
+std::vector<messaging::StatePart> JobLedger::takeChanges()
+{
+    for (const std::string& name : std::exchange(changed_, {})) {
+        const QueueHead& queue = heads_.at(name);
+        writer_.clear();
+        writeQueueHead(writer_, queue);
+        rows_.putHead(queue.number, writer_.buffer());
+    }
+    return legacy_.takeChanges();
+}
+
+} // namespace dsmsg::queues

@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The replicated state of the jobs of all queues: the result of every JobChange so far. It is the same on
+// every node, and makes no decisions.
+//
+// A message with a Job record has the state in that record. Any other message is settled if it lies before
+// the position of its queue or is marked; otherwise it waits. So a waiting message costs nothing, and a done
+// one at most one bit.
+#pragma once
+
+#include <map>
+#include <set>
+
+#include "core/messaging/topics/FilterTree.h"
+#include "core/queues/state/DoneTimes.h"
+#include "core/queues/state/JobStories.h"
+#include "core/queues/state/QueueRows.h"
+#include "core/queues/state/compat/LegacyQueues.h"
+
+namespace dsmsg::queues {
+
+/// Counted since the queue was created, or was moved out of LegacyQueues.
+struct JobTotals
+{
+    std::uint64_t done = 0;
+    std::uint64_t retried = 0; ///< failed attempts after which the job came back
+    std::uint64_t dead = 0;    ///< times that a job died
+    std::uint64_t dropped = 0; ///< cancelled, purged or removed
+    std::uint64_t expired =
+        0; ///< of those, the jobs that their ttl or a removal has ended while they were open
+
+    bool operator==(const JobTotals&) const = default;
+};
+
+/// Leases that began at about the same time, the last of them at `at`.
+struct Starts
+{
+    UnixTime at;
+    std::uint64_t count = 0;
+};
+
+struct QueueHead
+{
+    std::string name;
+    std::uint64_t number = 0; ///< of its rows; 0: it is in LegacyQueues
+    QueueRule rule{};
+    Seq through{};            ///< see JobChange
+    Seq reach{};              ///< no order has touched a later message
+    std::uint64_t leases = 0; ///< the highest lease number so far
+    JobTotals totals{};
+    std::vector<Starts> starts{};  ///< within the period of its rate, ascending
+    std::uint64_t keepChanges = 0; ///< of `rule.keepDone`, since this node has loaded the queue
+    /// A later job that is settled without a story was done at its first attempt. Earlier ones were purged,
+    /// or had their attempts under release 1.0. None: no later release has changed the queue.
+    std::optional<Seq> toldAfter{};
+    Seq beganAfter{}; ///< the messages up to here match its filter, but were never its jobs
+    messaging::EndpointHealth health{};
+
+    /// A query for the messages to its name, or for those that match its filter.
+    messaging::PageQuery messages() const
+    {
+        messaging::PageQuery query;
+        if (rule.filter)
+            query.filters = rule.allFilters();
+        else
+            query.recipient = name;
+        return query;
+    }
+};
+
+class JobLedger
+{
+public:
+    using Heads = std::map<std::string, QueueHead, std::less<>>;
+
+    /// `rows` outlives the ledger.
+    explicit JobLedger(QueueRows& rows)
+        : rows_(rows)
+    {
+    }
+    Result<void> load(const std::vector<messaging::StatePart>& parts);
+
+    const Heads& all() const { return heads_; }
+    /// Null: the queue does not exist.
+    const QueueHead* find(std::string_view queue) const;
+    /// Counts the queues that were created, forgotten or given a rule.
+    std::uint64_t headChanges() const { return headChanges_; }
+    /// Calls `visit` with each queue whose filter matches.
+    template <class Visit>
+    void forEachFiltered(std::string_view recipient, const Visit& visit) const
+    {
+        matchOnce(recipient, [&](const QueueHead& queue) { visit(queue); });
+    }
+    /// Also with the queue of that name, unless it has a filter.
+    template <class Visit>
+    void forEachQueueOf(std::string_view recipient, const Visit& visit) const
+    {
+        if (const QueueHead* own = find(recipient); own != nullptr && !own->rule.filter)
+            visit(*own);
+        forEachFiltered(recipient, visit);
+    }
+    /// Whether the messages to `recipient` are jobs of that queue, or would be if it existed.
+    bool takes(std::string_view queue, std::string_view recipient) const;
+    bool isOpenAnywhere(std::string_view recipient, Seq seq, std::string_view key) const;
+    std::optional<Job> job(const QueueHead& queue, Seq seq) const;
+    std::optional<Job> jobAfter(const QueueHead& queue, Seq after) const;
+    /// Whether the message waits, is leased, or is dead. `key`: the message's key.
+    bool isOpen(const QueueHead& queue, Seq seq, std::string_view key) const;
+    const DoneTimes& doneTimes() const { return doneTimes_; }
+    const JobStories& stories() const { return stories_; }
+    /// The job and the end of an endpoint's attempt, by its EndpointHealth::attempts; none: it is no longer
+    /// listed.
+    std::optional<std::pair<Seq, UnixTime>> listedAttempt(const QueueHead& queue, std::uint64_t number) const;
+    const LegacyQueues& legacy() const { return legacy_; }
+    /// Null: the queue has no lines.
+    const LegacyQueue* withLines(const QueueHead& queue) const;
+
+    /// See CommandRules::tellsStories.
+    void tellStories(bool tells) { tells_ = tells; }
+    /// Creates the queue if needed. With `paged`, moves it out of LegacyQueues, unless it has lines. Null:
+    /// the limit of queues is reached.
+    QueueHead* open(const std::string& queue, bool paged);
+    void setRule(QueueHead& queue, const QueueRule& rule);
+    /// Skips the jobs that are settled already: they were replaced or removed after the leader decided.
+    /// Returns those of them that were to be leased.
+    std::vector<Seq> change(QueueHead& queue, const JobChange& change, UnixTime stamp);
+    /// Makes a settled job wait. False: it is open.
+    bool reopen(QueueHead& queue, Seq seq);
+    void forget(const std::string& queue);
+    void removed(const std::string& recipient, Seq seq);
+
+    /// A queue in which a job has expired since the last call; empty: none.
+    std::string takeExpiry() { return std::exchange(expiredIn_, {}); }
+    bool hasChanges() const { return !changed_.empty(); }
+    /// Puts the changed heads into the rows, and returns the changed parts.
+    std::vector<messaging::StatePart> takeChanges();
+
+private:
+    /// A queue, and the place of one of its filters.
+    using Filtering = std::pair<QueueHead*, std::size_t>;
+    template <class Visit>
+    void matchOnce(std::string_view recipient, const Visit& visit) const
+    {
+        filtered_.match(recipient, [&](const Filtering& match) {
+            if (match.second == 0 || match.first->rule.firstMatch(recipient) == match.second)
+                visit(*match.first);
+        });
+    }
+    void listFilters(QueueHead& queue);
+    void unlistFilters(QueueHead& queue);
+    void tell(QueueHead& queue, const JobNote& note);
+    void follow(QueueHead& queue) const;
+    /// Notes a change of the head.
+    void touch(QueueHead& queue);
+    void countExpiry(QueueHead& queue);
+    void removed(QueueHead& queue, Seq seq);
+    void moveIntoRows(QueueHead& queue);
+    void beginAnew(QueueHead& queue, const JobChange& change);
+    std::vector<Seq> changeRows(QueueHead& queue, const JobChange& change, UnixTime stamp);
+    /// `record`: the message's Job. `through`: the position before the change that is being applied.
+    bool isOpen(const QueueHead& queue, Seq seq, const std::optional<Job>& record, Seq through) const;
+    void put(const QueueHead& queue, const Job& job);
+    void settle(QueueHead& queue, Seq seq, bool recorded);
+    std::uint64_t marks(const QueueHead& queue, Seq seq) const;
+    void dropPassedMarks(const QueueHead& queue);
+    std::optional<Job> decode(Seq seq, std::string_view value) const;
+
+    QueueRows& rows_;
+    DoneTimes doneTimes_{rows_};
+    JobStories stories_{rows_};
+    bool tells_ = false;
+    std::string expiredIn_;
+    LegacyQueues legacy_;
+    Heads heads_;
+    std::uint64_t headChanges_ = 0;
+    messaging::FilterTree<Filtering> filtered_;
+    std::set<std::string> changed_; ///< heads
+    CborWriter writer_;
+};
+
+} // namespace dsmsg::queues

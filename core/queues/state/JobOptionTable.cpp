@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// A row under the seq of a message holds its encoded options, its unique name, and when it expires. A row in
+// the list of a name is that name and the seq, and holds the expiry again. The rows belong to no queue,
+// because a message may come before its queue.
+#include "core/queues/state/JobOptionTable.h"
+#include "core/queues/state/JobIndex.h"
+
+namespace dsmsg::queues {
+
+namespace {
+
+constexpr char optionList = 'O';
+constexpr char uniqueList = 'U';
+constexpr char unlistedList = 'V';
+
+std::string keyInList(std::string name, Seq seq)
+{
+    messaging::appendNumber(name, seq.value);
+    return name;
+}
+
+std::string keyOfUnlisted(std::string name, Seq seq)
+{
+    name[QueueRows::listBytes - 1] = unlistedList;
+    return keyInList(std::move(name), seq);
+}
+
+} // namespace
+
+void JobOptionTable::load()
+{
+    wasUsed_ = rows_.first(rows_.key(0, optionList)).has_value();
+}
+
+std::optional<JobOptions> JobOptionTable::find(Seq seq) const
+{
+    const auto value = wasUsed_ ? rows_.find(rows_.key(0, optionList, seq.value)) : std::nullopt;
+    if (!value)
+        return std::nullopt;
+    CborReader reader(*value);
+    auto options = messaging::readRecord<JobOptions>(reader);
+    if (!reader.ok())
+        rows_.damaged();
+    return options;
+}
+
+JobOptionTable::Name JobOptionTable::nameOf(std::string_view unique, std::string_view recipient,
+                                            std::string_view idSpace) const
+{
+    const std::string name = shortName(unique);
+    // No UTF-8 text has the byte between the two.
+    return rows_.key(0, uniqueList,
+                     messaging::hashOf(std::string(idSpace).append("\xff").append(recipient))) +
+           static_cast<char>(name.size()) + name;
+}
+
+std::optional<JobOptionTable::Named> JobOptionTable::next(const Name& name, Seq after) const
+{
+    const auto row = rows_.first(keyInList(name, after.next()), name.size());
+    if (!row)
+        return std::nullopt;
+    return Named{Seq(messaging::lastNumberIn(row->key)),
+                 UnixTime(Duration(static_cast<std::int64_t>(messaging::numberIn(row->value))))};
+}
+
+Seq JobOptionTable::nextEver(const Name& name, Seq after) const
+{
+    const Seq listed = next(name, after).value_or(Named()).seq;
+    const auto row = rows_.first(keyOfUnlisted(name, after.next()), name.size());
+    const Seq unlisted(row ? messaging::lastNumberIn(row->key) : 0);
+    return listed && unlisted ? std::min(listed, unlisted) : std::max(listed, unlisted);
+}
+
+std::pair<JobOptionTable::Name, std::string> JobOptionTable::entryOf(Seq seq) const
+{
+    const auto value = wasUsed_ ? rows_.find(rows_.key(0, optionList, seq.value)) : std::nullopt;
+    if (!value)
+        return {};
+    CborReader reader(*value);
+    messaging::readRecord<JobOptions>(reader);
+    return {Name{reader.bytes()}, std::string(reader.bytes())};
+}
+
+void JobOptionTable::add(const messaging::MessageView& message, Seq seq)
+{
+    wasUsed_ = true;
+    JobOptions options = jobOptionsIn(message);
+    const std::string unique = std::exchange(options.unique, {});
+    std::string expiry;
+    messaging::appendNumber(
+        expiry,
+        static_cast<std::uint64_t>(message.expiry().value_or(UnixTime::max()).time_since_epoch().count()));
+    CborWriter writer;
+    writeRecord(writer, options);
+    writer.bytes(unique.empty() ? Name() : nameOf(unique, message.recipient, message.idSpace));
+    writer.bytes(expiry);
+    rows_.put(rows_.key(0, optionList, seq.value), writer.buffer());
+    list(seq);
+}
+
+void JobOptionTable::list(Seq seq)
+{
+    if (const auto [name, expiry] = entryOf(seq); !name.empty())
+        rows_.put(keyInList(name, seq), expiry);
+}
+
+void JobOptionTable::unlist(const Name& name, Seq seq)
+{
+    rows_.erase(keyInList(name, seq));
+    rows_.put(keyOfUnlisted(name, seq), {});
+}
+
+void JobOptionTable::removed(Seq seq)
+{
+    if (!wasUsed_)
+        return;
+    if (const Name name = nameOf(seq); !name.empty()) {
+        rows_.erase(keyInList(name, seq));
+        rows_.erase(keyOfUnlisted(name, seq));
+    }
+    rows_.erase(rows_.key(0, optionList, seq.value));
+}
+
+} // namespace dsmsg::queues

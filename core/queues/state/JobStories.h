@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The stories of the jobs of all queues. A story is kept as long as its message.
+#pragma once
+
+#include "core/queues/JobTypes.h"
+#include "core/queues/state/QueueRows.h"
+
+namespace dsmsg::queues {
+
+class JobStories
+{
+public:
+    /// `rows` outlives this.
+    explicit JobStories(QueueRows& rows)
+        : rows_(rows)
+    {
+    }
+    /// After the rows are loaded.
+    void load();
+
+    bool has(std::string_view queue, Seq seq) const;
+    bool wasReopened(std::string_view queue, Seq seq) const;
+    messaging::JobStory find(std::string_view queue, Seq seq) const;
+
+    void add(std::string_view queue, const JobNote& note);
+    /// The job runs again: its progress goes.
+    void reopened(std::string_view queue, Seq seq);
+    void removed(Seq seq);
+
+private:
+    std::string keyOf(std::string_view queue, Seq seq) const;
+    std::vector<Attempt> historyAt(const std::string& key) const;
+
+    QueueRows& rows_;
+    bool wasUsed_ = false; ///< false: it has no row, so plain jobs need no lookup
+};
+
+} // namespace dsmsg::queues

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The sizes by which a node works on queues and removals. No replicated result depends on them.
+#pragma once
+
+#include "core/messaging/PagedMap.h"
+
+namespace dsmsg::queues {
+
+struct QueueLimits
+{
+    messaging::PagedMap::Sizes pages;
+    /// Jobs that one step of a long task handles, so that entries are applied in between.
+    std::size_t slice = 8192;
+    /// Leases of all queues. Beyond it, a take is refused in a queue that has a thousandth of them.
+    std::size_t leases = 1'000'000;
+    /// Ranges that RecentRemovals holds.
+    std::size_t recentRemovals = 100'000;
+    /// Stored bytes that one transaction of a removal rewrites, about.
+    std::size_t removalBytes = std::size_t{4} << 20;
+};
+
+} // namespace dsmsg::queues

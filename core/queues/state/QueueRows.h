@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// A PagedMap that holds the rows of many queues. A key is the space, the number of the queue, the list, and
+// what orders that list. Numbers are local to a map. A queue is dropped at once by erasing its head; tidy()
+// erases the rest later.
+#pragma once
+
+#include <functional>
+#include <set>
+
+#include <QtEndian>
+
+#include "core/messaging/KeyNumbers.h"
+#include "core/messaging/PagedMap.h"
+
+namespace dsmsg::queues {
+
+class QueueRows : public messaging::PagedMap
+{
+public:
+    static constexpr std::size_t numberBytes = 5;
+    /// The bytes that all keys of one list share.
+    static constexpr std::size_t listBytes = 1 + numberBytes + 1;
+
+    using messaging::PagedMap::PagedMap;
+
+    /// Resets the map, and calls `read` with the head of each queue. `read` returns false for a damaged head.
+    Result<void> load(const std::function<bool(std::uint64_t queue, std::string_view head)>& read);
+    /// A new number. 0 is never given out, and is free for rows that belong to no number.
+    std::uint64_t open() { return ++last_; }
+    void putHead(std::uint64_t queue, std::string_view head) { put(key(queue, 0), head); }
+    void drop(std::uint64_t queue);
+    /// Erases rows of dropped queues, and subtracts them from `budget`.
+    void tidy(std::size_t& budget);
+
+    /// `list` is not 0, which is the head.
+    std::string key(std::uint64_t queue, char list) const
+    {
+        return {keyBytes(queue, list, 0).data(), listBytes};
+    }
+    std::string key(std::uint64_t queue, char list, std::uint64_t number) const
+    {
+        const auto bytes = keyBytes(queue, list, number);
+        return {bytes.data(), bytes.size()};
+    }
+
+private:
+    std::array<char, listBytes + sizeof(std::uint64_t)> keyBytes(std::uint64_t queue, char list,
+                                                                 std::uint64_t number) const
+    {
+        std::array<char, listBytes + sizeof number> bytes{};
+        qToBigEndian<quint64>(queue << 8 * (sizeof queue - 1 - numberBytes), bytes.data());
+        bytes.front() = space();
+        bytes[listBytes - 1] = list;
+        qToBigEndian<quint64>(number, bytes.data() + listBytes);
+        return bytes;
+    }
+    std::optional<Item> firstOf(std::uint64_t queue) const { return first(key(queue, 0), listBytes - 1); }
+
+    std::uint64_t last_ = 0;
+    std::set<std::uint64_t> dropped_; ///< those that still have rows
+};
+
+} // namespace dsmsg::queues

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/queues/state/QueueState.h"
+
+namespace dsmsg::queues {
+
+Result<void> QueueState::load(const std::vector<messaging::StatePart>& parts)
+{
+    if (auto loaded = ledger_.load(parts); !loaded)
+        return loaded;
+    if (auto loaded = schedules_.load(); !loaded)
+        return loaded;
+    if (auto loaded = index_.load(); !loaded)
+        return loaded;
+    options_.load();
+    hasLaterMark_ = std::ranges::count(parts, messaging::laterFieldsMark, &messaging::StatePart::key) > 0;
+    if (hasLaterMark_)
+        index_.keepExpiries();
+    for (const auto& [name, head] : ledger_.all())
+        track(name);
+    return {};
+}
+
+void QueueState::beginCommand(const messaging::CommandRules& rules, UnixTime stamp)
+{
+    rules_ = rules;
+    stamp_ = stamp;
+    ledger_.tellStories(rules.tellsStories);
+    if (rules.tellsStories)
+        index_.keepExpiries();
+}
+
+TrackedQueue* QueueState::trackedByName(std::string_view recipient)
+{
+    TrackedQueue* queue = index_.find(recipient);
+    const QueueHead* head = queue != nullptr ? ledger_.find(recipient) : nullptr;
+    return head != nullptr && head->rule.filter ? nullptr : queue;
+}
+
+void QueueState::added(const messaging::MessageView& message, Seq seq)
+{
+    ledger_.forEachFiltered(message.recipient, [&](const QueueHead& head) {
+        if (TrackedQueue& queue = track(head.name); queue.current)
+            index_.add(queue, indexedJobOf(message, seq, message.priority));
+    });
+    TrackedQueue* queue = trackedByName(message.recipient);
+    if (queue != nullptr && queue->current)
+        index_.add(*queue, indexedJobOf(message, seq, message.priority));
+    else if (queue == nullptr && rules_.pagesJobs && isMeantForQueue(message))
+        tryToTrack(std::string(message.recipient));
+}
+
+void QueueState::removed(const messaging::RemovedMessage& message)
+{
+    ledger_.removed(message.recipient, message.seq);
+    options_.removed(message.seq);
+    ledger_.forEachFiltered(message.recipient,
+                            [&](const QueueHead& head) { index_.erase(track(head.name), message.seq); });
+    if (TrackedQueue* queue = trackedByName(message.recipient)) {
+        index_.erase(*queue, message.seq);
+        release(message.recipient);
+    }
+}
+
+bool QueueState::carryOut(const messaging::SetQueue& order)
+{
+    if (!order.rule) {
+        ledger_.forget(order.queue);
+        schedules_.forget(order.queue);
+        index_.drop(order.queue);
+        return true;
+    }
+    QueueHead* head = ledger_.open(order.queue, rules_.pagesJobs);
+    if (head == nullptr)
+        return false;
+    if (head->rule.filter != order.rule->filter || head->rule.filters != order.rule->filters)
+        index_.drop(order.queue);
+    ledger_.setRule(*head, *order.rule);
+    index_.setDeadHold(track(order.queue), order.rule->deadHold);
+    return true;
+}
+
+void QueueState::reopen(QueueHead& head, const messaging::Reopening& job)
+{
+    const messaging::Message& message = job.message;
+    if (!ledger_.reopen(head, job.seq))
+        return;
+    IndexedJob indexed = indexedJobOf(message, job.seq, message.priority.value_or(0));
+    indexed.bytes = job.bytes;
+    if (TrackedQueue& queue = track(head.name); queue.covers(job.seq))
+        index_.add(queue, std::move(indexed));
+}
+
+bool QueueState::carryOut(const JobChange& order)
+{
+    // The last member of a shared subscription has left since the leader decided.
+    if (order.queue.starts_with(messaging::sharePrefix) && rules_.indexesTopics &&
+        ledger_.find(order.queue) == nullptr)
+        return false;
+    QueueHead* head = ledger_.open(order.queue, rules_.pagesJobs);
+    if (head == nullptr)
+        return false;
+    for (const messaging::Reopening& job : order.reopened)
+        reopen(*head, job);
+    voided_ = ledger_.change(*head, order, stamp_);
+    if (order.anew)
+        index_.drop(order.queue);
+    TrackedQueue& queue = track(order.queue);
+    index_.touch(queue);
+    for (const std::vector<Seq>* seqs : {&order.settled, &order.dropped}) {
+        for (const Seq seq : *seqs)
+            index_.erase(queue, seq);
+    }
+    for (const Job& job : order.jobs)
+        index_.change(queue, job);
+    return true;
+}
+
+bool QueueState::carryOut(const SetSchedule& order)
+{
+    if (order.schedule) {
+        if (ledger_.open(order.queue, rules_.pagesJobs) == nullptr)
+            return false;
+        track(order.queue);
+    }
+    schedules_.set(order);
+    return true;
+}
+
+Result<void> QueueState::write()
+{
+    const bool hasLaterFields = options_.wasUsed() || (rules_.tellsStories && ledger_.hasChanges());
+    std::vector<messaging::StatePart> parts = ledger_.takeChanges();
+    if (hasLaterFields && !std::exchange(hasLaterMark_, true))
+        parts.push_back({std::string(messaging::laterFieldsMark), "1"});
+    for (const messaging::StatePart& part : parts) {
+        if (auto set = store_.setPart(part); !set)
+            return set;
+    }
+    index_.putHeads();
+    if (auto written = shared_.write(); !written)
+        return written;
+    return local_.write();
+}
+
+void QueueState::committed()
+{
+    shared_.committed();
+    local_.committed();
+}
+
+} // namespace dsmsg::queues

@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The applied state of all queues: the ledger and the schedules, which are replicated, and the index, which
+// this node derives. It lives in the store; memory holds the head of each queue and a cache.
+//
+// The index tracks every existing queue. It also tracks a recipient that has had a message with a key, a
+// time, a priority or a group, or that a client has queried, so that its first take finds the jobs sorted.
+#pragma once
+
+#include "core/messaging/Command.h"
+#include "core/queues/state/JobIndex.h"
+#include "core/queues/state/JobLedger.h"
+#include "core/queues/state/JobOptionTable.h"
+#include "core/queues/state/QueueLimits.h"
+#include "core/queues/state/ScheduleTable.h"
+
+namespace dsmsg::queues {
+
+/// Whether a message has a property that only queues use.
+inline bool isMeantForQueue(const messaging::MessageView& message)
+{
+    return (!message.key.empty() || message.at || message.priority != 0 || !message.group.empty()) &&
+           message.recipient != messaging::everybody;
+}
+
+class QueueState
+{
+public:
+    /// `store` outlives this.
+    explicit QueueState(messaging::Store& store, const QueueLimits& limits = {})
+        : store_(store)
+        , limits_(limits)
+        , shared_(store, messaging::sharedSpace, limits.pages)
+        , local_(store, messaging::localSpace, limits.pages)
+    {
+    }
+    QueueState(const QueueState&) = delete;
+    QueueState& operator=(const QueueState&) = delete;
+
+    /// `parts`: all that the store has.
+    Result<void> load(const std::vector<messaging::StatePart>& parts);
+    /// The first failed read. What was read since is wrong.
+    Result<void> health() const { return shared_.health() ? local_.health() : shared_.health(); }
+
+    const QueueLimits& limits() const { return limits_; }
+    const JobLedger& ledger() const { return ledger_; }
+    const ScheduleTable& schedules() const { return schedules_; }
+    const JobOptionTable& options() const { return options_; }
+    JobIndex& index() { return index_; }
+    const JobIndex& index() const { return index_; }
+    /// The replicated rows. Those of the number 0 belong to no queue.
+    QueueRows& rows() { return shared_; }
+    const QueueRows& rows() const { return shared_; }
+
+    /// Unique names had no effect on a queue that did not exist yet. So before the job `seq` is first handed
+    /// out, this gives the cancelled records of the jobs of its name that are not to run, perhaps its own.
+    std::vector<Job> outdatedNamesakes(const QueueHead* queue, Seq seq, UnixTime now) const;
+
+    // --- applying, within a transaction ---
+    void beginCommand(const messaging::CommandRules& rules, UnixTime stamp);
+    /// The open job to whose unique name the message yields; 0: it is to be stored. `orders`: of its command.
+    Seq holderOfName(const messaging::MessageView& message, std::span<const messaging::Order> orders);
+    void added(const messaging::MessageView& message, Seq seq);
+    /// After added(), for a message with the options of a job. Appends how its name has cancelled jobs.
+    void takeName(const messaging::MessageView& message, Seq seq, std::span<const messaging::Order> orders,
+                  std::vector<JobChange>& cancelled);
+    /// Call before `order` is carried out. Gives the changes to carry out after it: they cancel the jobs that
+    /// come back from a worker, and were replaced while they ran.
+    std::vector<JobChange> followNames(const JobChange& order);
+    void removed(const messaging::RemovedMessage& message);
+    /// These three return false if the limit of queues is reached.
+    bool carryOut(const messaging::SetQueue& order);
+    bool carryOut(const JobChange& order);
+    bool carryOut(const SetSchedule& order);
+    /// The leases that the last JobChange could not give, because their jobs were no longer open.
+    const std::vector<Seq>& voided() const { return voided_; }
+    /// See JobLedger::takeExpiry().
+    std::string takeExpiry() { return ledger_.takeExpiry(); }
+    Result<void> write();
+    void committed();
+    /// Whether the unwritten changes are many.
+    bool isOverdue() const { return shared_.isOverdue() || local_.isOverdue(); }
+    /// While the store lacks entries that are applied here, only the transaction that adds them may write.
+    void holdWrites(bool holds) { holdsWrites_ = holds; }
+
+    // --- between transactions (QueueUpkeep.cpp) ---
+    /// Null: the limit of tracked recipients without a queue, which equals that of queues, is reached.
+    TrackedQueue* tryToTrack(const std::string& queue);
+    TrackedQueue& track(const std::string& queue);
+    /// Stops tracking a recipient that has neither a queue nor a message.
+    void release(const std::string& queue);
+    /// Works towards TrackedQueue::isExact() at `now`, and subtracts the work from `budget`.
+    Result<void> advance(TrackedQueue& queue, messaging::MessageReader& reader, UnixTime now,
+                         std::size_t& budget);
+    /// The same for all queues, and erases the rows of dropped ones. True: more is left to do.
+    Result<bool> upkeep(messaging::MessageReader& reader, UnixTime now, std::size_t budget);
+    /// Writes the changes of this work if they are many. Otherwise the next entry's transaction writes them.
+    Result<void> writeIfOverdue();
+
+private:
+    // --- UniqueJobs.cpp ---
+    struct Namesakes
+    {
+        std::vector<const QueueHead*>
+            queues; ///< of the recipient; null stands for the one that it does not have yet
+        std::vector<JobOptionTable::Named> jobs; ///< that wait or run in one of them
+    };
+    /// None: it neither waits nor runs.
+    std::optional<Job> liveJob(const QueueHead* queue, Seq seq) const;
+    /// Also takes the jobs that have ended off the list of the name.
+    Namesakes namesakesOf(const messaging::MessageView& message, std::string_view unique);
+    Seq holderIn(const QueueHead* queue, const Namesakes& namesakes,
+                 std::span<const messaging::Order> orders) const;
+    JobChange cancellation(std::string_view queue, const Job& job, Seq successor) const;
+
+    void reopen(QueueHead& head, const messaging::Reopening& job);
+    /// What the index tracks for the messages to this name; null: nothing.
+    TrackedQueue* trackedByName(std::string_view recipient);
+    Result<void> catchUp(TrackedQueue& queue, messaging::MessageReader& reader, std::size_t& budget);
+    Result<void> catchUpJobs(TrackedQueue& queue, const QueueHead& head, Seq through,
+                             messaging::MessageReader& reader, std::size_t& budget);
+    void index(TrackedQueue& queue, const messaging::StoredMessage& stored);
+
+    messaging::Store& store_;
+    const QueueLimits limits_;
+    QueueRows shared_;
+    QueueRows local_;
+    JobLedger ledger_{shared_};
+    ScheduleTable schedules_{shared_};
+    JobOptionTable options_{shared_};
+    JobIndex index_{local_};
+    std::vector<Seq> voided_;
+    messaging::CommandRules rules_{false, false, false,
+                                   false, false, false}; ///< of the command that is being applied
+    UnixTime stamp_{};                                   ///< same
+    bool holdsWrites_ = false;
+    bool hasLaterMark_ = false; ///< the store has the laterFieldsMark
+};
+
+/// The job of a message that no order has touched.
+IndexedJob indexedJobOf(const auto& message, Seq seq, std::int8_t priority)
+{
+    return {.seq = seq,
+            .priority = priority,
+            .bytes = carriedBytes(message),
+            .received = message.receiveTs,
+            .due = std::max(message.receiveTs, message.at.value_or(message.receiveTs)),
+            .key = shortName(message.key),
+            .group = shortName(message.group),
+            .expires = message.ttl ? std::optional(message.receiveTs + *message.ttl) : std::nullopt};
+}
+
+} // namespace dsmsg::queues

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The applied schedules of all queues. Their messages stay in the rows; memory has their names and next
+// ticks.
+#pragma once
+
+#include <map>
+#include <set>
+#include <tuple>
+
+#include "core/queues/JobTypes.h"
+#include "core/queues/state/QueueRows.h"
+
+namespace dsmsg::queues {
+
+class ScheduleTable
+{
+public:
+    struct Known
+    {
+        std::optional<UnixTime> next;
+        std::size_t bytes = 0; ///< contentBytes() of its message
+    };
+    using Names = std::map<std::string, Known>;
+    using Tick = std::tuple<UnixTime, std::string, std::string>; ///< with its queue and its name
+
+    /// `rows` outlives the table.
+    explicit ScheduleTable(QueueRows& rows)
+        : rows_(rows)
+    {
+    }
+    /// After the rows are loaded.
+    Result<void> load();
+
+    std::size_t count() const { return count_; }
+    const std::map<std::string, Names>& byQueue() const { return queues_; }
+    const Names& of(const std::string& queue) const;
+    std::optional<Schedule> find(const std::string& queue, const std::string& name) const;
+    /// The next tick of each schedule.
+    const std::set<Tick>& ticks() const { return ticks_; }
+
+    void set(const SetSchedule& order);
+    void forget(const std::string& queue);
+
+private:
+    std::string keyOf(const std::string& queue, const std::string& name) const;
+    std::optional<SetSchedule> decode(std::string_view value) const;
+    void note(const SetSchedule& order);
+
+    QueueRows& rows_;
+    std::map<std::string, Names> queues_;
+    std::set<Tick> ticks_;
+    std::size_t count_ = 0;
+};
+
+} // namespace dsmsg::queues

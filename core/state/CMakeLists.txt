@@ -1,0 +1,13 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+dsmsg_layer(state WITHOUT_MOC
+  SOURCES InboxWalk.cpp InboxWalk.h StateMachine.cpp StateMachine.h StateMachineCommits.cpp StateMachineRemovals.cpp StateMachineTopics.cpp
+          Tail.cpp Tail.h
+          retention/AgeScan.cpp retention/AgeScan.h retention/DoneScan.cpp retention/DoneScan.h retention/ForgettingScan.cpp
+          retention/ForgettingScan.h retention/LastValues.h retention/RemovalDraft.cpp retention/RemovalDraft.h
+          retention/RetentionPreview.cpp retention/RetentionPreview.h retention/RetentionScan.cpp retention/RetentionScan.h
+          sessions/Retained.cpp sessions/Retained.h sessions/SessionRows.cpp sessions/SessionRows.h sessions/SessionState.cpp
+          sessions/SessionState.h
+          snapshots/RecentRemovals.cpp snapshots/RecentRemovals.h snapshots/Snapshot.cpp snapshots/Snapshot.h snapshots/SnapshotBuilder.cpp
+          snapshots/SnapshotPieces.h snapshots/SnapshotSource.cpp snapshots/SnapshotSource.h snapshots/SnapshotTally.cpp
+          snapshots/SnapshotTally.h
+  DEPENDS dsmsg_base dsmsg_raft dsmsg_messaging dsmsg_queues)

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The part of the state machine that handles topic filters and MQTT sessions.
+#include "core/state/StateMachine.h"
+
+namespace dsmsg::messaging {
+
+void StateMachine::loadTopics(const std::vector<StatePart>& parts)
+{
+    hasTopicsMark_ = false;
+    filteredInboxes_.clear();
+    for (const StatePart& part : parts) {
+        hasTopicsMark_ = hasTopicsMark_ || part.key == topicsMark;
+        if (part.key.starts_with(inboxFilterMark))
+            filteredInboxes_.insert(part.key.substr(inboxFilterMark.size()));
+    }
+    unstoredAt_.reset();
+    sessions_.load();
+}
+
+Result<const UnstoredTopics*> StateMachine::unstoredTopics()
+{
+    if (unstoredAt_ == queues_.ledger().headChanges())
+        return &unstored_;
+    const auto rules = store_.rules();
+    if (!rules)
+        return rules.error();
+    unstoredAt_ = queues_.ledger().headChanges();
+    unstored_ = {};
+    for (const RetentionRule& rule : *rules) {
+        if (rule.isFilter && rule.limits.unstored)
+            unstored_.fingerprint += hashOf(unstored_.filters.emplace_back(rule.recipient.value_or("")));
+    }
+    if (unstored_.filters.empty())
+        return &unstored_;
+    const auto keep = [this](const std::string& taken) {
+        if (std::ranges::any_of(unstored_.filters,
+                                [&](const std::string& filter) { return filtersOverlap(filter, taken); }))
+            unstored_.fingerprint += 3 * hashOf(unstored_.queued.emplace_back(taken));
+    };
+    for (const auto& [name, head] : queues_.ledger().all()) {
+        keep(head.rule.filter ? head.rule.filter->text() : name);
+        std::ranges::for_each(head.rule.filters, keep);
+    }
+    return &unstored_;
+}
+
+Result<void> StateMachine::markTopics()
+{
+    return std::exchange(hasTopicsMark_, true) ? Result<void>()
+                                               : store_.setPart({std::string(topicsMark), "1"});
+}
+
+Result<void> StateMachine::setInboxFilter(const std::string& inbox, const std::optional<TopicFilter>& filter)
+{
+    if (filter)
+        filteredInboxes_.insert(inbox);
+    else if (filteredInboxes_.erase(inbox) == 0)
+        return {};
+    return store_.setPart({std::string(inboxFilterMark) + inbox, filter ? filter->text() : std::string()});
+}
+
+std::optional<SessionState::Effect> StateMachine::applySessions(const Batch& batch, const AppliedState& state,
+                                                                AppliedEntry& out)
+{
+    if (batch.orders.size() != 1)
+        return std::nullopt;
+    const SessionState::Context context{*access_, state.lastSeq, batch.messages, batch.rules.checksShares,
+                                        batch.rules.sparesWills};
+    std::optional<SessionState::Effect> effect;
+    if (const auto* steps = std::get_if<SessionSteps>(&batch.orders.front()))
+        effect = sessions_.apply(*steps, context);
+    else if (const auto* upkeep = std::get_if<SessionUpkeep>(&batch.orders.front()))
+        effect = sessions_.apply(*upkeep, context);
+    else
+        return std::nullopt;
+    for (const std::string& queue : effect->forgottenQueues)
+        out.jobs.push_back({queue, {}, true, {}, {}, {}});
+    return effect;
+}
+
+} // namespace dsmsg::messaging

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Finds the messages of MQTT clients that are old enough to be removed. Runs on the leader, like
+// RetentionScan. It reads each message once. Retained messages and open jobs are remembered in memory, and
+// rechecked in turn without another read.
+#pragma once
+
+#include <map>
+
+#include "core/state/retention/RetentionScan.h"
+
+namespace dsmsg::messaging {
+
+class AgeScan
+{
+public:
+    /// All of them must outlive this.
+    AgeScan(MessageReader& reader, const queues::QueueState& queues, const BridgeRegistry& bridges)
+        : reader_(reader)
+        , queues_(queues)
+        , bridges_(bridges)
+    {
+    }
+
+    /// As RetentionScan::find(), for the messages that arrived at `latest` or earlier.
+    Result<RetentionScan::Found> find(UnixTime latest, RemovalQuota quota, UnixTime stamp = UnixTime::max());
+
+private:
+    bool isHeld(Seq seq, const std::string& topic) const;
+    bool isNeededByBridge(Seq seq, const std::string& topic) const;
+    Result<void> recheck(UnixTime latest, RemovalDraft& draft);
+    /// False: it has reached a message that must stay, as must all later ones.
+    bool goThrough(const Page& page, UnixTime latest, UnixTime stamp, RemovalDraft& draft);
+
+    MessageReader& reader_;
+    const queues::QueueState& queues_;
+    const BridgeRegistry& bridges_;
+    Seq walked_;                      ///< up to here only those in `held_` are left
+    UnixTime waitsFor_{};             ///< the arrival of the next message
+    std::map<Seq, std::string> held_; ///< with their topics
+    Seq rechecked_;
+};
+
+} // namespace dsmsg::messaging

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Finds the settled jobs that have outlived QueueRule::keepDone. Runs on the leader, like RetentionScan.
+// Every call does a bounded amount of reading.
+//
+// Most such jobs are in DoneTimes. Those that were settled before the setting, or by a purge of the whole
+// queue, are not: one walk along the queue finds them, and their time counts from their arrival.
+//
+// Several queues may have a message, and it stays until all of them let it go. The scan passes such a
+// message, and comes back later. It rests longer the more it has passed.
+#pragma once
+
+#include <map>
+
+#include "core/state/retention/RetentionScan.h"
+
+namespace dsmsg::messaging {
+
+class DoneScan
+{
+public:
+    /// All of them must outlive this.
+    DoneScan(MessageReader& reader, const queues::QueueState& queues, const BridgeRegistry& bridges)
+        : reader_(reader)
+        , queues_(queues)
+        , ledger_(queues.ledger())
+        , bridges_(bridges)
+    {
+    }
+
+    /// As RetentionScan::find(). `oldestHeld`: the time of the first message that waits for its delivery.
+    Result<RetentionScan::Found> find(UnixTime now, std::optional<UnixTime> oldestHeld, RemovalQuota quota);
+
+private:
+    /// The scan's progress in one queue. Valid while the queue's row number and `keepDone` stay the same.
+    struct Progress
+    {
+        std::uint64_t number = 0;
+        std::uint64_t keepChanges = 0;
+        Seq walkEnd;               ///< the last message that may be settled without a time
+        Seq walked{};              ///< no such message is left up to here
+        UnixTime walkWaits{};      ///< the next message's arrival; the walk waits until it is old enough
+        std::uint64_t settled = 0; ///< the queue's total when DoneTimes had nothing due
+        UnixTime oldestDone{};     ///< the oldest time in DoneTimes at that moment
+        // The messages that stay for another reader, since the scan last came back to them.
+        std::optional<queues::DoneTimes::Done> passed{}; ///< the last of them in DoneTimes
+        std::optional<Seq> walkAgainAfter{};     ///< before the first of them on the walk
+        std::int64_t passes = 0;
+        UnixTime passedAt{}; ///< the first of them
+
+        void pass(UnixTime now, std::size_t messages);
+        void comeBackIfRested(UnixTime now);
+    };
+
+    bool isNeededByBridge(const queues::QueueHead& queue, Seq seq) const;
+    bool isNeededElsewhere(const queues::QueueHead& queue, const StoredMessage& stored) const;
+    // Each takes the jobs whose time is `latest` or earlier.
+    Result<void> takeTimed(const queues::QueueHead& queue, Progress& progress, UnixTime latest,
+                           RemovalDraft& draft);
+    Result<void> takeUntimed(const queues::QueueHead& queue, Progress& progress, UnixTime latest,
+                             RemovalDraft& draft);
+
+    MessageReader& reader_;
+    const queues::QueueState& queues_;
+    const queues::JobLedger& ledger_;
+    const BridgeRegistry& bridges_;
+    std::map<std::string, Progress> progress_;
+    std::string turn_;      ///< the queue that comes first next time
+    bool cutShort_ = false; ///< a call of this round over the queues has left work
+    UnixTime now_{};        ///< of this call
+    int readsLeft_ = 0;     ///< of this call
+};
+
+} // namespace dsmsg::messaging

@@ -1,0 +1,313 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/state/retention/RetentionScan.h"
+#include "core/state/sessions/Retained.h"
+
+#include <algorithm>
+
+namespace dsmsg::messaging {
+
+namespace {
+
+/// Read at once, at most.
+constexpr std::uint32_t pageMessages = 256;
+constexpr std::size_t pageBytes = 1u << 20;
+/// Counting pauses while so many outdated messages of a rule are still there.
+constexpr std::size_t outdatedMax = 500'000;
+
+bool isLeased(const StoredMessage& stored, const queues::JobLedger& ledger)
+{
+    bool leased = false;
+    ledger.forEachQueueOf(stored.message.recipient, [&](const queues::QueueHead& queue) {
+        const auto job = ledger.job(queue, stored.seq);
+        leased = leased || (job && job->state == JobState::Leased);
+    });
+    return leased;
+}
+
+} // namespace
+
+bool isSparedByRules(const StoredMessage& stored, const queues::QueueState& queues, UnixTime dueAfter)
+{
+    const Message& message = stored.message;
+    bool hasQueue = false;
+    bool open = false;
+    queues.ledger().forEachQueueOf(message.recipient, [&](const queues::QueueHead& queue) {
+        hasQueue = hasQueue || !queue.rule.filter;
+        open = open || queues.ledger().isOpen(queue, stored.seq, message.key);
+    });
+    return open || (!hasQueue && message.at > dueAfter) ||
+           (message.idSpace == mqttIdSpace && retainedOf(queues.rows(), message.recipient) == stored.seq);
+}
+
+Result<RetentionScan::Found> RetentionScan::find(UnixTime now, RemovalQuota quota, UnixTime stamp)
+{
+    stamp_ = stamp;
+    // For all rules together. A rule for a recipient reads each message twice: to count it, and to remove it.
+    pagesLeft_ = 2 * std::max(quota.messages / pageMessages, quota.bytes / pageBytes / 2);
+    RemovalDraft draft(quota);
+    if (auto found = findExpired(now, quota.messages, draft); !found)
+        return found.error();
+    auto rules = store_.rules();
+    if (!rules)
+        return rules.error();
+    std::set<std::string> scopes;
+    filters_ = {};
+    for (const RetentionRule& rule : *rules) {
+        scopes.insert(rule.scope());
+        if (rule.isFilter)
+            filters_.insert(*TopicFilter::parse(rule.recipient.value_or("")), rule.scope());
+    }
+    const auto hasNoRule = [&](const auto& of) { return !scopes.contains(of.first); };
+    std::erase_if(counts_, hasNoRule);
+    std::erase_if(passed_, hasNoRule);
+    if (!draft.empty())
+        return Found{draft.ranges(), true};
+    // In turn: however much one rule has to do, and however many there are, the others come too.
+    const auto isNext = [&](const RetentionRule& rule) { return rule.scope() >= turn_; };
+    std::rotate(rules->begin(), std::find_if(rules->begin(), rules->end(), isNext), rules->end());
+    for (std::size_t i = 0; quiet_ < rules->size(); i = (i + 1) % rules->size()) {
+        auto unfinished = apply((*rules)[i], now, draft);
+        if (!unfinished)
+            return unfinished.error();
+        // One cause at a time: what one removes, the next must not count any more.
+        if (!draft.empty() || *unfinished) {
+            quiet_ = draft.empty() ? quiet_ : 0;
+            turn_ = (*rules)[draft.empty() ? i : (i + 1) % rules->size()].scope();
+            return Found{draft.ranges(), true};
+        }
+        ++quiet_;
+    }
+    quiet_ = 0;
+    turn_.clear();
+    return Found{{}, false};
+}
+
+Result<bool> RetentionScan::apply(const RetentionRule& rule, UnixTime now, RemovalDraft& draft)
+{
+    if (!rule.recipient) {
+        const KeptMessages kept = store_.applied().kept;
+        Walk walk{rule, now, kept.messages, kept.bytes, kept.first.previous()};
+        return go(walk, draft);
+    }
+    Count& counted = counts_[rule.scope()];
+    if (counted.last.has_value() != rule.limits.lastValue)
+        counted = {.through = {},
+                   .oldest = {},
+                   .last = rule.limits.lastValue ? std::optional(LastValues()) : std::nullopt};
+    auto uncounted = count(rule, counted);
+    if (!uncounted)
+        return uncounted;
+    Walk walk{rule, now, counted.messages, counted.bytes, counted.oldest};
+    if (auto taken = takeOutdated(counted, walk, draft); !taken)
+        return taken.error();
+    if (!draft.empty())
+        return true;
+    auto unfinished = go(walk, draft);
+    if (!unfinished)
+        return unfinished;
+    counted.oldest = walk.after;
+    return *uncounted || *unfinished;
+}
+
+Result<void> RetentionScan::findExpired(UnixTime now, std::uint64_t most, RemovalDraft& draft)
+{
+    const auto expired = store_.expired(now, most);
+    if (!expired)
+        return expired.error();
+    for (const Seq seq : *expired) {
+        const auto message = reader_.bySeq(seq);
+        if (!message)
+            return message.error();
+        // Its ttl has ended, but a worker holds a lease on it.
+        if (*message && isLeased(**message, queues_.ledger()))
+            continue;
+        if (*message && (*message)->delivery && !draft.take(**message))
+            break;
+    }
+    return {};
+}
+
+Result<bool> RetentionScan::count(const RetentionRule& rule, Count& counted)
+{
+    PageQuery query;
+    query.limit = pageMessages;
+    query.bytesMax = pageBytes;
+    rule.select(query);
+    for (bool more = counted.through < store_.applied().lastSeq;
+         more && counted.outdated.size() < outdatedMax;) {
+        if (pagesLeft_ == 0)
+            return true;
+        --pagesLeft_;
+        query.after = counted.through;
+        const auto page = reader_.page(query);
+        if (!page)
+            return page.error();
+        for (const StoredMessage& stored : page->messages) {
+            if (const Seq outdated = counted.last ? counted.last->add(stored) : Seq())
+                counted.outdated.insert(outdated);
+            ++counted.messages;
+            counted.bytes += contentBytes(stored.message);
+        }
+        counted.through = page->scannedThrough;
+        more = page->more;
+    }
+    return false;
+}
+
+Result<void> RetentionScan::takeOutdated(Count& counted, const Walk& walk, RemovalDraft& draft)
+{
+    auto next = counted.outdated.upper_bound(std::exchange(counted.rechecked, {}));
+    for (std::size_t held = 0; next != counted.outdated.end(); ++next) {
+        if (draft.isFull() || held == pageMessages) {
+            counted.rechecked = next->previous();
+            break;
+        }
+        const auto read = reader_.bySeq(*next);
+        if (!read)
+            return read.error();
+        const std::optional<StoredMessage>& stored = *read;
+        if (stored && !stored->delivery)
+            break;
+        if (stored && holdOn(*stored, walk) == Hold::None)
+            draft.take(*stored);
+        else
+            ++held;
+    }
+    return {};
+}
+
+RetentionScan::Hold RetentionScan::holdOn(const StoredMessage& stored, const Walk& walk) const
+{
+    Hold hold = Hold::None;
+    for (const auto& [name, bridge] : *bridges_.all()) {
+        if (bridge.needs(stored.seq, stored.message.recipient))
+            hold = std::max(hold, bridge.holds.empty() || (walk.rule.recipient && !walk.rule.isFilter)
+                                      ? Hold::AllLater
+                                      : Hold::This);
+    }
+    return hold == Hold::None && isSparedByRules(stored, queues_, walk.sparesDueAfter()) ? Hold::This : hold;
+}
+
+void RetentionScan::Passed::add(const StoredMessage& stored, bool isAudit)
+{
+    const bool lasts = isAudit && audit.through == all.through;
+    all = {stored.seq, all.messages + 1, all.bytes + contentBytes(stored.message)};
+    audit = lasts ? all : audit;
+}
+
+void RetentionScan::Passed::skipTo(Seq seq)
+{
+    if (!all.through)
+        return;
+    audit.through = audit.through == all.through ? seq : audit.through;
+    all.through = seq;
+}
+
+bool RetentionScan::goThrough(const Page& page, Walk& walk, Passed& passed, RemovalDraft& draft)
+{
+    for (const StoredMessage& stored : page.messages) {
+        // Not beyond what this call finds: it is still there, and its removal may be lost.
+        if (draft.empty())
+            passed.skipTo(stored.seq.previous());
+        const bool mayBeOlderLater =
+            walk.rule.limits.age > Duration{} && isFromWrongClock(stored.message.receiveTs, stamp_);
+        const Hold hold = walk.wants(stored) ? holdOn(stored, walk)
+                          : mayBeOlderLater  ? Hold::This
+                                             : Hold::AllLater;
+        if (hold == Hold::AllLater)
+            return false;
+        walk.takes(stored);
+        if (const bool isAudit = walk.sparesAsAudit(stored); isAudit || hold == Hold::This) {
+            if (draft.empty())
+                passed.add(stored, isAudit);
+        } else if (!draft.take(stored)) {
+            return true;
+        }
+    }
+    if (draft.empty())
+        passed.skipTo(page.scannedThrough);
+    return page.more;
+}
+
+/// From the oldest on, since what is older goes first whichever limit is passed.
+Result<bool> RetentionScan::go(Walk& walk, RemovalDraft& draft)
+{
+    Passed& passed = passed_[walk.rule.scope()];
+    walk.messages -= std::min(walk.messages, passed.all.messages);
+    walk.bytes -= std::min(walk.bytes, passed.all.bytes);
+    PageQuery query;
+    query.after = std::max(walk.after, passed.all.through);
+    query.limit = pageMessages;
+    query.bytesMax = pageBytes;
+    walk.rule.select(query);
+    for (bool goesOn = walk.rule.limits.age > Duration{} || walk.passesCounts(); goesOn;) {
+        if (pagesLeft_ == 0 || draft.isFull())
+            return true;
+        --pagesLeft_;
+        const auto page = reader_.page(query);
+        if (!page)
+            return page.error();
+        if (draft.empty() && !passed.all.through)
+            walk.after =
+                page->messages.empty() ? page->scannedThrough : page->messages.front().seq.previous();
+        goesOn = goThrough(*page, walk, passed, draft);
+        query.after = page->scannedThrough;
+    }
+    passed.all = passed.audit;
+    return false;
+}
+
+bool RetentionScan::Walk::passesCounts() const
+{
+    const RetentionLimits& limits = rule.limits;
+    return (limits.messages > 0 && messages > limits.messages) || (limits.bytes > 0 && bytes > limits.bytes);
+}
+
+bool RetentionScan::Walk::wants(const StoredMessage& stored) const
+{
+    const RetentionLimits& limits = rule.limits;
+    const bool tooOld = limits.age > Duration{} && stored.message.receiveTs + limits.age <= now;
+    return (tooOld || passesCounts()) && stored.delivery;
+}
+
+bool RetentionScan::Walk::takes(const StoredMessage& stored)
+{
+    if (!wants(stored))
+        return false;
+    messages -= std::min<std::uint64_t>(messages, 1);
+    bytes -= std::min(bytes, contentBytes(stored.message));
+    return true;
+}
+
+void RetentionScan::removed(const std::string& scope, const RemovedMessage& message)
+{
+    if (const auto passed = passed_.find(scope); passed != passed_.end()) {
+        for (Spared* spared : {&passed->second.audit, &passed->second.all}) {
+            if (message.seq > spared->through)
+                continue;
+            spared->messages -= std::min<std::uint64_t>(spared->messages, 1);
+            spared->bytes -= std::min(spared->bytes, message.bytes);
+        }
+    }
+    const auto counted = counts_.find(scope);
+    if (counted == counts_.end() || message.seq > counted->second.through)
+        return;
+    counted->second.outdated.erase(message.seq);
+    if (auto& last = counted->second.last)
+        last->removed(message);
+    --counted->second.messages;
+    counted->second.bytes -= message.bytes;
+}
+
+void RetentionScan::removed(std::span<const RemovedMessage> messages)
+{
+    const std::string ofCluster = RetentionRule().scope();
+    for (const RemovedMessage& message : messages) {
+        removed(ofCluster, message);
+        if (!counts_.empty())
+            removed(RetentionRule{message.recipient, {}}.scope(), message);
+        filters_.match(message.recipient, [&](const std::string& scope) { removed(scope, message); });
+    }
+}
+
+} // namespace dsmsg::messaging

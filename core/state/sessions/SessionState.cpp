@@ -1,0 +1,451 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/state/sessions/SessionState.h"
+
+#include "core/messaging/Allowance.h"
+#include "core/state/sessions/Retained.h"
+
+namespace dsmsg::messaging {
+
+namespace {
+
+constexpr std::size_t sessionsPerUpkeep = 500;
+
+/// Rechecks the owner's token: the node has authorised its client, but may have missed a revocation.
+bool holds(const Access& access, const SessionOwner& owner, const auto& test)
+{
+    if (owner.vouched || access.open())
+        return true;
+    const TokenPtr token = access.named(owner.token);
+    return token && test(*token);
+}
+
+/// A client id belongs to its token, as long as that token exists. An anonymous client keeps no user out, nor
+/// does a name without a user of its own, which may be that of a deleted one.
+bool mayTakeOver(const Access& access, const SessionOwner& before, const SessionOwner& owner)
+{
+    const auto any = [](const Token&) { return true; };
+    const TokenPtr holder = access.named(before.token);
+    const bool isUnlisted = holder && holder->isUser() && !access.users().find(before.token);
+    return before == owner || before.token == anonymousUser || isUnlisted || !holds(access, before, any) ||
+           holds(access, owner, std::mem_fn(&Token::administers));
+}
+
+} // namespace
+
+/// The wills of one entry are one row of the state, and so one piece of a snapshot.
+bool SessionState::Turn::hasRoomForWill() const
+{
+    return willBytes < std::size_t{256} * 1024;
+}
+
+bool SessionState::Turn::hasEnded(const SessionHead& head) const
+{
+    return head.ends() <= (head.expiry > Duration::zero() ? at - doubt : at);
+}
+
+void SessionState::load()
+{
+    publishers_.clear();
+    lookAhead();
+}
+
+void SessionState::lookAhead()
+{
+    const auto counts = rows_.counts();
+    outlook_ = {counts.value_or(SessionCounts()), counts.has_value()};
+    if (const auto first = rows_.firstDue())
+        outlook_.due = first->due();
+    for (auto id = rows_.runAfter(0); id; id = rows_.runAfter(*id)) {
+        if (rows_.run(*id).value_or(RunReport()).ended)
+            outlook_.due = UnixTime();
+        else
+            outlook_.runs.push_back(*id);
+    }
+}
+
+SessionState::Effect SessionState::finish(Turn& turn)
+{
+    rows_.put(outlook_.counts);
+    lookAhead();
+    return std::move(turn.effect);
+}
+
+RunReport SessionState::report(std::uint64_t run, std::span<const std::uint64_t> wanted) const
+{
+    constexpr std::size_t supersededMax = 4096;
+    constexpr std::size_t bytesMax =
+        std::size_t{128} * 1024; // with one more session it fits a frame between nodes
+    RunReport report = rows_.run(run).value_or(RunReport{true});
+    report.superseded = rows_.superseded(run, supersededMax);
+    std::size_t bytes = 0;
+    for (const std::uint64_t connection : wanted) {
+        const auto head = bytes < bytesMax ? rows_.connectedBy({run, connection}) : std::nullopt;
+        if (!head)
+            continue;
+        FoundSession& found = report.sessions.emplace_back(FoundSession{connection});
+        if (!head->resumed)
+            continue;
+        found = {connection, true, rows_.subscriptions(head->client), rows_.progress(head->client),
+                 rows_.unreleased(head->client)};
+        bytes += 3 * found.unreleased.size() + 16 * (1 + found.progress.open.size());
+        for (const Subscription& subscription : found.subscriptions)
+            bytes += 24 + subscription.name.size();
+    }
+    return report;
+}
+
+SessionState::Effect SessionState::apply(const SessionSteps& order, const Context& context)
+{
+    const auto before = rows_.run(order.run);
+    const bool isNext =
+        before ? !before->ended && order.number == before->number + 1 : order.number == 0 && order.run != 0;
+    if (!isNext || (order.follows && before && !before->refused.empty()))
+        return {};
+    Turn turn{context, order.at, order.doubt, order.diskFull};
+    RunReport run{false, order.number, context.lastSeq};
+    std::size_t nextMessage = 0;
+    for (std::uint32_t position = 0; position < order.steps.size(); ++position) {
+        const Step& step = order.steps[position];
+        const bool hasMessage =
+            std::holds_alternative<steps::Publish>(step.what) && nextMessage < context.messages.size();
+        turn.message = hasMessage ? context.messages[nextMessage++] : std::string_view();
+        if (const StepResult why = carryOut(turn, {order.run, step.connection}, step))
+            run.refused.push_back({position, *why});
+    }
+    rows_.putRun(order.run, run);
+    return finish(turn);
+}
+
+SessionHead* SessionState::publisherAt(SessionLink link)
+{
+    constexpr std::size_t publishersMax = 4096;
+    const std::pair key(link.run, link.connection);
+    if (const auto known = publishers_.find(key); known != publishers_.end())
+        return &known->second;
+    if (publishers_.size() >= publishersMax)
+        publishers_.clear();
+    auto head = rows_.connectedBy(link);
+    return head ? &(publishers_[key] = std::move(*head)) : nullptr;
+}
+
+SessionState::StepResult SessionState::carryOut(Turn& turn, SessionLink link, const Step& step)
+{
+    if (std::holds_alternative<steps::Connect>(step.what) ||
+        std::holds_alternative<steps::Disconnect>(step.what))
+        publishers_.clear();
+    return std::visit(
+        [&]<class What>(const What& what) -> StepResult {
+            if constexpr (std::is_same_v<What, steps::Connect>) {
+                return connect(turn, link, what);
+            } else if constexpr (std::is_same_v<What, steps::Publish>) {
+                SessionHead* head = publisherAt(link);
+                return head != nullptr ? carryOut(turn, *head, what) : StepRefusal::Superseded;
+            } else if constexpr (std::is_same_v<What, steps::Stop>) {
+                rows_.putStop(link.run, rows_.run(link.run).value_or(RunReport()).number + 1);
+                return std::nullopt;
+            } else {
+                if (auto head = rows_.connectedBy(link))
+                    return carryOut(turn, *head, what);
+                if (std::is_same_v<What, steps::Disconnect>)
+                    rows_.setSuperseded(link, false);
+                return StepRefusal::Superseded;
+            }
+        },
+        step.what);
+}
+
+bool SessionState::takeOver(Turn& turn, SessionHead& before, const steps::Connect& step)
+{
+    const std::uint64_t run = before.link.run;
+    rows_.unlist(before);
+    if (run != 0) {
+        rows_.setSuperseded(before.link, true);
+        goOffline(turn, before);
+    }
+    // A session created while the cluster was open goes to the first token that connects.
+    const bool isOwn = before.owner == step.owner || before.owner == SessionOwner();
+    const bool resumes = !step.clean && isOwn && !turn.hasEnded(before);
+    const bool moves = turn.context.sparesWills && run != 0 && isOwn && (resumes || rows_.stopOf(run) != 0);
+    if (!moves && (!resumes || before.due() <= turn.at))
+        publishWill(turn, before);
+    else
+        rows_.takeWill(before);
+    if (!resumes)
+        end(turn, before);
+    return resumes;
+}
+
+/// One batch of a dead node may still have been on its way.
+bool SessionState::hasMovedOn(const SessionHead& head) const
+{
+    const std::uint64_t stop = rows_.stopOf(head.link.run);
+    const std::uint64_t succeeded = rows_.succeededAt(head.client);
+    return succeeded != 0 &&
+           succeeded >= (stop != 0 ? stop : rows_.run(head.link.run).value_or(RunReport()).number);
+}
+
+SessionState::StepResult SessionState::connect(Turn& turn, SessionLink link, const steps::Connect& step)
+{
+    const Access& access = turn.context.access;
+    SessionCounts& counts = outlook_.counts;
+    auto before = rows_.head(step.client);
+    if (!holds(access, step.owner, [](const Token&) { return true; }) ||
+        (before && !mayTakeOver(access, before->owner, step.owner)))
+        return StepRefusal::Forbidden;
+    if (!before && counts.sessions >= sessionsMax)
+        return StepRefusal::LimitReached;
+    if (before && before->willDelay && !turn.hasRoomForWill())
+        return StepRefusal::Busy;
+
+    SessionHead head{step.client, step.owner, link, step.expiry};
+    head.resumed = before && takeOver(turn, *before, step);
+    head.filters = before ? before->filters : 0;
+    counts.sessions += head.resumed ? 0 : 1;
+    ++counts.connected;
+    if (!head.resumed && head.expiry > Duration::zero())
+        rows_.put(head.client, steps::Progress{turn.context.lastSeq});
+    if (step.will) {
+        head.willDelay = step.will->delay;
+        rows_.putWill(head.client, *step.will);
+        if (turn.context.sparesWills)
+            rows_.listWill(head, *step.will);
+    }
+    rows_.put(head);
+    return std::nullopt;
+}
+
+SessionState::StepResult SessionState::store(Turn& turn, const SessionHead& head, std::string_view encoded,
+                                             bool retains) const
+{
+    const auto message = decodeMessage(encoded);
+    if (!message || !holds(turn.context.access, head.owner, [&](const Token& token) {
+            return token.may(Act::Send, message->recipient, head.client);
+        }))
+        return StepRefusal::Forbidden;
+    if (retains && !message->payload.empty() && !retainedOf(queues_.rows(), message->recipient)) {
+        if (outlook_.counts.retained + turn.newlyRetained >= retainedMax)
+            return StepRefusal::LimitReached;
+        ++turn.newlyRetained;
+    }
+    turn.effect.messages.push_back(encoded);
+    turn.effect.retains.push_back(retains);
+    return std::nullopt;
+}
+
+SessionState::StepResult SessionState::carryOut(Turn& turn, SessionHead& head, const steps::Publish& step)
+{
+    const StepResult why =
+        turn.diskFull ? StepRefusal::DiskFull : store(turn, head, turn.message, step.retain);
+    if (!why && step.packetId != 0)
+        rows_.setUnreleased(head.client, step.packetId, true);
+    return why;
+}
+
+SessionState::StepResult SessionState::carryOut(Turn&, SessionHead& head, const steps::Release& step)
+{
+    rows_.setUnreleased(head.client, step.packetId, false);
+    return std::nullopt;
+}
+
+/// The rules by which the dispatcher lets a token's worker take from a queue, and create it.
+SessionState::StepResult SessionState::admitShare(const Access& access, const SessionOwner& owner,
+                                                  const std::string& queue) const
+{
+    if (!holds(access, owner, [&](const Token& token) { return token.may(Act::Consume, queue); }))
+        return StepRefusal::Forbidden;
+    const queues::JobLedger::Heads& known = queues_.ledger().all();
+    const TokenPtr token = owner.vouched || known.contains(queue) ? nullptr : access.named(owner.token);
+    // No right of a user names its queues, so they cannot be counted. Users leave the last ones to tokens.
+    if (token && token->isUser() && Stock{known.size(), queuesMax}.isScarce())
+        return StepRefusal::LimitReached;
+    const auto why = token ? beyondAllowance(*token, {"queues", {known.size(), queuesMax}, countingIn(known)})
+                           : std::nullopt;
+    if (!why)
+        return std::nullopt;
+    return why->kind == Error::Kind::OverLimit ? StepRefusal::OverLimit : StepRefusal::LimitReached;
+}
+
+bool SessionState::openQueue(const std::string& name, Seq after)
+{
+    if (queues_.ledger().find(name) != nullptr)
+        return queues_.ledger().find(name)->rule.filter.has_value();
+    QueueRule rule;
+    rule.attempts = 0;
+    rule.backoff = {Duration::zero()};
+    rule.filter = *filterOfSubscription(name);
+    return queues_.carryOut(SetQueue{name, rule}) &&
+           queues_.carryOut(JobChange{name, after, false, {}, {}, {}});
+}
+
+/// A session that ends with its connection keeps its filters only on its own node.
+SessionState::StepResult SessionState::carryOut(Turn& turn, SessionHead& head, const Subscription& step)
+{
+    if (head.expiry <= Duration::zero() && !step.isShared())
+        return std::nullopt;
+    const auto before = rows_.subscription(head.client, step.name);
+    if (!before && (head.filters >= sessionFiltersMax || outlook_.counts.filters >= storedFiltersMax))
+        return StepRefusal::LimitReached;
+    if (const StepResult why = step.isShared() && turn.context.checksShares
+                                   ? admitShare(turn.context.access, head.owner, step.name)
+                                   : std::nullopt)
+        return why;
+    if (step.isShared() && !openQueue(step.name, turn.context.lastSeq))
+        return StepRefusal::LimitReached;
+    Subscription subscription = step;
+    subscription.after = before ? before->after : turn.context.lastSeq;
+    rows_.put(head.client, subscription);
+    if (before)
+        return std::nullopt;
+    if (step.isShared())
+        rows_.addMembers(step.name, 1);
+    ++outlook_.counts.filters;
+    ++head.filters;
+    rows_.put(head);
+    return std::nullopt;
+}
+
+void SessionState::unsubscribe(Turn& turn, SessionHead& head, const Subscription& subscription)
+{
+    rows_.eraseSubscription(head.client, subscription.name);
+    --outlook_.counts.filters;
+    --head.filters;
+    if (subscription.isShared() && rows_.addMembers(subscription.name, -1) == 0) {
+        queues_.carryOut(SetQueue{subscription.name, std::nullopt});
+        turn.effect.forgottenQueues.push_back(subscription.name);
+    }
+}
+
+SessionState::StepResult SessionState::carryOut(Turn& turn, SessionHead& head, const steps::Unsubscribe& step)
+{
+    if (const auto subscription = rows_.subscription(head.client, step.name)) {
+        unsubscribe(turn, head, *subscription);
+        rows_.put(head);
+    }
+    return std::nullopt;
+}
+
+SessionState::StepResult SessionState::carryOut(Turn&, SessionHead& head, const steps::Progress& step)
+{
+    rows_.put(head.client, step);
+    return std::nullopt;
+}
+
+SessionState::StepResult SessionState::carryOut(Turn& turn, SessionHead& head, const steps::Disconnect& step)
+{
+    rows_.unlist(head);
+    head.expiry = step.expiry.value_or(head.expiry);
+    if (!step.withWill && std::exchange(head.willDelay, std::nullopt))
+        rows_.takeWill(head);
+    goOffline(turn, head);
+    settle(turn, head);
+    return std::nullopt;
+}
+
+void SessionState::goOffline(const Turn& turn, SessionHead& head)
+{
+    head.link = {};
+    head.offlineSince = turn.at;
+    --outlook_.counts.connected;
+}
+
+void SessionState::publishWill(Turn& turn, SessionHead& head)
+{
+    auto will = std::exchange(head.willDelay, std::nullopt) ? rows_.takeWill(head) : std::nullopt;
+    if (!will)
+        return;
+    will->message.originalTs = will->message.receiveTs = turn.at;
+    CborWriter writer;
+    encodeMessage(writer, will->message);
+    const std::string& encoded = turn.effect.wills.emplace_back(writer.take());
+    turn.willBytes += encoded.size();
+    // A refusal would reach no client, so a will beyond the limit of retained topics is sent as an ordinary
+    // one.
+    if (store(turn, head, encoded, will->retain) == StepRefusal::LimitReached)
+        store(turn, head, encoded, false);
+}
+
+void SessionState::end(Turn& turn, SessionHead& head)
+{
+    for (const Subscription& subscription :
+         head.filters > 0 ? rows_.subscriptions(head.client) : std::vector<Subscription>())
+        unsubscribe(turn, head, subscription);
+    rows_.erase(head);
+    --outlook_.counts.sessions;
+}
+
+void SessionState::settle(Turn& turn, SessionHead& head)
+{
+    if (head.due() <= turn.at && turn.hasRoomForWill())
+        publishWill(turn, head);
+    if (head.willDelay || !turn.hasEnded(head))
+        return rows_.put(head);
+    outlook_.counts.expired += head.expiry > Duration::zero() ? 1U : 0U;
+    end(turn, head);
+}
+
+void SessionState::retime(UnixTime now)
+{
+    for (auto head = rows_.firstDue(); head;) {
+        auto next = rows_.dueAfter(*head);
+        if (isFromWrongClock(head->offlineSince, now)) {
+            rows_.unlist(*head);
+            head->offlineSince = now;
+            rows_.put(*head);
+        }
+        head = std::move(next);
+    }
+}
+
+SessionState::Effect SessionState::apply(const SessionUpkeep& order, const Context& context)
+{
+    publishers_.clear();
+    Turn turn{context, order.at, order.doubt};
+    if (order.retimes)
+        retime(order.at);
+    for (const std::uint64_t id : order.silentRuns) {
+        if (const auto run = rows_.run(id))
+            rows_.putRun(id, {true, context.sparesWills ? run->number : 0});
+    }
+    std::size_t left = sessionsPerUpkeep;
+    for (auto id = rows_.runAfter(0); id; id = rows_.runAfter(*id)) {
+        for (; left > 0 && rows_.run(*id).value_or(RunReport()).ended; --left) {
+            if (auto head = rows_.anyConnectedTo(*id))
+                carryOut(turn, *head, steps::Disconnect{!hasMovedOn(*head)});
+            else
+                rows_.eraseRun(*id);
+        }
+    }
+    for (auto head = rows_.firstDue(); head && head->due() <= turn.at && left > 0 && turn.hasRoomForWill();
+         --left) {
+        auto next = rows_.dueAfter(*head);
+        if (head->willDelay || turn.hasEnded(*head)) {
+            rows_.unlist(*head);
+            settle(turn, *head);
+        }
+        head = std::move(next);
+    }
+    return finish(turn);
+}
+
+/// An empty payload clears the retained message of its topic.
+void SessionState::retain(const MessageView& message, Seq seq)
+{
+    const bool had = bool(retainedOf(queues_.rows(), message.recipient));
+    const bool has = !message.payload.empty();
+    setRetained(queues_.rows(), message.recipient, has ? seq : Seq());
+    if (had == has)
+        return;
+    has ? ++outlook_.counts.retained : --outlook_.counts.retained;
+    rows_.put(outlook_.counts);
+}
+
+void SessionState::removed(const RemovedMessage& message)
+{
+    if (outlook_.counts.retained == 0 || retainedOf(queues_.rows(), message.recipient) != message.seq)
+        return;
+    setRetained(queues_.rows(), message.recipient, Seq());
+    --outlook_.counts.retained;
+    rows_.put(outlook_.counts);
+}
+
+} // namespace dsmsg::messaging

@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Applies the Orders for MQTT sessions. They decide which messages their entry stores: those of a superseded
+// connection or of a repeated batch are left out, and wills are added. So they are applied before the
+// messages.
+#pragma once
+
+#include <deque>
+
+#include "core/messaging/Access.h"
+#include "core/queues/state/QueueState.h"
+#include "core/state/sessions/SessionRows.h"
+
+namespace dsmsg::messaging {
+
+/// A summary of the sessions, for the leader's upkeep and for observers.
+struct SessionOutlook
+{
+    SessionCounts counts{};
+    bool wasUsed = false;
+    std::vector<std::uint64_t> runs{}; ///< that have not ended
+    std::optional<UnixTime> due{};     ///< from then on a SessionUpkeep has work
+};
+
+class SessionState
+{
+public:
+    /// `queues` outlives this, and writes the rows.
+    explicit SessionState(queues::QueueState& queues)
+        : queues_(queues)
+        , rows_(queues.rows())
+    {
+    }
+    /// After the queues are loaded.
+    void load();
+    const SessionOutlook& outlook() const { return outlook_; }
+    const SessionRows& rows() const { return rows_; }
+    /// `wanted`: the connections whose sessions the report is to include.
+    RunReport report(std::uint64_t run, std::span<const std::uint64_t> wanted) const;
+
+    struct Context
+    {
+        const Access& access;
+        Seq lastSeq;
+        std::span<const std::string_view> messages; ///< of the command, encoded
+        bool checksShares = true;                   ///< see CommandRules
+        bool sparesWills = true;                    ///< same
+    };
+    struct Effect
+    {
+        std::vector<std::string_view> messages; ///< to be stored: views into the command, or into `wills`
+        std::vector<bool> retains;              ///< for each of them
+        std::deque<std::string> wills;
+        std::vector<std::string> forgottenQueues;
+    };
+    Effect apply(const SessionSteps& order, const Context& context);
+    Effect apply(const SessionUpkeep& order, const Context& context);
+    /// A message that is to be retained has got its seq.
+    void retain(const MessageView& message, Seq seq);
+    void removed(const RemovedMessage& message);
+
+private:
+    /// While one order is applied.
+    struct Turn
+    {
+        const Context& context;
+        UnixTime at;
+        Duration doubt{};
+        bool diskFull = false;
+        std::string_view message{}; ///< of the step; empty: it has none
+        std::uint64_t newlyRetained = 0;
+        std::size_t willBytes = 0;
+        Effect effect{};
+
+        /// Whether a session without a connection has certainly expired.
+        bool hasEnded(const SessionHead& head) const;
+        bool hasRoomForWill() const;
+    };
+    using StepResult = std::optional<StepRefusal>;
+
+    void lookAhead();
+    /// Null: the connection has no session.
+    SessionHead* publisherAt(SessionLink link);
+    void retime(UnixTime now);
+    StepResult carryOut(Turn& turn, SessionLink link, const Step& step);
+    StepResult connect(Turn& turn, SessionLink link, const steps::Connect& step);
+    StepResult carryOut(Turn& turn, SessionHead& head, const steps::Publish& step);
+    StepResult carryOut(Turn& turn, SessionHead& head, const steps::Release& step);
+    StepResult carryOut(Turn& turn, SessionHead& head, const Subscription& step);
+    StepResult carryOut(Turn& turn, SessionHead& head, const steps::Unsubscribe& step);
+    StepResult carryOut(Turn& turn, SessionHead& head, const steps::Progress& step);
+    StepResult carryOut(Turn& turn, SessionHead& head, const steps::Disconnect& step);
+
+    StepResult store(Turn& turn, const SessionHead& head, std::string_view encoded, bool retains) const;
+    /// Gives the session `before` to a new connection, or ends it. True: it is resumed.
+    bool takeOver(Turn& turn, SessionHead& before, const steps::Connect& step);
+    /// Whether the program of a session has connected elsewhere since the session's node stopped or died.
+    bool hasMovedOn(const SessionHead& head) const;
+    // These four take a head that is not listed.
+    void goOffline(const Turn& turn, SessionHead& head);
+    void publishWill(Turn& turn, SessionHead& head);
+    void end(Turn& turn, SessionHead& head);
+    /// Does what is due for a session without a connection, and lists it unless it ends.
+    void settle(Turn& turn, SessionHead& head);
+    void unsubscribe(Turn& turn, SessionHead& head, const Subscription& subscription);
+    StepResult admitShare(const Access& access, const SessionOwner& owner, const std::string& queue) const;
+    bool openQueue(const std::string& name, Seq after);
+    Effect finish(Turn& turn);
+
+    queues::QueueState& queues_;
+    SessionRows rows_;
+    SessionOutlook outlook_;
+    /// The heads of the sessions that have published since a session last began or ended. Only client and
+    /// owner are valid.
+    std::map<std::pair<std::uint64_t, std::uint64_t>, SessionHead> publishers_;
+};
+
+} // namespace dsmsg::messaging
