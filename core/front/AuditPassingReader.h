@@ -61,7 +61,7 @@ private:
     template <class Query, class Position>
     static Query raised(Query query, Position floor)
     {
-        if (query.holder && floor && query.after.value_or(Position()) < floor)
+        if (query.principal && floor && query.after.value_or(Position()) < floor)
             query.after = floor;
         return query;
     }

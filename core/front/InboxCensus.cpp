@@ -216,7 +216,7 @@ InboxListing InboxCensus::list(const InboxSelection& selection) const
     const bool worst = selection.order == InboxSelection::Order::Worst;
     std::uint64_t count = 0;
     for (std::size_t index = 0; index < inboxes_.size(); ++index) {
-        if (selection.holder && !selection.holder->mayList(inboxes_[index].recipient))
+        if (selection.principal && !selection.principal->mayList(inboxes_[index].recipient))
             continue;
         ++count;
         if (inboxes_[index].recipient.find(selection.search) != std::string::npos)

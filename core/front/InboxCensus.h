@@ -38,7 +38,7 @@ struct InboxSelection
     Order order = Order::Worst;
     std::uint64_t offset = 0;
     std::size_t limit = 50;
-    messaging::TokenPtr holder{}; ///< only the inboxes that it may list; null: all
+    messaging::TokenPtr principal{}; ///< only the inboxes that it may list; null: all
 };
 
 struct InboxListing

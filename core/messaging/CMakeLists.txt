@@ -5,7 +5,7 @@ dsmsg_layer(messaging WITHOUT_MOC
           MessageCodec.cpp MessageCodec.h Orders.cpp Orders.h PagedMap.cpp PagedMap.h Payload.cpp Payload.h Properties.cpp Properties.h
           SeqSet.cpp SeqSet.h StatePart.h Store.h Token.cpp Token.h Users.cpp Users.h
           compat/ArrayForms.h compat/ChunkVersions.h compat/CommandVersions.h
-          jobs/Endpoint.cpp jobs/Endpoint.h jobs/JobOptions.h jobs/JobStatus.h jobs/JobStory.h jobs/Jobs.cpp jobs/Jobs.h jobs/Schedule.h
+          jobs/Endpoint.cpp jobs/Endpoint.h jobs/JobHistory.h jobs/JobOptions.h jobs/JobStatus.h jobs/Jobs.cpp jobs/Jobs.h jobs/Schedule.h
           records/Forms.h records/Record.cpp records/Record.h records/Tables.cpp
           sessions/Steps.cpp sessions/Steps.h sessions/Unstored.h
           topics/FilterTree.h topics/TopicFilter.cpp topics/TopicFilter.h topics/TopicsFormat.h

@@ -34,7 +34,7 @@ struct CommandRules
     bool indexesTopics = true;
     /// A token needs the right and the allowance for the queue of a shared subscription.
     bool checksShares = true;
-    bool tellsStories = true; ///< see QueueHead::toldAfter
+    bool keepsHistories = true; ///< see QueueHead::historiesAfter
     /// A client that moves to another node leaves no will.
     bool sparesWills = true;
 };

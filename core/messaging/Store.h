@@ -297,7 +297,7 @@ struct PageQuery
     std::optional<UnixTime> from{}; ///< corrected time, inclusive
     std::optional<UnixTime> to{};   ///< same, exclusive
     /// The page holds only the messages that this token may read. Null: all messages.
-    std::shared_ptr<const Token> holder{};
+    std::shared_ptr<const Token> principal{};
     std::vector<TopicFilter> filters{}; ///< the recipient matches one of them; empty: any
 };
 
@@ -320,7 +320,7 @@ struct DeliveryQuery
     std::optional<DeliverySeq> before{};
     std::optional<UnixTime> from{};
     std::optional<UnixTime> to{};
-    std::shared_ptr<const Token> holder{};
+    std::shared_ptr<const Token> principal{};
     std::vector<TopicFilter> filters{}; ///< the recipient matches one of them; empty: any
 };
 
@@ -344,7 +344,7 @@ struct InboxSummary
 template <class Query>
 bool isFiltered(const Query& query)
 {
-    return query.sender || query.recipient || query.from || query.to || query.holder ||
+    return query.sender || query.recipient || query.from || query.to || query.principal ||
            !query.filters.empty();
 }
 
@@ -360,7 +360,7 @@ bool passes(const Query& query, const AnyMessage& message)
                                                          [&](const TopicFilter& filter) {
                                                              return filter.matches(message.recipient);
                                                          })) &&
-           (!query.holder || query.holder->mayRead(message.recipient));
+           (!query.principal || query.principal->mayRead(message.recipient));
 }
 
 /// Read side; each reader belongs to one thread and holds no transaction open between calls. Pages leave

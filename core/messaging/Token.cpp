@@ -77,7 +77,7 @@ Act actFor(Act act, std::string_view name)
 
 } // namespace
 
-bool Grant::reaches(std::string_view name, std::string_view holder) const
+bool Grant::reaches(std::string_view name, std::string_view principal) const
 {
     if (!covers(name))
         return false;
@@ -85,7 +85,8 @@ bool Grant::reaches(std::string_view name, std::string_view holder) const
         return true;
     if (act == Act::Send)
         return name != everybody;
-    return ownerOfReplyAddress(name).value_or(holder) == holder || names.starts_with(privateReplyPrefix);
+    return ownerOfReplyAddress(name).value_or(principal) == principal ||
+           names.starts_with(privateReplyPrefix);
 }
 
 std::optional<std::string_view> ownerOfReplyAddress(std::string_view name)
@@ -249,13 +250,13 @@ bool Token::mayReadSome(const TopicFilter& filter) const
 
 std::string Token::lacks(Act act, std::string_view what) const
 {
-    const std::string holder = (isUser() ? "the user \"" : "the token \"") + std::string(userName()) + '"';
+    const std::string principal = (isUser() ? "the user \"" : "the token \"") + std::string(userName()) + '"';
     if (hasNames(act) && anyFilter(*this, Act::Deny, filterMatches, what, clientId))
-        return holder + " has a deny that matches " + std::string(what);
+        return principal + " has a deny that matches " + std::string(what);
     act = isUser() ? byFilter(act).value_or(act) : actFor(act, what);
     const Grant missing =
         what == auditRecipient ? Grant{Act::Administer} : Grant{act, what.empty() ? "*" : std::string(what)};
-    return holder + " lacks the right " + toText(missing);
+    return principal + " lacks the right " + toText(missing);
 }
 
 std::string Token::whyNotSend(std::string_view sender, std::string_view recipient,

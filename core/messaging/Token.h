@@ -75,9 +75,9 @@ struct Grant
     {
         return names.ends_with('*') ? name.starts_with(prefix()) : name == names;
     }
-    /// As covers(), for the token named `holder`. A prefix reaches neither a broadcast nor the private reply
-    /// address of another token by accident.
-    bool reaches(std::string_view name, std::string_view holder) const;
+    /// As covers(), for the token named `principal`. A prefix reaches neither a broadcast nor the private
+    /// reply address of another token by accident.
+    bool reaches(std::string_view name, std::string_view principal) const;
     bool operator==(const Grant&) const = default;
 };
 

@@ -9,9 +9,9 @@ dsmsg_layer(queues WITHOUT_MOC
           dispatch/compat/LegacyLines.cpp
           dispatch/kinds/EndpointChanges.cpp dispatch/kinds/EndpointLine.h dispatch/kinds/EndpointReplays.cpp
           dispatch/kinds/EndpointTakes.cpp
-          state/DoneTimes.cpp state/DoneTimes.h state/JobIndex.cpp state/JobIndex.h state/JobIndexLists.cpp state/JobIndexQueues.cpp
-          state/JobLedger.cpp state/JobLedger.h state/JobOptionTable.cpp state/JobOptionTable.h state/JobStories.cpp state/JobStories.h
-          state/QueueLimits.h state/QueueRows.cpp state/QueueRows.h state/QueueState.cpp state/QueueState.h state/QueueUpkeep.cpp
-          state/ScheduleTable.cpp state/ScheduleTable.h state/UniqueJobs.cpp
+          state/DoneTimes.cpp state/DoneTimes.h state/JobHistories.cpp state/JobHistories.h state/JobIndex.cpp state/JobIndex.h
+          state/JobIndexLists.cpp state/JobIndexQueues.cpp state/JobLedger.cpp state/JobLedger.h state/JobOptionTable.cpp
+          state/JobOptionTable.h state/QueueLimits.h state/QueueRows.cpp state/QueueRows.h state/QueueState.cpp state/QueueState.h
+          state/QueueUpkeep.cpp state/ScheduleTable.cpp state/ScheduleTable.h state/UniqueJobs.cpp
           state/compat/LegacyQueues.cpp state/compat/LegacyQueues.h
   DEPENDS dsmsg_base dsmsg_messaging)

@@ -96,7 +96,7 @@ struct ShowQueues
     std::size_t offset = 0;
     /// Only queues that have ready jobs, are not paused, and have been idle for at least so long.
     std::optional<Duration> idle{};
-    messaging::TokenPtr holder{};
+    messaging::TokenPtr principal{};
     bool onlyEndpoints = false; ///< those that the client may change, and whose queues begin with `search`
     /// Only queues with open or dead jobs, and disabled endpoints. A leader before release 1.2 ignores it.
     bool onlyBusy = false;
@@ -126,7 +126,7 @@ struct JobReport
     Job job{};                         ///< all empty if no command has touched it
     std::optional<UnixTime> due{};     ///< none: it is dead or settled
     std::optional<UnixTime> expires{}; ///< its lease
-    messaging::JobStory story{};
+    messaging::JobHistory history{};
 };
 
 struct ShowJob
@@ -134,7 +134,7 @@ struct ShowJob
     using Answer = messaging::FromLeader<JobReport>;
     std::string queue;
     JobName job;
-    messaging::TokenPtr holder{};
+    messaging::TokenPtr principal{};
     Milliseconds wait{}; ///< until it is dead, cancelled or done
 };
 
@@ -156,7 +156,7 @@ struct ShowJobs
     std::string reason{};   ///< only those whose reason contains this
     bool backwards = false; ///< only where the jobs ascend by their seqs
     bool brief = false;     ///< of each message only the seq
-    messaging::TokenPtr holder{};
+    messaging::TokenPtr principal{};
     /// The page has the last attempts of an endpoint instead, the newest first: each as its job with that one
     /// attempt.
     enum class Attempts : std::uint8_t

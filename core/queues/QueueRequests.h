@@ -61,7 +61,7 @@ struct TakeJobs
     std::string worker;            ///< shown in reports
     Milliseconds wait{};           ///< for the first message
     Cancellation cancelled;
-    messaging::TokenPtr holder{};
+    messaging::TokenPtr principal{};
     /// So many of `max`, the last ones, wait in the worker before they begin. They are never on their last
     /// attempt, and the end of their first lease costs them none.
     std::uint32_t ahead = 0;
@@ -105,7 +105,7 @@ struct SettleJobs
     std::vector<messaging::Draft> send;
     /// Also takes the next messages if some are ready, without waiting. One log entry holds both.
     std::optional<TakeJobs> take{};
-    messaging::TokenPtr holder{};
+    messaging::TokenPtr principal{};
 
     /// It only sends a test event to an endpoint.
     bool isTest() const { return results.empty() && !take && queue.starts_with(messaging::endpointPrefix); }
@@ -174,7 +174,7 @@ struct ChangeQueue
     std::string queue;
     messaging::Patch<QueueRule> rule{};
     bool fromFirst = false; ///< a new filter also takes the messages that are already stored
-    messaging::TokenPtr holder{};
+    messaging::TokenPtr principal{};
     std::optional<EndpointChange> endpoint{};
     Sweep sweep{};
     bool applied = false; ///< the rule is set; only the retries of its endpoint are still to be made due
@@ -198,7 +198,7 @@ struct PurgeQueue
     What what = What::All;
     std::string reason{}; ///< only the dead whose reason contains this
     Sweep sweep{};
-    messaging::TokenPtr holder{};
+    messaging::TokenPtr principal{};
 };
 
 /// Dead messages get all their attempts again. Jobs that await a retry only become due.
@@ -209,7 +209,7 @@ struct ReviveJobs
     std::vector<Seq> seqs; ///< none: all
     std::string reason{};  ///< only those whose reason contains this
     Sweep sweep{};
-    messaging::TokenPtr holder{};
+    messaging::TokenPtr principal{};
 
     /// Failed and All are for endpoints, and go by times instead of `seqs` and `reason`.
     enum class Which : std::uint8_t
@@ -253,7 +253,7 @@ struct ChangeJob
     std::optional<UnixTime> at{};
     std::optional<Duration> delay{};
     bool applied = false; ///< the change is done; only the report is missing
-    messaging::TokenPtr holder{};
+    messaging::TokenPtr principal{};
 
     bool cancels() const { return action == Action::Cancel || action == Action::Stop; }
     Need need() const
@@ -275,7 +275,7 @@ struct ChangeSchedule
     std::string queue;
     std::string name;
     std::optional<NewSchedule> schedule;
-    messaging::TokenPtr holder{};
+    messaging::TokenPtr principal{};
 
     Need need() const
     {
@@ -305,9 +305,10 @@ inline TakenJobs* takenIn(QueueAnswer& answer)
     return settled != nullptr ? &settled->taken : std::get_if<TakenJobs>(&answer);
 }
 
-inline const messaging::TokenPtr& holderOf(const QueueRequest& request)
+inline const messaging::TokenPtr& principalOf(const QueueRequest& request)
 {
-    return std::visit([](const auto& typed) -> const messaging::TokenPtr& { return typed.holder; }, request);
+    return std::visit([](const auto& typed) -> const messaging::TokenPtr& { return typed.principal; },
+                      request);
 }
 
 template <class Request>

@@ -8,13 +8,13 @@ namespace dsmsg::replica {
 namespace {
 
 /// See messaging::Bridge::holds.
-std::vector<std::string> readableBy(const messaging::TokenPtr& holder)
+std::vector<std::string> readableBy(const messaging::TokenPtr& principal)
 {
     using messaging::Act;
     std::vector<std::string> patterns;
-    if (!holder || holder->mayRead({}))
+    if (!principal || principal->mayRead({}))
         return patterns;
-    for (const messaging::Grant& grant : holder->grants) {
+    for (const messaging::Grant& grant : principal->grants) {
         if (grant.act == Act::Subscribe) { // "a/#" also matches "a"
             const std::size_t open = grant.names.find_first_of("+#%");
             patterns.push_back(open == std::string::npos
@@ -24,7 +24,7 @@ std::vector<std::string> readableBy(const messaging::TokenPtr& holder)
         if (grant.act != Act::Read && grant.act != Act::Consume)
             continue;
         // All requesters share reply.*; only the private addresses belong to this token.
-        patterns.push_back(grant.names == "reply.*" ? "reply.@" + holder->name + ":*" : grant.names);
+        patterns.push_back(grant.names == "reply.*" ? "reply.@" + principal->name + ":*" : grant.names);
     }
     return patterns;
 }
@@ -39,21 +39,21 @@ void Bridges::handle(const NoteBridge& note, AnswerTo<NoteBridge> answer)
     if (order.bridge && order.bridge->acceptsLoss && !bridges_->contains(order.name))
         return answer(
             Error{Error::Kind::NotFound, "there is no bridge " + order.name + "; dsmsg bridges lists them"});
-    if (order.bridge && note.holder && !bridges_->contains(order.name)) {
+    if (order.bridge && note.principal && !bridges_->contains(order.name)) {
         const messaging::NamedThings bridges{"bridges",
                                              {bridges_->size() + arriving_.size(), messaging::bridgesMax},
                                              messaging::countingIn(*bridges_),
-                                             arriving_.count(note.holder->name)};
-        if (auto why = messaging::beyondAllowance(*note.holder, bridges))
+                                             arriving_.count(note.principal->name)};
+        if (auto why = messaging::beyondAllowance(*note.principal, bridges))
             return answer(std::move(*why));
-        answer = [this, place = arriving_.insert(note.holder->name),
+        answer = [this, place = arriving_.insert(note.principal->name),
                   answer = std::move(answer)](NoteBridge::Answer told) {
             arriving_.erase(place);
             answer(std::move(told));
         };
     }
     if (order.bridge && order.bridge->needed)
-        order.bridge->holds = readableBy(note.holder);
+        order.bridge->holds = readableBy(note.principal);
     if (order.bridge)
         order.bridge->at = engine_.wall();
     orders_.carryOut(

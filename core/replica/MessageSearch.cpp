@@ -57,16 +57,16 @@ std::optional<FoundMessage::AsJob> stateAsJob(const queues::QueueState& queues, 
         return FoundMessage::AsJob{head.name, JobStatus::Cancelled, job.attempts};
     return FoundMessage::AsJob{
         head.name, JobStatus::Done,
-        queues::attemptsOfDone(head, seq, queues.ledger().stories().find(head.name, seq))};
+        queues::attemptsOfDone(head, seq, queues.ledger().histories().find(head.name, seq))};
 }
 
 FoundMessage withItsJobs(const queues::QueueState& queues, const messaging::StoredMessage& stored,
-                         const messaging::TokenPtr& holder, UnixTime now)
+                         const messaging::TokenPtr& principal, UnixTime now)
 {
     const messaging::Message& message = stored.message;
     FoundMessage found{stored.seq, message.msgId, message.idSpace, message.sender, message.recipient};
     queues.ledger().forEachQueueOf(message.recipient, [&](const queues::QueueHead& head) {
-        if (found.hasMoreJobs || (holder && !mayFollowJobs(*holder, head)))
+        if (found.hasMoreJobs || (principal && !mayFollowJobs(*principal, head)))
             return;
         if (found.jobs.size() == FoundMessage::jobsMax)
             found.hasMoreJobs = true;
@@ -100,13 +100,13 @@ Result<FoundMessages> findMessages(State& state, const FindMessages& request, Un
             return read.error();
         const std::optional<messaging::StoredMessage>& stored = *read;
         if (!stored || stored->expired ||
-            (request.holder && !request.holder->mayRead(stored->message.recipient)))
+            (request.principal && !request.principal->mayRead(stored->message.recipient)))
             continue;
         found.more = found.messages.size() == FindMessages::most || bytes >= readBytesMax;
         if (found.more)
             break;
         bytes += stored->message.payload.size();
-        found.messages.push_back(withItsJobs(machine.queues(), *stored, request.holder, now));
+        found.messages.push_back(withItsJobs(machine.queues(), *stored, request.principal, now));
     }
     if (auto health = machine.queues().health(); !health)
         return health.error();

@@ -48,7 +48,8 @@ struct FindMessages
     /// Looked up in the common space, that of MQTT, and those of all tokens and hooks; "@SPACE/ID" also in
     /// that space. Empty: none.
     std::string msgId{};
-    messaging::TokenPtr holder{}; ///< the answer tells nothing of the messages and queues that it may not see
+    messaging::TokenPtr
+        principal{}; ///< the answer tells nothing of the messages and queues that it may not see
 };
 
 /// An error is a failure of the store.

@@ -217,7 +217,7 @@ struct NoteBridge
     using Answer = FromLeader<messaging::SetBridge>;
     static constexpr bool isUnrepeatable = true; ///< a repeat would add its counts twice
     messaging::SetBridge order;
-    messaging::TokenPtr holder{};
+    messaging::TokenPtr principal{};
 
     Need need() const { return messaging::needOfRecord(order); }
 };

@@ -49,10 +49,10 @@ std::optional<Error> Screening::denial(const Requester& requester, std::span<con
 std::optional<Error> Screening::denial(const Requester& requester, LeaderRequest& request) const
 {
     const auto* show = std::get_if<queues::ShowQueues>(&request);
-    const messaging::TokenPtr holder =
-        show != nullptr && !show->queue ? holderOf(requester.credential) : nullptr;
+    const messaging::TokenPtr principal =
+        show != nullptr && !show->queue ? principalOf(requester.credential) : nullptr;
     auto why = denial(requester, draftsIn(request));
-    const bool narrows = why && why->kind == Error::Kind::Forbidden && holder && holder->mayListSome();
+    const bool narrows = why && why->kind == Error::Kind::Forbidden && principal && principal->mayListSome();
     return narrows ? std::nullopt : why;
 }
 
@@ -75,7 +75,7 @@ std::optional<SendResult> Screening::refusal(const Submission& submission, UnixT
     return Denied{Denied::Cause::Invalid, std::move(why->text)};
 }
 
-messaging::TokenPtr Screening::holderOf(const messaging::Credential& credential) const
+messaging::TokenPtr Screening::principalOf(const messaging::Credential& credential) const
 {
     return credential.kind == messaging::Credential::Kind::Token ? access_->withHash(*credential.secretHash)
                                                                  : nullptr;
@@ -90,7 +90,7 @@ void Screening::placeId(Draft& draft, const messaging::Credential& credential) c
         draft.msgId.starts_with("re:") ? messaging::ownerOfReplyAddress(draft.recipient) : std::nullopt;
     messaging::TokenPtr owner = asker ? access_->named(*asker) : nullptr;
     if (!owner && draft.idSpace.empty())
-        owner = holderOf(credential);
+        owner = principalOf(credential);
     if (owner)
         draft.idSpace = owner->idSpace;
 }
@@ -99,15 +99,15 @@ void Screening::bind(LeaderRequest& request, const messaging::Credential& creden
 {
     for (Draft& draft : draftsIn(request))
         placeId(draft, credential);
-    const messaging::TokenPtr holder = holderOf(credential);
-    if (!holder)
+    const messaging::TokenPtr principal = principalOf(credential);
+    if (!principal)
         return;
     std::visit(
         [&](auto& typed) {
-            if constexpr (requires { typed.holder; })
-                typed.holder = holder;
+            if constexpr (requires { typed.principal; })
+                typed.principal = principal;
             if constexpr (requires { typed.job.idSpace; })
-                typed.job.idSpace = typed.job.idSpace.value_or(holder->idSpace);
+                typed.job.idSpace = typed.job.idSpace.value_or(principal->idSpace);
         },
         request);
 }

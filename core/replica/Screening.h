@@ -39,7 +39,7 @@ public:
     void applied(const StateReport& report) override;
 
 private:
-    messaging::TokenPtr holderOf(const messaging::Credential& credential) const;
+    messaging::TokenPtr principalOf(const messaging::Credential& credential) const;
     std::optional<Denied> denial(const Submission& submission) const;
 
     const Engine& engine_;

@@ -264,7 +264,7 @@ private Q_SLOTS:
         const front::Principal node(front::Principal::Kind::Node, reader);
         QVERIFY(node.reader().page({})->messages.empty());
         front::FeedWish wish;
-        QVERIFY(!node.limit(wish) && wish.holder && !wish.holder->mayRead("all"));
+        QVERIFY(!node.limit(wish) && wish.principal && !wish.principal->mayRead("all"));
         wish.recipient = "orders";
         QCOMPARE(node.limit(wish)->code, front::Code::Forbidden);
         replica::Draft draft;

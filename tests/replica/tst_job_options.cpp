@@ -146,7 +146,7 @@ private Q_SLOTS:
         office.settle("q", office.take("q").at(0).lease, SettleAction::Retry);
         const JobReport dead = office.job("q", 1);
         QCOMPARE(dead.status, JobStatus::Dead);
-        QCOMPARE(dead.story.history.at(0).outcome, "timed_out");
+        QCOMPARE(dead.history.attempts.at(0).outcome, "timed_out");
     }
 
     void aJobIsNotHandedOutAfterItsTtl()

@@ -24,12 +24,12 @@ class TestJobSamples : public QObject
         QVERIFY(machine.load().ok());
         const queues::JobLedger& ledger = machine.queues().ledger();
         const queues::QueueHead& queue = *ledger.find("q");
-        const JobStory story = ledger.stories().find("q", Seq(1));
-        QCOMPARE(story.result, "[7]");
-        QCOMPARE(story.history.at(0).worker, "w");
+        const JobHistory history = ledger.histories().find("q", Seq(1));
+        QCOMPARE(history.result, "[7]");
+        QCOMPARE(history.attempts.at(0).worker, "w");
         QVERIFY(ledger.isOpen(queue, Seq(1), ""));
         QVERIFY(ledger.job(queue, Seq(2)).value().stopping);
-        QCOMPARE(ledger.stories().find("q", Seq(2)).progress, "40");
+        QCOMPARE(ledger.histories().find("q", Seq(2)).progress, "40");
         const queues::JobOptionTable& options = machine.queues().options();
         QCOMPARE(options.find(Seq(1)).value().attempts, 3U);
         QCOMPARE(options.next(options.nameOf("anna", "q", "")).value().seq, Seq(1));
@@ -49,7 +49,7 @@ class TestJobSamples : public QObject
         QVERIFY(ledger.isOpenAnywhere("b", Seq(1), ""));
         QCOMPARE(queue.health.lastStatus, 410U);
         QCOMPARE(ledger.listedAttempt(queue, 1).value().first, Seq(1));
-        QCOMPARE(ledger.stories().find(queue.name, Seq(1)).history.at(0).answer.body, "gone");
+        QCOMPARE(ledger.histories().find(queue.name, Seq(1)).attempts.at(0).answer.body, "gone");
         QCOMPARE(toText(machine.access()->named("root")->grants.back()), "deliver");
     }
 

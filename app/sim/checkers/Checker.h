@@ -127,7 +127,7 @@ struct LedgerView
     {
         bool open = false;
         std::optional<messaging::Job> record;
-        messaging::JobStory story{};
+        messaging::JobHistory history{};
     };
     struct Queue
     {

@@ -52,15 +52,15 @@ void JobAttempts::checkEnd(const Step& step, const ModelJob& before, const messa
 
 void JobAttempts::checkDone(const Step& step, const ModelJob& job)
 {
-    const std::string& result = model().story(job.seq, step.entry.index).result;
+    const std::string& result = model().history(job.seq, step.entry.index).result;
     const auto isReported = [&](const auto& told) {
         return told.second == result && (!job.is(JobState::Leased) || told.first == job.record->lease);
     };
-    if (step.tellsStories && std::ranges::none_of(results_[job.seq], isReported))
+    if (step.keepsHistories && std::ranges::none_of(results_[job.seq], isReported))
         fail("seq ", job.seq, " is done in entry ", step.entry.index, " with the result '", result,
              "', which its worker has not reported");
     if (job.is(JobState::Leased) &&
-        (job.record->attempts > 1 || model().story(job.seq, step.entry.index) != messaging::JobStory()))
+        (job.record->attempts > 1 || model().history(job.seq, step.entry.index) != messaging::JobHistory()))
         checkHistory(step, job, {outcomes::done});
 }
 
@@ -72,7 +72,7 @@ void JobAttempts::checkHistory(const Step& step, const ModelJob& job,
                note.attempt->worker == job.record->note && note.attempt->began == job.record->at &&
                std::ranges::count(outcomes, note.attempt->outcome) > 0;
     };
-    if (step.tellsStories && std::ranges::none_of(step.change.notes, tells))
+    if (step.keepsHistories && std::ranges::none_of(step.change.notes, tells))
         fail("attempt ", job.record->attempts, " of seq ", job.seq, " ends in entry ", step.entry.index,
              ", and its history does not say how");
 }

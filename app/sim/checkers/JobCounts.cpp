@@ -98,10 +98,10 @@ void JobCounts::onJobReport(const ClusterView&, const queues::JobReport& report)
     const JobModel::History& history = model().all().at(name);
     for (auto state = history.rbegin(); state != history.rend() && state->first >= report.message->index;
          ++state) {
-        messaging::JobStory story = model().story(report.message->seq, state->first);
+        messaging::JobHistory history = model().history(report.message->seq, state->first);
         if (report.status != JobStatus::Done)
-            story.result.clear();
-        if (fitsReport(state->second, report) && report.story == story)
+            history.result.clear();
+        if (fitsReport(state->second, report) && report.history == history)
             return;
     }
     fail("seq ", report.message->seq, " of ", name, " is shown with the status ",
@@ -141,7 +141,7 @@ void JobCounts::compareJobs(const NodeView& node, const std::string& name, const
         else if (job != nullptr && kept.record != (job->record ? std::optional(*job->record) : std::nullopt))
             fail("after entry ", index, " the ledger of ", nameOfSlot(node.slot),
                  " has another record of seq ", seq, " of ", name);
-        else if (kept.story != model().story(seq, index))
+        else if (kept.history != model().history(seq, index))
             fail("after entry ", index, " the ledger of ", nameOfSlot(node.slot),
                  " has another history, progress or result of seq ", seq, " of ", name);
     }

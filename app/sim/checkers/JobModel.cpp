@@ -127,15 +127,15 @@ const ModelQueue& JobModel::at(const std::string& queue, LogIndex index) const
     return valueAt(queues_, queue, index);
 }
 
-const messaging::JobStory& JobModel::story(Seq seq, LogIndex index) const
+const messaging::JobHistory& JobModel::history(Seq seq, LogIndex index) const
 {
-    return valueAt(stories_, seq, index);
+    return valueAt(histories_, seq, index);
 }
 
-messaging::JobStory& JobModel::editStory(Seq seq, LogIndex index)
+messaging::JobHistory& JobModel::editHistory(Seq seq, LogIndex index)
 {
-    const messaging::JobStory& before = story(seq, index);
-    return stories_[seq].try_emplace(index, before).first->second;
+    const messaging::JobHistory& before = history(seq, index);
+    return histories_[seq].try_emplace(index, before).first->second;
 }
 
 LogIndex JobModel::replacedAt(Seq seq) const
@@ -174,8 +174,8 @@ void JobModel::remove(Seq seq, LogIndex index, bool countsExpiry)
     queue.totals.dropped += wasOpen && queue.exists ? 1U : 0U;
     queue.totals.expired += wasOpen && queue.exists && countsExpiry ? 1U : 0U;
     queue.cancelled.erase(seq);
-    if (stories_.contains(seq))
-        editStory(seq, index) = {};
+    if (histories_.contains(seq))
+        editHistory(seq, index) = {};
 }
 
 std::vector<ModelJob> JobModel::namesakes(const messaging::Message& message, LogIndex index)
@@ -230,15 +230,15 @@ void JobModel::add(messaging::Message message, LogIndex index)
 
 void JobModel::tell(const messaging::JobNote& note, LogIndex index)
 {
-    messaging::JobStory& story = editStory(note.seq, index);
+    messaging::JobHistory& history = editHistory(note.seq, index);
     if (!note.progress.empty())
-        story.progress = note.progress;
+        history.progress = note.progress;
     if (!note.attempt)
         return;
-    story.result = note.result;
-    story.history.push_back(*note.attempt);
-    if (story.history.size() > messaging::historyMax)
-        story.history.erase(story.history.begin() + 1);
+    history.result = note.result;
+    history.attempts.push_back(*note.attempt);
+    if (history.attempts.size() > messaging::historyMax)
+        history.attempts.erase(history.attempts.begin() + 1);
 }
 
 void JobModel::change(const messaging::JobChange& change, LogIndex index)
@@ -251,7 +251,7 @@ void JobModel::change(const messaging::JobChange& change, LogIndex index)
         addJob(queue, seq, message(seq));
         queue.open[seq].isRerun = true;
         queue.cancelled.erase(seq);
-        editStory(seq, index).progress.clear();
+        editHistory(seq, index).progress.clear();
     }
     for (const messaging::JobNote& note : change.notes) {
         if (queue.open.contains(note.seq))
@@ -294,7 +294,7 @@ void JobModel::applyOrders(const messaging::Batch& batch, LogIndex index)
         } else if (const auto* removal = std::get_if<messaging::Removal>(&order)) {
             for (const messaging::SeqRange& range : removal->ranges) {
                 for (Seq seq = range.first; seq < range.end() && seq <= lastSeq(); ++seq)
-                    remove(seq, index, batch.rules.tellsStories);
+                    remove(seq, index, batch.rules.keepsHistories);
             }
         }
     }

@@ -82,7 +82,7 @@ public:
     /// The entry in which a later job of the same unique name replaced this one; 0: none did.
     LogIndex replacedAt(Seq seq) const;
     /// Empty after the message is removed.
-    const messaging::JobStory& story(Seq seq, LogIndex index) const;
+    const messaging::JobHistory& history(Seq seq, LogIndex index) const;
 
 private:
     /// The jobs with the unique name of the message that wait or run.
@@ -92,7 +92,7 @@ private:
     ModelQueue& create(const std::string& queue, LogIndex index);
     void change(const messaging::JobChange& change, LogIndex index);
     void tell(const messaging::JobNote& note, LogIndex index);
-    messaging::JobStory& editStory(Seq seq, LogIndex index);
+    messaging::JobHistory& editHistory(Seq seq, LogIndex index);
     /// All kept messages of the queue are open again.
     void forget(const std::string& queue, LogIndex index);
     void remove(Seq seq, LogIndex index, bool countsExpiry);
@@ -104,7 +104,7 @@ private:
     /// forgotten.
     std::map<std::array<std::string, 3>, std::set<Seq>> names_;
     std::map<Seq, LogIndex> replacedAt_;
-    std::map<Seq, std::map<LogIndex, messaging::JobStory>> stories_;
+    std::map<Seq, std::map<LogIndex, messaging::JobHistory>> histories_;
 };
 
 } // namespace dsmsg::sim

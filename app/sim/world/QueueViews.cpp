@@ -65,7 +65,7 @@ LedgerView ledgerView(const replica::State& state, messaging::MessageReader& rea
         for (const messaging::StoredMessage& stored : page.value().messages)
             queue.jobs[stored.seq] = {queues.ledger().isOpen(head, stored.seq, stored.message.key),
                                       queues.ledger().job(head, stored.seq),
-                                      queues.ledger().stories().find(name, stored.seq)};
+                                      queues.ledger().histories().find(name, stored.seq)};
     }
     return view;
 }

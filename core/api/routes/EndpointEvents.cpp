@@ -50,8 +50,8 @@ Response attemptsResponse(std::span<const queues::JobReport> jobs, const std::op
     json.beginObject().field("status", "ok").key("attempts").beginArray();
     for (const queues::JobReport& job : jobs) {
         const messaging::Message& message = job.message->message;
-        for (std::size_t left = job.story.history.size(); left > 0; --left) {
-            const messaging::Attempt& attempt = job.story.history[left - 1];
+        for (std::size_t left = job.history.attempts.size(); left > 0; --left) {
+            const messaging::Attempt& attempt = job.history.attempts[left - 1];
             if (onlyFailed && attempt.outcome == messaging::outcomes::done)
                 continue;
             json.beginObject()

@@ -68,7 +68,7 @@ void findMessages(const Request& request, const Caller& caller)
     const auto query = Query::parse(request.query, caller.limits().queryPairsMax);
     if (!query)
         return caller.refuse({400, query.error().text});
-    replica::FindMessages find{.holder = caller.client.principal().token()};
+    replica::FindMessages find{.principal = caller.client.principal().token()};
     if (const auto refusal = readFinding(*query, caller.limits(), find))
         return caller.refuse(*refusal);
     caller.ask(std::move(find), foundResponse);

@@ -164,7 +164,7 @@ void listInboxes(const Request& request, const Caller& caller)
     front::InboxSelection selection;
     if (const auto refusal = readInboxSelection(request, caller.limits(), selection))
         return caller.refuse(*refusal);
-    selection.holder = caller.client.principal().token();
+    selection.principal = caller.client.principal().token();
     listAfterRound(caller, selection, caller.client.lags().census().nextRound());
 }
 

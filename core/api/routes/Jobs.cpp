@@ -22,18 +22,18 @@ namespace {
 
 using messaging::JobStatus;
 
-void writeStory(JsonWriter& json, const messaging::JobStory& story)
+void writeHistory(JsonWriter& json, const messaging::JobHistory& history)
 {
     json.key("history").beginArray();
-    for (const messaging::Attempt& attempt : story.history) {
+    for (const messaging::Attempt& attempt : history.attempts) {
         writeAttempt(json.beginObject(), attempt);
         json.endObject();
     }
     json.endArray();
-    if (!story.progress.empty())
-        json.key("progress").payload(story.progress);
-    if (!story.result.empty())
-        json.key("result").payload(story.result);
+    if (!history.progress.empty())
+        json.key("progress").payload(history.progress);
+    if (!history.result.empty())
+        json.key("result").payload(history.result);
 }
 
 void writeJob(JsonWriter& json, const queues::JobReport& report, bool brief = false)
@@ -56,7 +56,7 @@ void writeJob(JsonWriter& json, const queues::JobReport& report, bool brief = fa
     if (report.status == JobStatus::Dead)
         json.field("died", job.at);
     if (!brief)
-        writeStory(json, report.story);
+        writeHistory(json, report.history);
     json.endObject();
 }
 

@@ -38,7 +38,7 @@ front::FeedWish feedWish(const MessagesQuery& asked, std::uint64_t position)
 {
     const messaging::PageQuery& page = asked.page;
     return {orderOf(asked), position, page.sender, page.recipient, page.from,
-            page.to,        {},       true,        page.holder,    page.filters};
+            page.to,        {},       true,        page.principal, page.filters};
 }
 
 /// Why the client may not read all that the query matches. Client::limit() checks a single recipient.

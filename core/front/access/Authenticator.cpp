@@ -131,7 +131,7 @@ PrincipalPtr Authenticator::withToken(const Credential& credential)
 {
     const auto token = access_->authenticate(credential, clock_.wall());
     if (token)
-        return holderOf(*token, credential);
+        return principalOf(*token, credential);
     return credential.kind == Credential::Kind::None
                ? make(Principal::Kind::Unauthenticated, {}, token.error().text)
                : reject(token.error().text, credential);
@@ -149,10 +149,10 @@ PrincipalPtr Authenticator::withTicket(std::string_view ticket)
     const std::string& hash = isPrevious ? token->previous->hash : token->secretHash;
     if (std::min(claim->ends, token->endOf(hash).value_or(claim->ends)) <= clock_.wall())
         return reject("the ticket has ended; get a new one by POST /ticket");
-    return token == own_ ? vouched_ : holderOf(token, {Credential::Kind::Token, hash});
+    return token == own_ ? vouched_ : principalOf(token, {Credential::Kind::Token, hash});
 }
 
-PrincipalPtr Authenticator::holderOf(const messaging::TokenPtr& token, const Credential& credential)
+PrincipalPtr Authenticator::principalOf(const messaging::TokenPtr& token, const Credential& credential)
 {
     if (!last_ || last_->token() != token || *last_->credential().secretHash != *credential.secretHash)
         last_ = std::make_shared<const Principal>(Principal::Kind::Token, reader_, credential, token);

@@ -68,7 +68,7 @@ private:
     PrincipalPtr withTicket(std::string_view ticket);
     PrincipalPtr make(Principal::Kind kind, messaging::Credential credential = {},
                       std::string why = {}) const;
-    PrincipalPtr holderOf(const messaging::TokenPtr& token, const messaging::Credential& credential);
+    PrincipalPtr principalOf(const messaging::TokenPtr& token, const messaging::Credential& credential);
 
     node::Gateway& gateway_;
     messaging::MessageReader& reader_;

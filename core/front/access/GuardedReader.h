@@ -15,9 +15,9 @@ class GuardedReader final : public messaging::MessageReader
 {
 public:
     /// Without a token all messages are visible. `reader` outlives this.
-    GuardedReader(messaging::MessageReader& reader, std::shared_ptr<const messaging::Token> holder)
+    GuardedReader(messaging::MessageReader& reader, std::shared_ptr<const messaging::Token> principal)
         : reader_(reader)
-        , holder_(std::move(holder))
+        , principal_(std::move(principal))
     {
     }
 
@@ -34,8 +34,8 @@ public:
     Result<std::optional<messaging::StoredMessage>> bySeq(Seq seq) override
     {
         auto found = reader_.bySeq(seq);
-        if (found && *found && holder_ &&
-            ((*found)->expired || !holder_->mayRead((*found)->message.recipient)))
+        if (found && *found && principal_ &&
+            ((*found)->expired || !principal_->mayRead((*found)->message.recipient)))
             found->reset();
         return found;
     }
@@ -60,12 +60,12 @@ private:
     template <class Query>
     Query forHolder(Query query) const
     {
-        query.holder = holder_;
+        query.principal = principal_;
         return query;
     }
 
     messaging::MessageReader& reader_;
-    const std::shared_ptr<const messaging::Token> holder_;
+    const std::shared_ptr<const messaging::Token> principal_;
 };
 
 } // namespace dsmsg::front

@@ -60,13 +60,13 @@ public:
     template <class Query>
     std::optional<Failure> limit(Query& query) const
     {
-        query.holder = hidesFrom();
-        if (query.holder && !query.filters.empty() && !mayReadSome(query.filters))
+        query.principal = hidesFrom();
+        if (query.principal && !query.filters.empty() && !mayReadSome(query.filters))
             return unless(false, messaging::Act::Read,
-                          query.holder->isUser() ? query.filters.front().text()
-                                                 : std::string(query.filters.front().stem()) +
-                                                       (query.filters.front().hasWildcards() ? "*" : ""));
-        const bool may = !query.holder || !query.recipient || query.holder->mayRead(*query.recipient);
+                          query.principal->isUser() ? query.filters.front().text()
+                                                    : std::string(query.filters.front().stem()) +
+                                                          (query.filters.front().hasWildcards() ? "*" : ""));
+        const bool may = !query.principal || !query.recipient || query.principal->mayRead(*query.recipient);
         return unless(may, messaging::Act::Read, query.recipient.value_or(std::string()));
     }
 

@@ -32,7 +32,7 @@ Query queryFor(const FeedWish& wish, std::uint32_t limit, std::size_t bytesMax)
     query.recipient = wish.recipient;
     query.from = wish.from;
     query.to = wish.to;
-    query.holder = wish.holder;
+    query.principal = wish.principal;
     query.filters = wish.filters;
     return query;
 }
@@ -407,7 +407,7 @@ bool Feed::serveFromDisk(const SubscriberPtr& subscriber)
     const bool filtered = messaging::isFiltered(subscriber->wish);
     // A filtered page does not tell removed messages from those that the filter rejected.
     if (filtered) {
-        const auto firstKept = subscriber->wish.holder
+        const auto firstKept = subscriber->wish.principal
                                    ? Result<std::uint64_t>(reader_.firstKeptPastAudit(order, before))
                                    : firstKeptAfter(reader_, order, before);
         if (firstKept && !passRemoved(*subscriber, *firstKept - 1))

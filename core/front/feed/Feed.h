@@ -42,7 +42,7 @@ struct FeedWish
     std::optional<UnixTime> to{};                     ///< same, exclusive
     std::optional<ClusterId> cluster{};               ///< the cluster that issued `after`; none: unknown
     bool hearsOfEnd = false;                          ///< the subscriber understands FeedSink::beyondEnd()
-    std::shared_ptr<const messaging::Token> holder{}; ///< see messaging::PageQuery
+    std::shared_ptr<const messaging::Token> principal{}; ///< see messaging::PageQuery
     std::vector<messaging::TopicFilter> filters{};    ///< same
 };
 

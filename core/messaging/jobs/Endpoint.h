@@ -5,7 +5,7 @@
 // of all endpoints from one pool (queues/dispatch/kinds/EndpointTakes.cpp).
 #pragma once
 
-#include "core/messaging/jobs/JobStory.h"
+#include "core/messaging/jobs/JobHistory.h"
 
 namespace dsmsg::messaging {
 

@@ -33,7 +33,7 @@ messaging::Headers QueueInspector::readingsOf(const ShowJob& request) const
     const std::string& id = request.job.msgId;
     const std::string space = request.job.idSpace.value_or("");
     messaging::Headers readings{{space, id}};
-    if (space != (request.holder ? request.holder->idSpace : "")) // the client has chosen it
+    if (space != (request.principal ? request.principal->idSpace : "")) // the client has chosen it
         return readings;
     for (auto& named : spacesNamedIn(id))
         readings.push_back(std::move(named));
@@ -66,7 +66,7 @@ Result<std::optional<messaging::StoredMessage>> QueueInspector::find(const ShowJ
     return std::optional<messaging::StoredMessage>();
 }
 
-/// An attempt is a part of the story of its job, and so it goes with the message.
+/// An attempt is a part of the history of its job, and so it goes with the message.
 Result<JobPage> QueueInspector::attemptPage(const TrackedQueue& queue, const ShowJobs& request)
 {
     constexpr std::size_t readBytesMax = std::size_t{16} << 20;
@@ -78,12 +78,12 @@ Result<JobPage> QueueInspector::attemptPage(const TrackedQueue& queue, const Sho
     std::uint64_t number = request.after.empty() ? head->health.attempts : messaging::numberIn(request.after);
     for (; const auto listed = queues_.ledger().listedAttempt(*head, number); --number) {
         JobReport job = report(queue, listed->first);
-        job.story = queues_.ledger().stories().find(queue.name, listed->first);
-        std::erase_if(job.story.history, [&, ended = listed->second](const Attempt& attempt) {
+        job.history = queues_.ledger().histories().find(queue.name, listed->first);
+        std::erase_if(job.history.attempts, [&, ended = listed->second](const Attempt& attempt) {
             return attempt.ended != ended || (request.attempts == ShowJobs::Attempts::Failed &&
                                               attempt.outcome == messaging::outcomes::done);
         });
-        if (job.story.history.empty())
+        if (job.history.attempts.empty())
             continue;
         if (page.jobs.size() == request.limit || bytes >= readBytesMax) {
             page.next = JobIndex::placeOf(Seq(number));
@@ -93,8 +93,8 @@ Result<JobPage> QueueInspector::attemptPage(const TrackedQueue& queue, const Sho
         if (!found)
             return found.error();
         if (std::optional<messaging::StoredMessage>& stored = *found;
-            stored && (!request.holder || stored->message.recipient == queue.name ||
-                       request.holder->mayRead(stored->message.recipient))) {
+            stored && (!request.principal || stored->message.recipient == queue.name ||
+                       request.principal->mayRead(stored->message.recipient))) {
             bytes += std::exchange(stored->message.payload, "null").size();
             stored->message.headers.clear();
             job.message = std::make_shared<const messaging::StoredMessage>(std::move(*stored));

@@ -53,8 +53,8 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ChangeQueue& request
             Error{Error::Kind::Refused,
                   "keep_done with a filter needs release 1.1 on every node. Upgrade the others first.",
                   Code::NeedsUpgrade}};
-    if (rule.keepDone && rule.allFilters() != decision.rule().allFilters() && holder_ &&
-        !holder_->administers())
+    if (rule.keepDone && rule.allFilters() != decision.rule().allFilters() && principal_ &&
+        !principal_->administers())
         return Reply{
             When::Now,
             Error{
@@ -273,7 +273,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ChangeJob& request)
     // The inspector may move the index on, which a picker of this turn would not survive.
     if (decision.tracked != nullptr || decision.sweeps || !isRoomy())
         return Reply{When::NextTurn};
-    auto shown = inspector_.show(ShowJob{request.queue, request.job, holder_}, time_);
+    auto shown = inspector_.show(ShowJob{request.queue, request.job, principal_}, time_);
     if (!shown)
         return shown.error();
     auto* report = std::get_if<JobReport>(&shown->answer);

@@ -75,7 +75,7 @@ Result<QueueDispatcher::Turn> QueueDispatcher::serve(const std::vector<QueueRequ
 
 Result<QueueDispatcher::Reply> QueueDispatcher::decide(const QueueRequest& request)
 {
-    holder_ = holderOf(request);
+    principal_ = principalOf(request);
     if (auto why = denial(request))
         return Reply{Reply::When::Now, std::move(*why)};
     if (hasLines(queueOf(request)))
@@ -99,7 +99,7 @@ std::optional<Error> QueueDispatcher::denial(const QueueRequest& request) const
                 Error::Kind::Refused,
                 "the queue of a shared subscription begins with its first MQTT client, and ends with its last"};
     }
-    return filterDenial(queues_.ledger(), queue, holder_);
+    return filterDenial(queues_.ledger(), queue, principal_);
 }
 
 QueueDispatcher::Decision& QueueDispatcher::decision(const std::string& queue)
@@ -189,7 +189,7 @@ std::optional<Error> QueueDispatcher::noMoreQueues(const std::string& queue) con
         isEndpoint ? "endpoints" : "queues",
         {ledger.all().size() + decided_.size() + decisions_.size(), messaging::queuesMax},
         messaging::countingIn(ledger.all())};
-    if (!queues.stock.isScarce() && (!holder_ || holder_->limits.queues == 0))
+    if (!queues.stock.isScarce() && (!principal_ || principal_->limits.queues == 0))
         return std::nullopt;
 
     std::set<std::string_view> arriving;
@@ -200,15 +200,15 @@ std::optional<Error> QueueDispatcher::noMoreQueues(const std::string& queue) con
         }
     }
     queues.stock.used = ledger.all().size() + arriving.size();
-    if (holder_) {
+    if (principal_) {
         const auto isOwn = [this](std::string_view name) {
             const std::string_view endpoint = messaging::endpointNameOf(name);
-            return endpoint.empty() ? holder_->may(messaging::Act::Consume, name)
-                                    : holder_->may(messaging::Act::Endpoint, endpoint);
+            return endpoint.empty() ? principal_->may(messaging::Act::Consume, name)
+                                    : principal_->may(messaging::Act::Endpoint, endpoint);
         };
         queues.pending = static_cast<std::size_t>(std::ranges::count_if(arriving, isOwn));
         // Clients repeat a request after OverLimit, as a worker should. But a person awaits this answer.
-        if (auto why = messaging::beyondAllowance(*holder_, queues))
+        if (auto why = messaging::beyondAllowance(*principal_, queues))
             return isEndpoint ? Error{Error::Kind::Forbidden, why->text} : why;
     }
     if (queues.stock.free() > 0)

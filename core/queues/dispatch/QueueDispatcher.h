@@ -185,7 +185,7 @@ private:
     /// Records `next`, which follows a lease that has not succeeded, and tells how the attempt has ended.
     JobState release(Decision& decision, const Job& job, Job next, std::string_view outcome,
                      const JobResult& result);
-    /// Adds to the story of a job. `outcome`: empty if no attempt ends.
+    /// Adds to the history of a job. `outcome`: empty if no attempt ends.
     void tell(Decision& decision, const Job& job, std::string_view outcome, std::string_view reason,
               const JobResult& result);
     /// The reply to a settlement, with the next jobs if the request includes a take.
@@ -285,7 +285,7 @@ private:
     RemovalGuard guard_;
     bool open_ = false;
     QueueTime time_{};
-    messaging::TokenPtr holder_; ///< of the request that is being served
+    messaging::TokenPtr principal_; ///< of the request that is being served
 
     /// What this turn has used.
     struct Used

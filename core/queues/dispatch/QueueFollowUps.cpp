@@ -51,7 +51,7 @@ Result<std::optional<Error>> QueueDispatcher::staleOutput(const SettleJobs& requ
                                                           std::vector<SentMessage>& sent)
 {
     const auto isRerun = [&](const JobResult& result) {
-        return queues_.ledger().stories().wasReopened(request.queue, result.lease.seq) &&
+        return queues_.ledger().histories().wasReopened(request.queue, result.lease.seq) &&
                jobOf(decision(request.queue), result.lease.seq);
     };
     const auto rerun = sent.empty() ? request.results.end() : std::ranges::find_if(request.results, isRerun);

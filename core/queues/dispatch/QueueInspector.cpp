@@ -100,22 +100,23 @@ Error noSuchEndpoint(std::string_view queue)
 }
 
 std::optional<Error> filterDenial(const JobLedger& ledger, const std::string& queue,
-                                  const messaging::TokenPtr& holder)
+                                  const messaging::TokenPtr& principal)
 {
     const QueueHead* head = ledger.find(queue);
     if (head == nullptr && queue.starts_with(messaging::endpointPrefix))
         return noSuchEndpoint(queue);
-    std::string why = head != nullptr && holder ? whyNotReadJobs(*holder, head->rule) : "";
+    std::string why = head != nullptr && principal ? whyNotReadJobs(*principal, head->rule) : "";
     return why.empty() ? std::nullopt : std::optional(Error{Error::Kind::Forbidden, std::move(why)});
 }
 
-std::uint32_t attemptsOfDone(const QueueHead& queue, Seq seq, const messaging::JobStory& story)
+std::uint32_t attemptsOfDone(const QueueHead& queue, Seq seq, const messaging::JobHistory& history)
 {
-    if (!story.history.empty())
-        return story.history.back().outcome == messaging::outcomes::done
-                   ? std::max(story.history.back().number, 1U)
+    if (!history.attempts.empty())
+        return history.attempts.back().outcome == messaging::outcomes::done
+                   ? std::max(history.attempts.back().number, 1U)
                    : 0;
-    return !queue.rule.isEndpoint() && queue.toldAfter && seq > std::max(*queue.toldAfter, queue.beganAfter)
+    return !queue.rule.isEndpoint() && queue.historiesAfter &&
+                   seq > std::max(*queue.historiesAfter, queue.beganAfter)
                ? 1
                : 0;
 }
@@ -230,7 +231,7 @@ Result<QueueInspector::Shown<ShowQueues>> QueueInspector::answer(const ShowQueue
         return list(request);
     if (request.queue == messaging::endpointPool)
         return Shown<ShowQueues>{sumOfEndpoints()};
-    const auto denial = filterDenial(queues_.ledger(), *request.queue, request.holder);
+    const auto denial = filterDenial(queues_.ledger(), *request.queue, request.principal);
     if (denial && denial->kind == Error::Kind::NotFound)
         return Shown<ShowQueues>{*denial};
     const bool shows = !denial; // its details name the keys of messages
@@ -268,11 +269,11 @@ QueueReport QueueInspector::sumOfEndpoints()
 Result<std::vector<const std::string*>> QueueInspector::listed(const ShowQueues& request)
 {
     const auto isAsked = [&request](const std::string& name) {
-        const messaging::TokenPtr& holder = request.holder;
+        const messaging::TokenPtr& principal = request.principal;
         if (request.onlyEndpoints)
             return isEndpointFound(name, request.search) &&
-                   (!holder || holder->may(messaging::Act::Endpoint, messaging::endpointNameOf(name)));
-        return name.find(request.search) != std::string::npos && (!holder || holder->mayList(name));
+                   (!principal || principal->may(messaging::Act::Endpoint, messaging::endpointNameOf(name)));
+        return name.find(request.search) != std::string::npos && (!principal || principal->mayList(name));
     };
     std::vector<const std::string*> names;
     for (const auto& [name, head] : queues_.ledger().all()) {
@@ -300,7 +301,7 @@ Result<std::vector<const std::string*>> QueueInspector::listed(const ShowQueues&
 Result<QueueInspector::Shown<ShowQueues>> QueueInspector::list(const ShowQueues& request)
 {
     QueueReport report{{}, 0, 0, false, time_.stamp, machine_.applied().index};
-    report.ownOnly = request.holder && !request.holder->mayList({});
+    report.ownOnly = request.principal && !request.principal->mayList({});
     bool exact = true;
     std::vector<const TrackedQueue*> found;
     const auto names = listed(request);
@@ -339,18 +340,18 @@ Result<QueueInspector::Shown<ShowQueues>> QueueInspector::list(const ShowQueues&
     return Shown<ShowQueues>{std::move(report), exact};
 }
 
-void QueueInspector::addStory(const std::string& queue, Seq seq, JobReport& report) const
+void QueueInspector::addHistory(const std::string& queue, Seq seq, JobReport& report) const
 {
-    report.story = queues_.ledger().stories().find(queue, seq);
+    report.history = queues_.ledger().histories().find(queue, seq);
     if (report.status != JobStatus::Done) {
-        report.story.result.clear(); // of an earlier run
+        report.history.result.clear(); // of an earlier run
         return;
     }
     if (const QueueHead* head = queues_.ledger().find(queue))
-        report.job.attempts = attemptsOfDone(*head, seq, report.story);
+        report.job.attempts = attemptsOfDone(*head, seq, report.history);
 }
 
-/// Fills in everything except the message and the story.
+/// Fills in everything except the message and the history.
 JobReport QueueInspector::report(const TrackedQueue& queue, Seq seq) const
 {
     JobReport report;
@@ -371,7 +372,7 @@ JobReport QueueInspector::report(const TrackedQueue& queue, Seq seq) const
 
 Result<QueueInspector::Shown<ShowJob>> QueueInspector::answer(const ShowJob& request)
 {
-    if (auto why = filterDenial(queues_.ledger(), request.queue, request.holder))
+    if (auto why = filterDenial(queues_.ledger(), request.queue, request.principal))
         return Shown<ShowJob>{std::move(*why)};
     auto found = find(request);
     if (!found)
@@ -387,7 +388,7 @@ Result<QueueInspector::Shown<ShowJob>> QueueInspector::answer(const ShowJob& req
         if (!queue.covers(wanted))
             return Shown<ShowJob>{stillReading(), false};
         JobReport job = report(queue, wanted);
-        addStory(queue.name, wanted, job);
+        addHistory(queue.name, wanted, job);
         job.message = message;
         return Shown<ShowJob>{std::move(job), queue.isExact()};
     });
@@ -396,12 +397,12 @@ Result<QueueInspector::Shown<ShowJob>> QueueInspector::answer(const ShowJob& req
 std::size_t QueueInspector::addToPage(JobPage& page, JobReport job, messaging::StoredMessage stored,
                                       const ShowJobs& request) const
 {
-    addStory(request.queue, stored.seq, job);
+    addHistory(request.queue, stored.seq, job);
     if (request.brief)
-        job.story = {};
+        job.history = {};
     std::size_t bytes = messaging::carriedBytes(stored.message) + job.job.note.size() +
-                        job.story.progress.size() + job.story.result.size();
-    for (const Attempt& attempt : job.story.history)
+                        job.history.progress.size() + job.history.result.size();
+    for (const Attempt& attempt : job.history.attempts)
         bytes += sizeof attempt + attempt.worker.size() + attempt.reason.size() + attempt.answer.body.size();
     job.message = std::make_shared<const messaging::StoredMessage>(std::move(stored));
     page.jobs.push_back(std::move(job));
@@ -478,7 +479,7 @@ Result<JobPage> QueueInspector::settledPage(const TrackedQueue& queue, const Sho
 
 Result<QueueInspector::Shown<ShowJobs>> QueueInspector::answer(const ShowJobs& request)
 {
-    if (auto why = filterDenial(queues_.ledger(), request.queue, request.holder))
+    if (auto why = filterDenial(queues_.ledger(), request.queue, request.principal))
         return Shown<ShowJobs>{std::move(*why)};
     return withQueue<ShowJobs>(request.queue, [&](const TrackedQueue& queue) -> Result<Shown<ShowJobs>> {
         if (!queue.isExact())

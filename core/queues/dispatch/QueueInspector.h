@@ -13,7 +13,7 @@
 namespace dsmsg::queues {
 
 /// 0: no attempt is known to have succeeded, because the job was purged, or done under release 1.0.
-std::uint32_t attemptsOfDone(const QueueHead& queue, Seq seq, const messaging::JobStory& story);
+std::uint32_t attemptsOfDone(const QueueHead& queue, Seq seq, const messaging::JobHistory& history);
 /// The space and the id in "@SPACE/ID", as a receiver of webhooks sees it, also percent-encoded; none for
 /// another id.
 messaging::Headers spacesNamedIn(const std::string& id);
@@ -74,7 +74,7 @@ private:
     Result<JobPage> page(const TrackedQueue& queue, const ShowJobs& request);
     Result<JobPage> settledPage(const TrackedQueue& queue, const ShowJobs& request);
     JobReport report(const TrackedQueue& queue, Seq seq) const;
-    void addStory(const std::string& queue, Seq seq, JobReport& report) const;
+    void addHistory(const std::string& queue, Seq seq, JobReport& report) const;
     /// Returns the bytes by which the page has grown.
     std::size_t addToPage(JobPage& page, JobReport job, messaging::StoredMessage stored,
                           const ShowJobs& request) const;
@@ -100,9 +100,9 @@ private:
 /// Why the token may not read all that the filters of the rule match; empty: it may.
 std::string whyNotReadJobs(const messaging::Token& token, const QueueRule& rule);
 Error noSuchEndpoint(std::string_view queue);
-/// Why the holder may not use this queue: whyNotReadJobs() or noSuchEndpoint().
+/// Why the principal may not use this queue: whyNotReadJobs() or noSuchEndpoint().
 std::optional<Error> filterDenial(const JobLedger& ledger, const std::string& queue,
-                                  const messaging::TokenPtr& holder);
+                                  const messaging::TokenPtr& principal);
 
 /// The error of a request that needs jobs which the index has not reached yet.
 Error stillReading();

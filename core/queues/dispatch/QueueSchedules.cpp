@@ -57,7 +57,7 @@ std::optional<Error> QueueDispatcher::noRoomFor(const SetSchedule& order) const
     };
     const messaging::NamedThings schedules{
         "schedules", {queues_.schedules().count(), messaging::schedulesMax}, count, 0, false};
-    if (auto why = isNew && holder_ ? messaging::beyondAllowance(*holder_, schedules) : std::nullopt)
+    if (auto why = isNew && principal_ ? messaging::beyondAllowance(*principal_, schedules) : std::nullopt)
         return why;
     if (bytes <= messaging::scheduleBytesPerQueueMax &&
         (!isNew || (others.size() < messaging::schedulesPerQueueMax &&

@@ -119,8 +119,8 @@ void QueueDispatcher::tell(Decision& decision, const Job& job, std::string_view 
     if (outcome.empty())
         return;
     Attempt& attempt = note.attempt.emplace(Attempt{job.attempts, job.note, job.at});
-    if (job.state != JobState::Leased) { // the result is late, and the story knows its lease
-        const auto history = queues_.ledger().stories().find(decision.queue(), job.seq).history;
+    if (job.state != JobState::Leased) { // the result is late, and the history knows its lease
+        const auto history = queues_.ledger().histories().find(decision.queue(), job.seq).attempts;
         attempt = history.empty() ? Attempt{job.attempts, {}, job.at} : history.back();
     }
     attempt.ended = time_.stamp;
@@ -184,7 +184,7 @@ SettledJob QueueDispatcher::settle(Decision& decision, const Job& job, const Job
     const bool isLeased = job.state == JobState::Leased;
     if (result.action == SettleAction::Done) {
         if (!isLeased || job.attempts != 1 || result.reportedBytes() > 0 || result.answer ||
-            queues_.ledger().stories().has(decision.queue(), job.seq))
+            queues_.ledger().histories().has(decision.queue(), job.seq))
             tell(decision, job, outcomes::done, {}, result);
         decision.released += isLeased ? 1U : 0U;
         decision.touched.insert(job.seq);
@@ -292,7 +292,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const SettleJobs& request)
         return refuseOrRepeat(request, objections);
 
     const std::size_t before = used_.changes;
-    // The story repeats a part of each reason, and the name of the worker.
+    // The history repeats a part of each reason, and the name of the worker.
     const std::size_t share =
         noteBytes > noteBytesMax ? (noteBytesMax - reported) * 2 / 3 / jobs.size() : reasonBytes;
     for (std::size_t i = 0; i < jobs.size(); ++i) {

@@ -23,7 +23,7 @@ constexpr std::uint64_t laterHeadFields = 13;
 
 void writeQueueHead(CborWriter& writer, const QueueHead& queue)
 {
-    writer.array(queue.toldAfter ? laterHeadFields : ledgerHeadFields);
+    writer.array(queue.historiesAfter ? laterHeadFields : ledgerHeadFields);
     writer.text(queue.name);
     for (const std::uint64_t number : {queue.through.value, queue.reach.value, queue.leases})
         writer.unsignedInteger(number);
@@ -36,9 +36,9 @@ void writeQueueHead(CborWriter& writer, const QueueHead& queue)
         writer.integer(starts.at.time_since_epoch().count());
         writer.unsignedInteger(starts.count);
     }
-    if (!queue.toldAfter)
+    if (!queue.historiesAfter)
         return;
-    for (const std::uint64_t number : {queue.toldAfter->value, queue.beganAfter.value, totals.expired})
+    for (const std::uint64_t number : {queue.historiesAfter->value, queue.beganAfter.value, totals.expired})
         writer.unsignedInteger(number);
     if (queue.rule.isEndpoint())
         writeRecord(writer, queue.health);
@@ -62,7 +62,7 @@ QueueHead readQueueHead(CborReader& reader, std::uint64_t rows)
     }
     if (fields == laterHeadFields) {
         for (std::uint64_t* number :
-             {&queue.toldAfter.emplace().value, &queue.beganAfter.value, &totals.expired})
+             {&queue.historiesAfter.emplace().value, &queue.beganAfter.value, &totals.expired})
             *number = reader.unsignedInteger();
         if (queue.rule.isEndpoint())
             messaging::readRecord(reader, queue.health);
@@ -118,7 +118,7 @@ Result<void> JobLedger::load(const std::vector<messaging::StatePart>& parts)
         listFilters(place->second);
         return reader.finished() && isNew;
     });
-    stories_.load();
+    histories_.load();
     return loaded;
 }
 
@@ -227,9 +227,9 @@ QueueHead* JobLedger::open(const std::string& name, bool paged)
 void JobLedger::touch(QueueHead& queue)
 {
     changed_.insert(queue.name);
-    if (!tells_ || queue.toldAfter)
+    if (!keepsHistories_ || queue.historiesAfter)
         return;
-    queue.toldAfter = queue.reach;
+    queue.historiesAfter = queue.reach;
     queue.beganAfter = queue.rule.filter ? queue.through : Seq(); // release 1.0 has not noted it
 }
 
@@ -302,7 +302,7 @@ std::vector<Seq> JobLedger::change(QueueHead& queue, const JobChange& change, Un
     }
     if (change.anew)
         beginAnew(queue, change);
-    else if (tells_ && queue.rule.filter && change.jobs.empty() && change.settled.empty() &&
+    else if (keepsHistories_ && queue.rule.filter && change.jobs.empty() && change.settled.empty() &&
              change.dropped.empty() && !(queue.rule.isEndpoint() && queue.reach))
         queue.beganAfter =
             std::max(queue.beganAfter, change.through); // a new filter skips the stored messages
@@ -318,7 +318,7 @@ bool JobLedger::reopen(QueueHead& queue, Seq seq)
         return false;
     put(queue, {.seq = seq, .note = {}});
     doneTimes_.erase(queue.number, seq);
-    stories_.reopened(queue.name, seq);
+    histories_.reopened(queue.name, seq);
     return true;
 }
 
@@ -332,8 +332,8 @@ void JobLedger::beginAnew(QueueHead& queue, const JobChange& change)
     rows_.drop(std::exchange(queue.number, rows_.open()));
     for (const Job& job : replaced)
         put(queue, job);
-    if (queue.toldAfter)
-        queue.toldAfter = std::max(*queue.toldAfter, change.through);
+    if (queue.historiesAfter)
+        queue.historiesAfter = std::max(*queue.historiesAfter, change.through);
     JobTotals& totals = queue.totals;
     totals.dropped = std::max(totals.dropped + totals.done, change.sent + replaced.size()) - totals.done;
 }
@@ -387,7 +387,7 @@ std::vector<Seq> JobLedger::changeRows(QueueHead& queue, const JobChange& change
 
 void JobLedger::tell(QueueHead& queue, const JobNote& note)
 {
-    stories_.add(queue.name, note);
+    histories_.add(queue.name, note);
     if (!note.attempt || !queue.rule.isEndpoint())
         return;
     queue.health.note(*note.attempt);
@@ -443,7 +443,7 @@ void JobLedger::dropPassedMarks(const QueueHead& queue)
 
 void JobLedger::removed(const std::string& recipient, Seq seq)
 {
-    stories_.removed(seq);
+    histories_.removed(seq);
     if (const auto own = heads_.find(recipient); own != heads_.end() && !own->second.rule.filter)
         removed(own->second, seq);
     matchOnce(recipient, [&](QueueHead& queue) { removed(queue, seq); });
@@ -462,7 +462,7 @@ void JobLedger::removed(QueueHead& queue, Seq seq)
     settle(queue, seq, record.has_value());
     queue.totals.dropped += open ? 1U : 0U;
     touch(queue);
-    if (open && tells_)
+    if (open && keepsHistories_)
         countExpiry(queue);
 }
 

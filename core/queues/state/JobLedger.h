@@ -13,7 +13,7 @@
 
 #include "core/messaging/topics/FilterTree.h"
 #include "core/queues/state/DoneTimes.h"
-#include "core/queues/state/JobStories.h"
+#include "core/queues/state/JobHistories.h"
 #include "core/queues/state/QueueRows.h"
 #include "core/queues/state/compat/LegacyQueues.h"
 
@@ -50,9 +50,9 @@ struct QueueHead
     JobTotals totals{};
     std::vector<Starts> starts{};  ///< within the period of its rate, ascending
     std::uint64_t keepChanges = 0; ///< of `rule.keepDone`, since this node has loaded the queue
-    /// A later job that is settled without a story was done at its first attempt. Earlier ones were purged,
+    /// A later job that is settled without a history was done at its first attempt. Earlier ones were purged,
     /// or had their attempts under release 1.0. None: no later release has changed the queue.
-    std::optional<Seq> toldAfter{};
+    std::optional<Seq> historiesAfter{};
     Seq beganAfter{}; ///< the messages up to here match its filter, but were never its jobs
     messaging::EndpointHealth health{};
 
@@ -107,7 +107,7 @@ public:
     /// Whether the message waits, is leased, or is dead. `key`: the message's key.
     bool isOpen(const QueueHead& queue, Seq seq, std::string_view key) const;
     const DoneTimes& doneTimes() const { return doneTimes_; }
-    const JobStories& stories() const { return stories_; }
+    const JobHistories& histories() const { return histories_; }
     /// The job and the end of an endpoint's attempt, by its EndpointHealth::attempts; none: it is no longer
     /// listed.
     std::optional<std::pair<Seq, UnixTime>> listedAttempt(const QueueHead& queue, std::uint64_t number) const;
@@ -115,8 +115,8 @@ public:
     /// Null: the queue has no lines.
     const LegacyQueue* withLines(const QueueHead& queue) const;
 
-    /// See CommandRules::tellsStories.
-    void tellStories(bool tells) { tells_ = tells; }
+    /// See CommandRules::keepsHistories.
+    void keepHistories(bool keeps) { keepsHistories_ = keeps; }
     /// Creates the queue if needed. With `paged`, moves it out of LegacyQueues, unless it has lines. Null:
     /// the limit of queues is reached.
     QueueHead* open(const std::string& queue, bool paged);
@@ -167,8 +167,8 @@ private:
 
     QueueRows& rows_;
     DoneTimes doneTimes_{rows_};
-    JobStories stories_{rows_};
-    bool tells_ = false;
+    JobHistories histories_{rows_};
+    bool keepsHistories_ = false;
     std::string expiredIn_;
     LegacyQueues legacy_;
     Heads heads_;

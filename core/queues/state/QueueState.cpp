@@ -24,8 +24,8 @@ void QueueState::beginCommand(const messaging::CommandRules& rules, UnixTime sta
 {
     rules_ = rules;
     stamp_ = stamp;
-    ledger_.tellStories(rules.tellsStories);
-    if (rules.tellsStories)
+    ledger_.keepHistories(rules.keepsHistories);
+    if (rules.keepsHistories)
         index_.keepExpiries();
 }
 
@@ -128,7 +128,7 @@ bool QueueState::carryOut(const SetSchedule& order)
 
 Result<void> QueueState::write()
 {
-    const bool hasLaterFields = options_.wasUsed() || (rules_.tellsStories && ledger_.hasChanges());
+    const bool hasLaterFields = options_.wasUsed() || (rules_.keepsHistories && ledger_.hasChanges());
     std::vector<messaging::StatePart> parts = ledger_.takeChanges();
     if (hasLaterFields && !std::exchange(hasLaterMark_, true))
         parts.push_back({std::string(messaging::laterFieldsMark), "1"});

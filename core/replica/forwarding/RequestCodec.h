@@ -112,7 +112,7 @@ void parts(auto& io, A<queues::QueueReport> auto& v)
 }
 
 void parts(auto& io, A<messaging::Attempt> auto& v) { record(io, later(v)); }
-void parts(auto& io, A<queues::JobReport> auto& v) { record(io, v.message, v.status, v.job, v.due, v.expires, v.story.history, v.story.progress, v.story.result); }
+void parts(auto& io, A<queues::JobReport> auto& v) { record(io, v.message, v.status, v.job, v.due, v.expires, v.history.attempts, v.history.progress, v.history.result); }
 void parts(auto& io, A<queues::JobPage> auto& v) { record(io, v.jobs, v.next); }
 void parts(auto& io, A<queues::Schedules> auto& v) { record(io, v.schedules); }
 

@@ -50,22 +50,22 @@ bool dropVoided(const messaging::AppliedEntry& entry, const queues::QueueRequest
 
 } // namespace
 
-std::optional<Error> Queues::noRoomFor(const messaging::TokenPtr& holder) const
+std::optional<Error> Queues::noRoomFor(const messaging::TokenPtr& principal) const
 {
     const messaging::Stock stock{open_, settings_.queueRequestsWaitingMax};
     if (stock.free() == 0)
         return Error{Error::Kind::Busy, "too many requests to queues wait; try again later"};
-    const auto own = holder && !holder->administers() ? openBy_.find(holder->name) : openBy_.end();
+    const auto own = principal && !principal->administers() ? openBy_.find(principal->name) : openBy_.end();
     if (own != openBy_.end() && stock.refuses(own->second))
         return Error{Error::Kind::Busy,
-                     messaging::overShare(holder->name, "waiting requests to queues", "try again later")};
+                     messaging::overShare(principal->name, "waiting requests to queues", "try again later")};
     return std::nullopt;
 }
 
 void Queues::add(queues::QueueRequest request, Told told)
 {
-    const messaging::TokenPtr holder = holderOf(request);
-    if (auto why = noRoomFor(holder))
+    const messaging::TokenPtr principal = principalOf(request);
+    if (auto why = noRoomFor(principal))
         return told(std::move(*why));
     const std::size_t sent = bytesSent(request);
     if (sent > messaging::payloadBytesMax)
@@ -82,10 +82,10 @@ void Queues::add(queues::QueueRequest request, Told told)
     const auto* take = std::get_if<queues::TakeJobs>(&request);
     const Instant waitEnd = now + (take != nullptr ? take->wait : Milliseconds::zero());
     fresh_.push_back(
-        {std::move(request), std::move(told), waitEnd, waitEnd + settings_.writeTimeout, sent, holder});
+        {std::move(request), std::move(told), waitEnd, waitEnd + settings_.writeTimeout, sent, principal});
     ++open_;
-    if (holder)
-        ++openBy_[holder->name];
+    if (principal)
+        ++openBy_[principal->name];
     engine_.wake();
 }
 
@@ -95,7 +95,8 @@ void Queues::await(const queues::ShowJob& request, AnswerTo<queues::ShowJob> ans
     const auto look = [this, request, answer = std::move(answer), end](queues::ShowJob::Answer shown) {
         auto* job = request.wait > Milliseconds::zero() ? std::get_if<queues::JobReport>(&shown) : nullptr;
         if (job != nullptr && job->job.successor())
-            return await({request.queue, {job->job.successor()}, request.holder, request.wait}, answer, end);
+            return await({request.queue, {job->job.successor()}, request.principal, request.wait}, answer,
+                         end);
         if (job != nullptr && job->status == messaging::JobStatus::Done && job->job.attempts == 0 &&
             allKnow(Release::V1_1, engine_)) {
             job->status = messaging::JobStatus::Cancelled;
@@ -132,8 +133,8 @@ bool Queues::hasTickToSend()
 void Queues::answer(const Open& open, queues::QueueAnswer&& told)
 {
     --open_;
-    if (open.holder && --openBy_[open.holder->name] == 0)
-        openBy_.erase(open.holder->name);
+    if (open.principal && --openBy_[open.principal->name] == 0)
+        openBy_.erase(open.principal->name);
     open.told(std::move(told));
 }
 

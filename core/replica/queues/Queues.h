@@ -97,7 +97,7 @@ private:
         Instant waitEnd;  ///< how long a taker waits for messages
         Instant deadline; ///< the request times out then
         std::size_t sent; ///< bytes of its messages
-        messaging::TokenPtr holder;
+        messaging::TokenPtr principal;
         queues::QueueDispatcher::Standby standby{};
     };
     /// A take whose leases are in the entry of their messages.
@@ -120,7 +120,7 @@ private:
     };
 
     void add(queues::QueueRequest request, Told told);
-    std::optional<Error> noRoomFor(const messaging::TokenPtr& holder) const;
+    std::optional<Error> noRoomFor(const messaging::TokenPtr& principal) const;
     /// Answers from the applied state, even while the log does not move. Until `end` it waits for the index.
     template <class Request>
     void show(const Request& request, AnswerTo<Request> answer, Instant end);

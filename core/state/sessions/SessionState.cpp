@@ -24,8 +24,8 @@ bool holds(const Access& access, const SessionOwner& owner, const auto& test)
 bool mayTakeOver(const Access& access, const SessionOwner& before, const SessionOwner& owner)
 {
     const auto any = [](const Token&) { return true; };
-    const TokenPtr holder = access.named(before.token);
-    const bool isUnlisted = holder && holder->isUser() && !access.users().find(before.token);
+    const TokenPtr principal = access.named(before.token);
+    const bool isUnlisted = principal && principal->isUser() && !access.users().find(before.token);
     return before == owner || before.token == anonymousUser || isUnlisted || !holds(access, before, any) ||
            holds(access, owner, std::mem_fn(&Token::administers));
 }

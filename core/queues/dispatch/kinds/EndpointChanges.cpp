@@ -66,7 +66,7 @@ std::optional<Error> QueueDispatcher::endpointDenial(const QueueRequest& request
     // A token that has lost a right can still narrow its endpoint, or remove it.
     return change != nullptr || std::holds_alternative<PurgeQueue>(request)
                ? std::nullopt
-               : filterDenial(queues_.ledger(), queue, holder_);
+               : filterDenial(queues_.ledger(), queue, principal_);
 }
 
 /// A token that has only expired keeps its endpoints, because a portal gives its customers short-lived ones.
@@ -90,8 +90,8 @@ Result<QueueRule> QueueDispatcher::ruleOfEndpoint(const Decision& decision, cons
     Endpoint endpoint = change.settings.appliedTo(before);
     if (std::string flaw = messaging::flawOf(endpoint, rule); !flaw.empty())
         return Error{Error::Kind::Invalid, std::move(flaw)};
-    const bool isLimited = holder_ && !holder_->administers();
-    if (std::string why = isLimited ? whyNotReadJobs(*holder_, rule) : ""; !why.empty())
+    const bool isLimited = principal_ && !principal_->administers();
+    if (std::string why = isLimited ? whyNotReadJobs(*principal_, rule) : ""; !why.empty())
         return Error{Error::Kind::Forbidden, std::move(why)};
     if (isLimited && rule.backoff != known.backoff &&
         std::ranges::any_of(rule.backoff, [](Duration pause) { return pause < std::chrono::seconds(1); }))
@@ -103,7 +103,7 @@ Result<QueueRule> QueueDispatcher::ruleOfEndpoint(const Decision& decision, cons
     const bool redirects = endpoint.url != before.url || rule.filters != known.filters;
     const bool resumes = known.paused && !rule.paused;
     if ((redirects && isLimited) || ((redirects || resumes) && !whyNotOwn(endpoint.owner, rule).empty()))
-        endpoint.owner = isLimited ? holder_->name : std::string();
+        endpoint.owner = isLimited ? principal_->name : std::string();
     rule.endpoint = endpoint.encoded();
     if (creates && decision.head != nullptr && rule != known) // else the first answer was lost
         return Error{Error::Kind::Refused,
@@ -167,7 +167,8 @@ Result<QueueDispatcher::Reply> QueueDispatcher::changeEndpoint(Decision& decisio
     const bool resumes = request.rule.gives(request.rule.values.paused) && !rule->paused;
     if (decision.head == nullptr || !(resumes || rule->startsAfresh(decision.rule())))
         return Reply{When::Applied, *rule};
-    return Reply{When::Applied, {}, ChangeQueue{.queue = request.queue, .holder = holder_, .applied = true}};
+    return Reply{
+        When::Applied, {}, ChangeQueue{.queue = request.queue, .principal = principal_, .applied = true}};
 }
 
 } // namespace dsmsg::queues

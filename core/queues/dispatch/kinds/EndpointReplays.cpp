@@ -86,7 +86,7 @@ Result<void> QueueDispatcher::replayMessages(Decision& decision, ReviveJobs& req
         if (const auto open = queues_.index().job(*decision.tracked, stored.seq)) {
             replayIfFailed(decision, *open, request);
         } else if (!jobOf(decision, stored.seq) &&
-                   queues_.ledger().stories().has(request.queue, stored.seq)) { // it was delivered
+                   queues_.ledger().histories().has(request.queue, stored.seq)) { // it was delivered
             reopen(decision, stored, time_.stamp);
             ++sweep.jobs;
         }

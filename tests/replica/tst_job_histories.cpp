@@ -9,7 +9,7 @@ namespace dsmsg::replica {
 using namespace testing;
 using messaging::JobStatus;
 
-class TestJobStories : public QObject
+class TestJobHistories : public QObject
 {
     Q_OBJECT
 
@@ -22,7 +22,7 @@ class TestJobStories : public QObject
     static QByteArray outcomesOf(const JobReport& job)
     {
         QByteArrayList all;
-        for (const messaging::Attempt& attempt : job.story.history)
+        for (const messaging::Attempt& attempt : job.history.attempts)
             all.append(QByteArray::number(attempt.number) + ' ' + attempt.outcome.c_str());
         return all.join(", ");
     }
@@ -36,7 +36,7 @@ private Q_SLOTS:
         const UnixTime began = office.stamp();
         const Lease first = office.take("q").at(0).lease;
         report(office, {first, SettleAction::Extend, {}, {}, {}, "40"});
-        QCOMPARE(office.job("q", 1).story.progress, "40");
+        QCOMPARE(office.job("q", 1).history.progress, "40");
         office.pass(1s);
         office.settle("q", first, SettleAction::Retry, {}, 0s);
         office.settle("q", office.take("q").at(0).lease, SettleAction::Return, {}, 5s);
@@ -48,21 +48,22 @@ private Q_SLOTS:
         office.restore();
         const JobReport job = office.job("q", 1);
         QCOMPARE(outcomesOf(job), "1 failed, 2 postponed, 2 lease_ended, 3 done");
-        QCOMPARE(job.story.history.at(0), (messaging::Attempt{1, "w", began, began + 1s, "failed", "why"}));
+        QCOMPARE(job.history.attempts.at(0),
+                 (messaging::Attempt{1, "w", began, began + 1s, "failed", "why"}));
         QCOMPARE(job.job.attempts, 3U);
-        QCOMPARE(job.story.result, "[7]");
+        QCOMPARE(job.history.result, "[7]");
         office.commit({}, {messaging::Removal{{{Seq(1), 1}}}});
-        QVERIFY(!office.ledger().stories().has("q", Seq(1)));
+        QVERIFY(!office.ledger().histories().has("q", Seq(1)));
     }
 
-    void aPlainJobCostsNoStoryAndAPurgedOneHadNoAttempt()
+    void aPlainJobCostsNoHistoryAndAPurgedOneHadNoAttempt()
     {
         Office office;
         office.send("q");
         office.send("q");
         office.done("q", office.take("q"));
         QCOMPARE(office.job("q", 1).job.attempts, 1U);
-        QVERIFY(!office.ledger().stories().has("q", Seq(1)));
+        QVERIFY(!office.ledger().histories().has("q", Seq(1)));
         QVERIFY(office.ask<JobCount>(PurgeQueue{"q"}));
         QCOMPARE(office.job("q", 2).job.attempts, 0U);
     }
@@ -74,7 +75,7 @@ private Q_SLOTS:
         office.send("q");
         for (int attempt = 0; attempt < 30; ++attempt)
             office.settle("q", office.take("q").at(0).lease, SettleAction::Retry);
-        const auto history = office.job("q", 1).story.history;
+        const auto history = office.job("q", 1).history.attempts;
         QCOMPARE(history.size(), messaging::historyMax);
         QCOMPARE((Seqs{history[0].number, history[1].number, history.back().number}), (Seqs{1, 12, 30}));
     }
@@ -125,7 +126,7 @@ private Q_SLOTS:
         QCOMPARE(list(), 1U);
         const JobReport again = office.ask<JobReport>(ChangeJob{"q", {Seq(1)}, Action::Rerun}).value();
         QCOMPARE(again.status, JobStatus::Ready);
-        QCOMPARE(again.story.result, "");
+        QCOMPARE(again.history.result, "");
         QVERIFY(!report(office, done).lost.empty());
         QCOMPARE(list(), 0U);
         QCOMPARE(office.sendJob({"n"}), 0U);
@@ -137,5 +138,5 @@ private Q_SLOTS:
 
 } // namespace dsmsg::replica
 
-DSMSG_SUITE(dsmsg::replica::TestJobStories)
+DSMSG_SUITE(dsmsg::replica::TestJobHistories)
 #include "tst_job_stories.moc"

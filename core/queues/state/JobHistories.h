@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The stories of the jobs of all queues. A story is kept as long as its message.
+// The histories of the jobs of all queues. A history is kept as long as its message.
 #pragma once
 
 #include "core/queues/JobTypes.h"
@@ -8,11 +8,11 @@
 
 namespace dsmsg::queues {
 
-class JobStories
+class JobHistories
 {
 public:
     /// `rows` outlives this.
-    explicit JobStories(QueueRows& rows)
+    explicit JobHistories(QueueRows& rows)
         : rows_(rows)
     {
     }
@@ -21,7 +21,7 @@ public:
 
     bool has(std::string_view queue, Seq seq) const;
     bool wasReopened(std::string_view queue, Seq seq) const;
-    messaging::JobStory find(std::string_view queue, Seq seq) const;
+    messaging::JobHistory find(std::string_view queue, Seq seq) const;
 
     void add(std::string_view queue, const JobNote& note);
     /// The job runs again: its progress goes.
@@ -30,7 +30,7 @@ public:
 
 private:
     std::string keyOf(std::string_view queue, Seq seq) const;
-    std::vector<Attempt> historyAt(const std::string& key) const;
+    std::vector<Attempt> attemptsAt(const std::string& key) const;
 
     QueueRows& rows_;
     bool wasUsed_ = false; ///< false: it has no row, so plain jobs need no lookup

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // What is told of a job besides its state: its attempts, its progress and its result. A job that succeeds at
-// once and reports nothing has no story.
+// once and reports nothing has no history.
 #pragma once
 
 #include "core/messaging/records/Record.h"
@@ -52,16 +52,16 @@ struct Attempt
     static const Table table;
 };
 
-struct JobStory
+struct JobHistory
 {
-    std::vector<Attempt> history{}; ///< the oldest first
+    std::vector<Attempt> attempts{}; ///< the oldest first
     std::string progress{};         ///< one JSON value; empty: none
     std::string result{};           ///< same
 
-    bool operator==(const JobStory&) const = default;
+    bool operator==(const JobHistory&) const = default;
 };
 
-/// An addition to the story of a job.
+/// An addition to the history of a job.
 struct JobNote
 {
     Seq seq;

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// A key is the seq, the hash of the queue's name, and a letter for the part of the history. So one search
+// finds the rows of a removed message in all queues, and a report of progress rewrites no attempt.
+#include "core/queues/state/JobHistories.h"
+
+#include "core/messaging/jobs/Jobs.h"
+
+namespace dsmsg::queues {
+
+namespace {
+
+constexpr char historyList = 'H';
+constexpr char reopenedPart = 'a';
+constexpr char attemptsPart = 'h';
+constexpr char progressPart = 'p';
+constexpr char resultPart = 'r';
+
+} // namespace
+
+void JobHistories::load()
+{
+    wasUsed_ = rows_.first(rows_.key(0, historyList)).has_value();
+}
+
+std::string JobHistories::keyOf(std::string_view queue, Seq seq) const
+{
+    std::string key = rows_.key(0, historyList, seq.value);
+    messaging::appendNumber(key, messaging::hashOf(queue));
+    return key;
+}
+
+bool JobHistories::has(std::string_view queue, Seq seq) const
+{
+    return wasUsed_ && rows_.first(rows_.key(0, historyList, seq.value)) && rows_.first(keyOf(queue, seq));
+}
+
+std::vector<Attempt> JobHistories::attemptsAt(const std::string& key) const
+{
+    std::vector<Attempt> attempts;
+    CborReader reader(rows_.find(key + attemptsPart).value_or(""));
+    while (reader.ok() && !reader.finished())
+        attempts.push_back(messaging::readRecord<Attempt>(reader));
+    if (!reader.ok())
+        rows_.damaged();
+    return attempts;
+}
+
+messaging::JobHistory JobHistories::find(std::string_view queue, Seq seq) const
+{
+    if (!has(queue, seq))
+        return {};
+    const std::string key = keyOf(queue, seq);
+    return {attemptsAt(key), std::string(rows_.find(key + progressPart).value_or("")),
+            std::string(rows_.find(key + resultPart).value_or(""))};
+}
+
+void JobHistories::add(std::string_view queue, const JobNote& note)
+{
+    wasUsed_ = true;
+    const std::string key = keyOf(queue, note.seq);
+    if (!note.progress.empty())
+        rows_.put(key + progressPart, note.progress);
+    if (!note.attempt)
+        return;
+    std::vector<Attempt> attempts = attemptsAt(key);
+    if (attempts.size() >= messaging::historyMax)
+        attempts.erase(attempts.begin() + 1);
+    attempts.push_back(*note.attempt);
+    CborWriter writer;
+    for (const Attempt& attempt : attempts)
+        writeRecord(writer, attempt);
+    rows_.put(key + attemptsPart, writer.buffer());
+    note.result.empty() ? rows_.erase(key + resultPart) : rows_.put(key + resultPart, note.result);
+}
+
+void JobHistories::reopened(std::string_view queue, Seq seq)
+{
+    wasUsed_ = true;
+    rows_.erase(keyOf(queue, seq) + progressPart);
+    rows_.put(keyOf(queue, seq) + reopenedPart, "1");
+}
+
+bool JobHistories::wasReopened(std::string_view queue, Seq seq) const
+{
+    return has(queue, seq) && rows_.find(keyOf(queue, seq) + reopenedPart);
+}
+
+void JobHistories::removed(Seq seq)
+{
+    while (const auto row = wasUsed_ ? rows_.first(rows_.key(0, historyList, seq.value)) : std::nullopt)
+        rows_.erase(std::string(row->key));
+}
+
+} // namespace dsmsg::queues
