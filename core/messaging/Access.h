@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Access control: the tokens that a cluster has given out, and the rights of each. While there is none the
-// cluster is open to every client. Once there are some, one of them administers and never expires, so that
-// the administrators cannot be locked out.
+// Access control: the tokens that a cluster has issued, and the rights of each. While there is none the
+// cluster is open to every client. Once there are some, one of them is an admin token that never expires, so
+// that the administrators cannot be locked out.
 #pragma once
 
 #include <map>
@@ -26,7 +26,7 @@ struct Credential
     Constant<std::string> secretHash{}; ///< of a Token
 };
 
-/// Gives out a token, changes one, or revokes the one of that name.
+/// Issues, changes or revokes the token of that name.
 struct SetToken
 {
     std::string name;
@@ -47,10 +47,10 @@ public:
 
     bool open() const { return byName_.empty(); }
     std::size_t size() const { return byName_.size(); }
-    /// Also a user, or one for which anyCertifiedUser stands. Null: there is none.
+    /// The token or user of that name, including a user that anyCertifiedUser covers. Null: there is none.
     TokenPtr named(std::string_view name) const;
     TokenPtr withHash(std::string_view secretHash) const; ///< also by its previous secret
-    /// Of all tokens, hooks and users, encoded.
+    /// The encoded size of all tokens, hooks and users.
     std::size_t bytes() const { return bytes_; }
     bool hasIdSpaces() const { return withIdSpace_ > 0; }
     /// Ascending by name.
@@ -83,7 +83,7 @@ private:
     std::map<std::string, TokenPtr, std::less<>> hooks_;
     std::map<std::string, TokenPtr, std::less<>> byHash_;
     Users users_;
-    std::size_t bytes_ = 0; ///< of all, encoded
+    std::size_t bytes_ = 0;
     std::uint64_t fingerprint_ = 0;
     std::size_t withIdSpace_ = 0;
 };

@@ -23,7 +23,7 @@ struct Stock
     bool refuses(std::size_t held) const { return held > 0 && isScarce() && held >= free(); }
 };
 
-/// The error text for a token that has reached its limit of that name. `remedy`: what its holder can do.
+/// The error text for a token that has reached its limit of that name. `remedy`: what the client can do.
 std::string overLimit(const std::string& token, std::string_view limit, std::uint32_t value,
                       std::string_view remedy);
 /// The error text for a token that Stock::refuses().
@@ -34,9 +34,9 @@ struct NamedThings
 {
     std::string_view noun; ///< in the plural
     Stock stock;
-    /// Counts those that the grant covers. It may stop at `enough`.
+    /// Counts the resources that the grant covers. It may stop at `enough`.
     std::function<std::size_t(const Grant& grant, std::size_t enough)> count;
-    std::size_t pending = 0; ///< those that the token is creating right now
+    std::size_t pending = 0; ///< resources that the token is creating right now
     bool limited = true;     ///< TokenLimits::queues bounds them
 };
 

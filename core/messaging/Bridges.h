@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The bridge registry: the last status that each bridge to another engine has reported. The cluster only
-// shows it, and keeps messages for a bridge that is needed.
+// shows it, and retains messages for a bridge that is marked `needed`.
 #pragma once
 
 #include <algorithm>
@@ -29,7 +29,7 @@ struct Bridge
     std::string engine; ///< such as "postgresql"
     bool outgoing = true;
     bool needed = false;         ///< retention keeps messages until the bridge has moved them
-    Seq through;                 ///< outgoing: all messages up to here have crossed, or were not wanted
+    Seq through;                 ///< outgoing: all messages up to here were moved or filtered out
     std::uint64_t waiting = 0;   ///< incoming: messages that wait on the other side
     std::uint64_t moved = 0;     ///< messages in all
     std::uint64_t perMinute = 0; ///< the recent rate
@@ -40,18 +40,18 @@ struct Bridge
     /// The recipient patterns that its token may read. A needed bridge holds back only the messages to these
     /// recipients. Empty: all.
     std::vector<std::string> holds{};
-    std::uint64_t lost = 0;   ///< messages that will never cross, until an operator accepts that
+    std::uint64_t lost = 0;   ///< messages that will never be moved; kept until an operator accepts the loss
     std::string loss{};       ///< the latest loss, in words
-    bool acceptsLoss = false; ///< only in a command, which then is no report and only clears those two
+    bool acceptsLoss = false; ///< only in a command, which then just clears `lost` and `loss`
 
     /// Whether retention must keep this message for the bridge.
     bool needs(Seq seq, std::string_view recipient) const;
 
     /// Whether progress is measured by `through` instead of `waiting`. The engines of webhooks use queues.
     bool hasPosition() const { return outgoing && engine != "webhook" && engine != "endpoints"; }
-    /// The messages that have not crossed, if the cluster's last seq is `last`.
+    /// The number of messages not yet moved, if the cluster's last seq is `last`.
     std::uint64_t lag(Seq last) const { return hasPosition() ? last - std::min(through, last) : waiting; }
-    /// It has reported recently, and has no trouble. Bridges report at least every 30 s.
+    /// Whether the bridge has reported recently, and without trouble. Bridges report at least every 30 s.
     bool works(UnixTime now) const
     {
         return trouble.empty() && std::chrono::abs(now - at) < std::chrono::seconds(90);
@@ -61,7 +61,7 @@ struct Bridge
 };
 
 /// Replaces the status of a bridge; without a status, removes the bridge. `moved`, `failures` and `lost` are
-/// added to the previous values, since several programs may run the bridge in turn.
+/// added to the previous values, since several programs may run the bridge one after another.
 struct SetBridge
 {
     std::string name;

@@ -35,7 +35,7 @@ struct CommandRules
     /// A token needs the right and the allowance for the queue of a shared subscription.
     bool checksShares = true;
     bool keepsHistories = true; ///< see QueueHead::historiesAfter
-    /// A client that moves to another node leaves no will.
+    /// The will of a client that moves to another node is not published.
     bool sparesWills = true;
 };
 
@@ -51,7 +51,7 @@ Result<Batch> readBatch(std::string_view command);
 Result<std::vector<std::string_view>> splitBatch(std::string_view command);
 /// The watermark of a command that readBatch() has accepted.
 UnixTime watermarkOf(std::string_view command);
-/// Whether it has no messages, and begins with a Removal. Reads only its beginning.
+/// Whether the command has no messages, and begins with a Removal. Reads only its beginning.
 bool beginsWithRemoval(std::string_view command);
 /// The rules of a command that readBatch() has accepted.
 CommandRules rulesOf(std::string_view command);

@@ -41,7 +41,7 @@ struct DeliveryRun
     bool late = false; ///< all of them
 
     Seq endSeq() const { return firstSeq + count; } ///< one past the last
-    /// Without its first `passed` messages.
+    /// This run without its first `passed` messages.
     DeliveryRun after(std::uint64_t passed) const
     {
         return {firstSeq ? firstSeq + passed : Seq(), count - passed, late};

@@ -23,9 +23,9 @@ struct Hook
     std::string secret;
     std::string previous{}; ///< the secret that a rotation has replaced; empty: none
     UnixTime previousEnds{};
-    std::string header{};  ///< only where the kind has none
-    std::string hash{};    ///< same; empty: sha256
-    std::string idFrom{};  ///< a place; empty: that of the kind
+    std::string header{};  ///< the signature's header, if the kind names none
+    std::string hash{};    ///< its hash algorithm; empty: sha256
+    std::string idFrom{};  ///< a place (signing/Parts.h); empty: the kind's default
     std::string keyFrom{}; ///< a place; empty: its messages have no key
     std::string url{};     ///< the public URL, for a kind that signs it; empty: taken from the request
     std::string verifyToken{}; ///< for a kind that checks the address with a GET

@@ -5,7 +5,7 @@ namespace dsmsg::messaging {
 
 IdHash hashMessageId(std::string_view msgId, std::string_view idSpace)
 {
-    // No UTF-8 text has this byte, so no id of the common space has the hash of one in another.
+    // The separator never occurs in UTF-8, so an id of the common space cannot collide with one of another.
     return idSpace.empty() ? blake2s128({msgId}) : blake2s128({idSpace, "\xff", msgId});
 }
 

@@ -136,9 +136,9 @@ struct StoredMessage
     DeliverySeq delivery; ///< 0: not delivered yet
     bool late = false;    ///< it came after its time had been delivered
     bool expired = false; ///< removed: only its times are known, its id by hash
-    std::optional<Marks> tombstoneMarks{}; ///< of a removed one; none: an earlier version removed it
+    std::optional<Marks> tombstoneMarks{}; ///< of a removed message; none: an earlier version removed it
 
-    /// Its id is forgotten: only its seq is known.
+    /// A placeholder for a message whose id is forgotten: only its seq is known.
     static StoredMessage forgotten(Seq seq) { return {{}, seq, {}, {}, {}, false, true}; }
     bool isForgotten() const { return expired && !index; }
     std::optional<Marks> marks() const { return expired ? tombstoneMarks : marksOf(message); }

@@ -17,7 +17,7 @@ namespace {
 
 constexpr std::size_t commonFields = 10; ///< after the map of properties
 
-// The arrays with fixed places differ by their length.
+// The positional formats are told apart by the length of their array.
 constexpr std::size_t messageFields = 11;
 constexpr std::size_t keyedFields = 13; ///< of a message with a key or a time
 constexpr std::size_t remnantFields = 7;
@@ -81,7 +81,7 @@ void readRemnant(CborReader& reader, MessageView& message, std::uint64_t fields)
 }
 
 /// Earlier leaders added a delay of up to timeMax to their time, and no node could apply the entry. Such a
-/// message is due at timeMax. checkCommand() admits no further one.
+/// message is due at timeMax. checkCommand() refuses new ones.
 UnixTime readDue(CborReader& reader)
 {
     const Duration due = readDuration(reader, 2 * timeMax);
@@ -147,7 +147,7 @@ void readFixed(CborReader& reader, MessageView& message)
         message.at = readDue(reader);
 }
 
-/// By the first three bits (RFC 8949, section 3).
+/// Checks the major type in the first three bits (RFC 8949, section 3).
 bool beginsWithMap(std::string_view encoded)
 {
     return !encoded.empty() && static_cast<unsigned char>(encoded.front()) >> 5 == 5;

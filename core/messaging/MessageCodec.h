@@ -51,7 +51,7 @@ struct MessageView : PropertiesView
 void encodeMessage(CborWriter& writer, const Message& message);
 
 Result<MessageView> decodeMessage(std::string_view encoded);
-/// Without decoding it.
+/// Reads only the head of `encoded`.
 bool isTombstone(std::string_view encoded);
 
 enum class TombstoneForm : std::uint8_t
@@ -59,7 +59,7 @@ enum class TombstoneForm : std::uint8_t
     Plain, ///< which every version reads
     Marked
 };
-/// What is left of a message when it is removed, encoded like one. With `removedAt` it is marked, too.
+/// Encodes the tombstone of `message`. With `removedAt` it is stamped and marked, whatever `form` says.
 std::string encodeRemnant(const MessageView& message, TombstoneForm form,
                           std::optional<UnixTime> removedAt = {});
 

@@ -63,7 +63,7 @@ struct RetentionLimits
     /// How long the id of a removed message stays known. None: as the cluster's rule says, or for ever.
     std::optional<Duration> forgetIdsAfter{};
     bool lastValue = false; ///< of each recipient only the newest message is kept
-    bool unstored = false;  ///< MQTT messages of QoS 0 without retain go past the log
+    bool unstored = false;  ///< MQTT messages of QoS 0 without retain bypass the log
 
     bool none() const { return *this == RetentionLimits(); }
     bool operator==(const RetentionLimits&) const = default;
@@ -117,7 +117,7 @@ using Order = std::variant<MoveCursor, RetentionRule, Removal, SetCursor, SetTok
 struct OrderOutcome
 {
     bool done = false; ///< false: a bound of the state is reached, or the cursor lies beyond the last seq
-    Seq cursor{};      ///< MoveCursor, SetCursor: where it is now
+    Seq cursor{};      ///< MoveCursor, SetCursor: the cursor afterwards
     bool full = false; ///< not done, because a bound of the state is reached
     bool operator==(const OrderOutcome&) const = default;
 };

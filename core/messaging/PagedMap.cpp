@@ -23,7 +23,7 @@ void appendLength(std::string& out, std::size_t length)
         out += static_cast<char>(length >> (8 * byte));
 }
 
-/// Moves `at` behind the length. A length that is cut off is returned as more than `bytes` has.
+/// Moves `at` past the length. A truncated length is returned as more than `bytes` has.
 inline std::size_t takeLength(std::string_view bytes, std::size_t& at)
 {
     if (at >= bytes.size())

@@ -26,7 +26,7 @@ public:
         std::size_t leafBytes = 1900; ///< two fit into a page of the database
         std::size_t cacheBytes = std::size_t{12} << 20;
     };
-    /// Views that are valid until the next call. They must not be passed to a call.
+    /// Views that are valid until the next call of the map. They must not be passed back to it.
     struct Item
     {
         std::string_view key;
@@ -67,7 +67,7 @@ private:
     {
         std::string end;
         std::string entries;
-        std::vector<std::uint32_t> starts; ///< of each entry
+        std::vector<std::uint32_t> starts; ///< the offset of each entry
         std::uint64_t used = 0;
         bool dirty = false;
         bool stored = false;          ///< the store has a leaf with its first key
@@ -101,7 +101,7 @@ private:
     mutable std::optional<Error> failure_;
     std::vector<Nodes::iterator> dirty_;
     std::vector<std::string> absorbed_; ///< leaves that are to be removed from the store
-    std::string entry_;                 ///< a buffer
+    std::string entry_;                 ///< a scratch buffer
 };
 
 } // namespace dsmsg::messaging

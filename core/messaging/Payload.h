@@ -31,7 +31,7 @@ Body storedFormOf(std::string_view contentType, std::string_view bytes);
 /// How a JSON value is stored: as bytes only when jsonFormOf() gives the same text back.
 Body storedFormOf(std::string_view json);
 
-/// One JSON value for what is stored.
+/// The stored payload as one JSON value.
 std::string jsonFormOf(std::string_view contentType, std::string_view payload);
 
 /// The body that was sent, from what is stored. Its type is never empty.

@@ -73,7 +73,7 @@ void put(CborWriter& writer, const Headers& headers)
     }
 }
 
-/// As a string of bytes, so that a view can refer to it.
+/// Encoded as a byte string, so that a view can refer to it.
 void put(CborWriter& writer, const std::optional<JobOptions>& options)
 {
     CborWriter encoded;

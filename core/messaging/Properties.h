@@ -3,7 +3,7 @@
 // The optional fields of a message, declared once. The log, snapshots, forwarding between nodes, JSON, CBOR,
 // the size limits and the OpenAPI description all follow from forEachProperty().
 //
-// A further field is a member of Properties and a line of forEachProperty(), with the next tag and the
+// To add a field, add a member to Properties and a line to forEachProperty(), with the next tag and the
 // release that adds it.
 #pragma once
 
@@ -60,9 +60,9 @@ struct Property
     Release since = Release::V0_1;
     std::string_view description;
 
-    /// False for one that concerns only the request that brings the message.
+    /// False for a property that readers never see, such as one that concerns only the sending request.
     constexpr bool isShown() const { return !name.empty() && name != "brief_id"; }
-    /// False for the three that earlier formats hold in fixed places.
+    /// False for the three properties that earlier formats hold in fixed positions.
     constexpr bool isTagged() const { return tag > 3; }
 };
 

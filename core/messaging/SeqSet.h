@@ -30,11 +30,11 @@ void normalise(std::vector<SeqRange>& ranges);
 /// The shortest range that covers both.
 SeqRange hullOf(SeqRange one, SeqRange other);
 std::uint64_t countOf(std::span<const SeqRange> ranges);
-/// The ranges from the first one on that ends after `seq`.
+/// The suffix of `ranges` that begins with the first range that ends after `seq`.
 std::span<const SeqRange> rangesFrom(std::span<const SeqRange> ranges, Seq seq);
 bool isAmong(std::span<const SeqRange> ranges, Seq seq);
 
-/// All ranges that it takes and gives ascend, and do not overlap.
+/// All ranges in arguments and results ascend, and do not overlap.
 class SeqSet
 {
 public:

@@ -107,8 +107,7 @@ struct BatchRecord
     std::vector<std::string_view> senders;
     std::vector<std::string_view> recipients;
 
-    /// A stretch that `command` has in common with the data of the log's entry, so that a store can refer to
-    /// it.
+    /// A range of bytes that `command` shares with the log entry, so that a store can refer to it.
     struct Shared
     {
         std::size_t inCommand = 0;
@@ -146,11 +145,12 @@ struct StateChunk
     std::vector<RetentionRule> rules;     ///< same
     std::vector<Token> tokens{};          ///< same, by name
     std::vector<StatePart> parts{};       ///< same, by key
-    /// Removed since earlier pieces were read. When finished, so is all before finished->kept.first.
+    /// The seqs removed since earlier pieces were read. In the last piece, all before finished->kept.first
+    /// count as removed, too.
     std::vector<SeqRange> removed;
     TombstoneForm tombstones = TombstoneForm::Plain; ///< of the store that it was read from
 
-    std::vector<Leaf> leaves{};     ///< each replaces those in its range
+    std::vector<Leaf> leaves{};     ///< each replaces the leaves in its key range
     std::uint64_t fromBookmark = 0; ///< the position that it continues; 0: `after`
     std::uint64_t toBookmark = 0;   ///< the position after it; 0: through()
 
@@ -167,7 +167,7 @@ struct StateChunk
     /// The sender does not know the bookmark, so the leaves start over. Such a chunk is empty.
     bool rewinds() const { return fromBookmark != 0 && toBookmark == 0 && !finished; }
     bool namesRemovals() const { return !removed.empty() || !forgotten.empty(); }
-    /// The position that the next chunk continues; not of one that rewinds.
+    /// The position from which the next chunk continues. Not valid if this one rewinds().
     std::uint64_t nextPosition() const { return toBookmark != 0 ? toBookmark : through().value; }
     /// Adds the segment, or lengthens the gap at the end.
     void append(StateSegment segment)
@@ -196,7 +196,7 @@ struct TombstonePage
 {
     std::vector<Tombstone> tombstones; ///< ascending
     Seq end;                       ///< the first seq that was not looked at
-    std::size_t bytes = 0;         ///< read for it
+    std::size_t bytes = 0;         ///< the bytes read for this page
     std::vector<SeqRange> gaps{};  ///< the forgotten messages, ascending
 };
 
@@ -227,7 +227,7 @@ public:
     virtual Result<Seq> reachOfRemoval(std::span<const SeqRange> ranges, std::size_t bytesMax) = 0;
     /// From now on remove() leaves marked tombstones.
     virtual Result<void> markTombstones() = 0;
-    /// From now on a filter need not read every batch.
+    /// Starts to index topics, so that a filter need not read every batch.
     virtual Result<void> indexTopics() { return {}; }
     virtual bool indexesTopics() const { return false; }
     /// Whether indexTopics() would write something.
@@ -372,7 +372,7 @@ public:
     virtual Result<Page> page(const PageQuery& query) = 0;
     virtual Result<DeliveryPage> deliveries(const DeliveryQuery& query) = 0;
     virtual Result<std::optional<StoredMessage>> bySeq(Seq seq) = 0;
-    /// Those of the ascending `seqs` that are kept. A reader may do that faster than one by one.
+    /// The kept messages among the ascending `seqs`. An override may be faster than reading one by one.
     virtual Result<std::vector<StoredMessage>> bySeqs(std::span<const Seq> seqs)
     {
         std::vector<StoredMessage> messages;

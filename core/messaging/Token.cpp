@@ -172,7 +172,7 @@ bool Token::may(Act act, std::string_view what, std::string_view client) const
         return false;
     if (!hasFilters || !hasNames(act) || act == Act::SendAs || act == Act::Endpoint)
         return isGranted;
-    if (what.empty()) // it stands for all names
+    if (what.empty()) // an empty name stands for all names
         return isGranted && !maySome(Act::Deny);
     if (anyFilter(*this, Act::Deny, filterMatches, what, client))
         return false;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // One token: its rights, its limits and its secrets. The cluster keeps only a hash of a secret, and only the
-// public key for the tickets that the holder issues. So a log or a backup reveals no credential.
+// public key for the tickets that its client issues. So a log or a backup reveals no credential.
 #pragma once
 
 #include <cstdint>
@@ -20,7 +20,7 @@
 
 namespace dsmsg::messaging {
 
-/// Its messages record changes and refusals. Only administrators may read them; no client may send any.
+/// The recipient of the audit log. Only administrators may read its messages; no client may send any.
 inline constexpr std::string_view auditRecipient = "dsmsg.audit";
 
 /// The sender of messages that name none.
@@ -28,20 +28,20 @@ inline constexpr std::string_view unnamedSender = "unknown";
 
 /// Bounds of the applied state, as those in Orders.h.
 inline constexpr std::size_t tokensMax = 10'000;
-inline constexpr std::size_t tokenBytesMax = 2048; ///< of one, encoded: room for dozens of names
+inline constexpr std::size_t tokenBytesMax = 2048; ///< one encoded token: room for dozens of names
 
 inline constexpr std::size_t usersMax = 200'000;
 inline constexpr std::size_t userBytesMax = std::size_t{64} * 1024;
-/// Of all tokens and users together, which travel in one piece of a snapshot.
+/// The encoded size of all tokens and users, which travel in one piece of a snapshot.
 inline constexpr std::size_t accessBytesMax = std::size_t{48} << 20;
 
 /// An MQTT user is a token whose name is this prefix and the user name.
 inline constexpr std::string_view userPrefix = "user:";
 /// The user of the clients that give no name.
 inline constexpr std::string_view anonymousUser = userPrefix;
-/// It stands for each name in a client certificate that has no user of its own.
+/// The fallback user for a name in a client certificate that has no user of its own.
 inline constexpr std::string_view anyCertifiedUser = "user:*";
-/// No client has a secret of a user. In place of its hash stand this many random bytes, and its token's name.
+/// A user's token has no secret. Its `secretHash` is this many random bytes, followed by the token's name.
 inline constexpr std::size_t userSaltBytes = 16;
 
 enum class Act : std::uint8_t
@@ -53,8 +53,8 @@ enum class Act : std::uint8_t
     Consume,    ///< the inbox of a recipient
     Administer, ///< everything
     Publish,    ///< as Send, for the recipients that a topic filter matches
-    Subscribe,  ///< as Read, likewise
-    Deny,       ///< takes Send, Read and Consume away, likewise
+    Subscribe,  ///< as Read, by a topic filter
+    Deny,       ///< revokes Send, Read and Consume, by a topic filter
     Endpoint,   ///< to create, change and inspect an endpoint
     Deliver,    ///< the events of all endpoints
 };
@@ -153,13 +153,13 @@ struct Token
     /// Why it may not read everything that `filter` matches; empty: it may.
     std::string whyNotReadAll(const TopicFilter& filter) const;
     bool mayReadSome(const TopicFilter& filter) const;
-    /// Whether lists show it the name and the numbers of that queue or inbox. An empty name stands for all.
+    /// Whether the token may see that queue or inbox in lists. An empty name stands for all.
     bool mayList(std::string_view what) const;
     bool mayListSome() const
     {
         return maySome(Act::Observe) || maySome(Act::Consume) || maySome(Act::Endpoint);
     }
-    /// Why its holder may not send such a message; empty: it may.
+    /// Why the token may not send such a message; empty: it may.
     std::string whyNotSend(std::string_view sender, std::string_view recipient,
                            std::string_view space = {}) const;
     /// The error text for a right that the token lacks.

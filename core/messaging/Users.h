@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The MQTT users of a cluster, as a value. They lie in pages that copies share, so a change to one of many
+// The MQTT users of a cluster, as a value. They are stored in copy-on-write pages, so a change to one of many
 // users copies little.
 #pragma once
 
@@ -12,13 +12,13 @@ class Users
 {
 public:
     std::size_t size() const { return size_; }
-    /// By the name of its token. Null: there is none.
+    /// Finds a user by the name of its token. Null: there is none.
     TokenPtr find(std::string_view name) const;
     /// The first whose name is not less than `name`; null: there is none.
     TokenPtr from(std::string_view name) const;
-    /// Its name must be new.
+    /// No user may have that name yet.
     void add(const TokenPtr& user);
-    /// It must be there.
+    /// The user must exist.
     void remove(std::string_view name);
 
 private:

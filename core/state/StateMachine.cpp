@@ -96,7 +96,7 @@ Error cannotApply(const raft::Entry& entry, const Error& why)
                 "and upgrade this node."};
 }
 
-/// `messages` are views into `entry`. `command` is the entry, or has joined them anew.
+/// `messages` are views into `entry`. `command` is the entry itself, or its messages encoded again.
 BatchRecord::Shared sharedBy(std::string_view command, std::string_view entry,
                              std::span<const std::string_view> messages)
 {
@@ -110,7 +110,7 @@ BatchRecord::Shared sharedBy(std::string_view command, std::string_view entry,
     };
     const std::string_view inEntry = whole(messages);
     const std::string_view inCommand = whole(*joined);
-    // The lengths before the messages are written shortest here, so an equal sum means equal bytes.
+    // `command` has the shortest encoding of each length, so equal sizes mean equal bytes.
     if (inCommand.size() != inEntry.size())
         return {};
     return {static_cast<std::size_t>(inCommand.data() - command.data()),
@@ -269,7 +269,7 @@ Result<void> StateMachine::applyBatch(TailEntry& added, AppliedState& state, App
     order_.advance(watermarkOf(entry.data), state.delivery);
     Result<void> done = addMessages(*batch, effect ? &*effect : nullptr, added, state, out);
     added.deliveries = order_.takeRuns();
-    // The tail keeps the entry, but a will is no part of that.
+    // The tail refers to the entry's bytes, which do not include wills. So wills go straight to the store.
     if (done && (!tail_.hasRoomFor(added) || (effect && !effect->wills.empty())))
         done = openStore();
     if (done && isStoreOpen_)

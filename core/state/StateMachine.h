@@ -30,7 +30,7 @@ public:
     /// applies.
     explicit StateMachine(Store& store, const queues::QueueLimits& limits = {}, SharedTail* shown = nullptr);
 
-    /// Asked before each transaction that removes messages. False: not now.
+    /// Called before each transaction that removes messages. False postpones the removal.
     using MayRemove = std::function<bool()>;
 
     /// Applies consecutive entries, the first right after applied().index. They join the tail or share a
@@ -44,9 +44,9 @@ public:
         return tail_.newest() ? tail_.newest()->state : store_.applied();
     }
     const Tail& tail() const { return tail_; }
-    /// Writes the tail into the store. After DiskFull it is still there.
+    /// Writes the tail into the store. After DiskFull the tail is unchanged.
     Result<void> commit();
-    /// As those of the store, with the ids of the tail.
+    /// Like the store's functions, but they include the ids of the tail.
     Result<std::vector<std::optional<Seq>>> findIds(std::span<const IdHash> ids) const;
     Result<std::optional<Seq>> findId(const IdHash& id) const override;
 
@@ -59,7 +59,7 @@ public:
     queues::QueueState& queues() { return queues_; }
     /// The bridge registry; valid when order() is.
     const BridgeRegistry& bridges() const { return bridges_; }
-    /// Same.
+    /// The MQTT sessions; valid when order() is.
     const SessionState& sessions() const { return sessions_; }
     std::uint64_t subscribersOf(const std::string& queue) const override
     {
@@ -80,7 +80,7 @@ private:
     Result<void> applyBatch(TailEntry& added, AppliedState& state, AppliedEntry& out);
     Result<void> addMessages(const Batch& batch, const SessionState::Effect* effect, TailEntry& added,
                              AppliedState& state, AppliedEntry& out);
-    /// Whether the command changes more than can wait in memory.
+    /// Whether the command makes a change that the tail cannot hold.
     bool needsStore(const Batch& batch) const;
     Result<void> applyOrders(std::vector<Order> orders, AppliedState& state, AppliedEntry& out);
     Result<OrderOutcome> carryOut(const MoveCursor& order, AppliedState& state, AppliedEntry& out);
@@ -106,12 +106,12 @@ private:
     }
 
     // --- StateMachineCommits.cpp ---
-    /// Runs `work`, and commits if that has opened the store. After an error, call recover().
+    /// Runs `work`, and commits if it has begun a transaction. After an error, call recover().
     Result<void> transact(const std::function<Result<void>(AppliedState&)>& work);
     Result<void> openStore();
     Result<void> commitStore(const AppliedState& state);
     void showTail();
-    /// Returns `error`, or a worse one.
+    /// Restores the state in memory after a failure. Returns `error`, or the error of the recovery.
     Error recover(const Error& error);
     // --- StateMachineRemovals.cpp ---
     /// True: a slice was removed, and more is left. False: the entry can be applied at once.
@@ -131,10 +131,10 @@ private:
     Store& store_;
     SharedTail* const shown_;
     Tail tail_;
-    bool isStoreOpen_ = false; ///< then the tail is empty
+    bool isStoreOpen_ = false; ///< a transaction is open; the tail is then empty
     DeliveryOrder order_;
     std::shared_ptr<const Access> access_ = std::make_shared<const Access>();
-    std::shared_ptr<Access> changedAccess_; ///< `access_`, if the present entry has made it
+    std::shared_ptr<Access> changedAccess_; ///< a writable alias of `access_`, if this entry has copied it
     queues::QueueState queues_;
     SessionState sessions_{queues_};
     BridgeRegistry bridges_;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// When the store is written. Messages, deliveries and the rows of queues and sessions can wait in memory
-// (Tail.h). The first change of any other kind opens a transaction, which takes all that has waited along.
+// Decides when the store is written. Messages, deliveries and the rows of queues and sessions are buffered in
+// memory (Tail.h). The first change of any other kind opens a transaction, which also flushes that buffer.
 #include "core/state/StateMachine.h"
 
 namespace dsmsg::messaging {
@@ -81,7 +81,7 @@ Result<void> StateMachine::commit()
     return done ? done : recover(done.error());
 }
 
-/// The node goes on with a full disk. It must not show what was rolled back, and must keep what it has shown.
+/// The node keeps running on a full disk. Readers must not see rolled-back changes, nor lose what they saw.
 Error StateMachine::recover(const Error& error)
 {
     loaded_ = false;

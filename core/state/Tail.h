@@ -17,7 +17,7 @@ namespace dsmsg::messaging {
 /// What one entry adds to the store. It does not change once it is in a tail.
 struct TailEntry
 {
-    std::shared_ptr<const TailEntry> before; ///< null: it is the first after the store's last commit
+    std::shared_ptr<const TailEntry> before; ///< null for the first entry after the store's last commit
     raft::EntryPtr entry;
     std::string command;                    ///< of `batch`, unless that is the data of `entry`
     BatchRecord batch;                      ///< may have no messages
@@ -55,7 +55,7 @@ private:
     View view_;
 };
 
-/// The tail as its writer has it.
+/// The apply thread's side of the tail.
 class Tail
 {
 public:
@@ -63,7 +63,7 @@ public:
     /// The oldest first.
     static std::vector<const TailEntry*> entriesUpTo(const TailEntry* newest);
     std::optional<Seq> find(const IdHash& id) const;
-    /// Further entries would save little by sharing its commit.
+    /// Whether the tail should be committed: more entries would save little by sharing the commit.
     bool isLong() const { return weight_ >= longWeight; }
     /// Whether one of its messages has a ttl.
     bool hasExpiries() const;
@@ -74,7 +74,7 @@ public:
 
 private:
     static constexpr std::size_t longWeight = std::size_t{512} * 1024;
-    /// Its bytes, and as much more as its rows cost a commit and its deliveries a reader.
+    /// The entry's size, plus estimates in bytes of what its rows cost a commit and its deliveries a reader.
     static std::size_t weightOf(const TailEntry& entry);
 
     std::shared_ptr<const TailEntry> newest_;

@@ -419,7 +419,7 @@ MUTATIONS: list[tuple[str, str | list[str], str | list[str], str | list[str]]] =
     ("sessions: a will outlives an orderly end", "state/sessions/SessionState.cpp",
      "if (!step.withWill && std::exchange", "if (false && std::exchange"),
     ("sessions: a will does not wait for its delay", "state/sessions/SessionState.cpp",
-     "head.due() <= turn.at && turn.hasRoomForWill()", "turn.hasRoomForWill()"),
+     "head.due() <= pass.at && pass.hasRoomForWill()", "pass.hasRoomForWill()"),
     ("sessions: a late will follows its program's return", "state/sessions/SessionState.cpp",
      "Disconnect{!hasMovedOn(*head)}", "Disconnect{}"),
     ("sessions: a released packet id stays", "state/sessions/SessionState.cpp", "step.packetId, false);", "step.packetId, true);"),

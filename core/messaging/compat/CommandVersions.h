@@ -10,7 +10,7 @@
 namespace dsmsg::messaging {
 
 inline constexpr std::uint64_t firstCommandVersion = 3;
-/// The hash of the state takes in the checksum of a command instead of all its bytes.
+/// The hash of the state covers the checksum of a command instead of all its bytes.
 inline constexpr std::uint64_t summedVersion = 8;
 /// From the first removal on, tombstones have the Marks of their messages.
 inline constexpr std::uint64_t markingVersion = 9;

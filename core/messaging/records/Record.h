@@ -3,7 +3,7 @@
 // A record is a struct with a table of its fields. The table is data: one codec reads it for the log, the
 // state and the links (Record.cpp), one for JSON (api/json/RecordJson.h), and one for OpenAPI.
 //
-// A further field is a member of the struct and a row of its table, with the next tag and the release that
+// To add a field, add a member to the struct and a row to its table, with the next tag and the release that
 // adds it. The gate between releases (replica/Levels.h) then refuses the field until all members know it.
 #pragma once
 
@@ -54,10 +54,10 @@ struct Form
     std::uint64_t least = 0;     ///< of a number; of a duration in microseconds
     std::uint64_t most = 0;      ///< the same; of a text in bytes, where 0 is the node's limit for names
     std::string_view expected{}; ///< the range in words, after "must be"; empty: the type says enough
-    bool mayBeZero = false;      ///< although `least` is more
+    bool mayBeZero = false;      ///< 0 is allowed although it is below `least`
     bool isNullIfUnset = false;  ///< 0 or an empty text is shown as null
     bool isBinary = false;       ///< a text that need not be UTF-8
-    std::string_view choices{};  ///< words between bars; of a bool, those for false and true
+    std::string_view choices{};  ///< words separated by "|"; for a bool, those for false and true
 };
 
 /// What clients do with a field.
@@ -90,7 +90,7 @@ struct Table
     std::span<const Field> fields;          ///< in the order in which clients see them
     const void* (*defaults)() = nullptr;    ///< see defaultsOf()
     const ArrayForm* array = nullptr;       ///< how the releases up to 1.0 encode it; null: they do not
-    bool (*isSound)(const void*) = nullptr; ///< checks what concerns several fields of a decoded record
+    bool (*isSound)(const void*) = nullptr; ///< validates the constraints between fields after decoding
 };
 
 template <class Struct>
@@ -134,7 +134,7 @@ private:
     const void* record_;
 };
 
-/// The same for writing.
+/// A writable RecordView.
 class RecordRef : public RecordView
 {
 public:
@@ -153,14 +153,14 @@ public:
 /// The fields that `release` does not know.
 FieldSet fieldsAfter(Release release, const Table& table);
 Need needOf(const Table& table, const FieldSet& fields);
-/// Also for the records that are nested in it.
+/// The release that the record needs, including its nested records.
 Need needOf(RecordView record);
 void copyFields(RecordView from, const FieldSet& fields, RecordRef to);
 
 /// Each value has one encoding. It is that of release 1.0 (compat/ArrayForms.h) if 1.0 knows all fields that
 /// are set, and otherwise that of writeFields().
 void writeRecord(CborWriter& writer, RecordView record);
-/// `record` has its defaults. Fails the reader at an unknown tag, or at a value out of bounds.
+/// `record` must start with its defaults. Fails the reader at an unknown tag, or at a value out of bounds.
 void readRecord(CborReader& reader, RecordRef record);
 template <class Struct>
 Struct readRecord(CborReader& reader)
@@ -182,7 +182,7 @@ struct Patch
     Struct values{};
     FieldSet given{};
 
-    /// `member` is one of `values`.
+    /// Whether the patch sets `member`, which must be a member of `values`.
     bool gives(const auto& member) const { return given[RecordView(values).tagOf(&member)]; }
     void give(const auto& member) { given.set(RecordView(values).tagOf(&member)); }
     template <class Value>

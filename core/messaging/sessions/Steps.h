@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The changes that a node's MQTT clients make to the replicated state. A node gathers the steps of all its
-// clients, and has one batch in flight at a time. Batches are numbered within a run, so each is applied once
-// and in order, even if it is resent or the leader changes. A run ends when its node stops, or when no leader
-// has heard from it for a while.
+// clients into batches. Batches are numbered within a run, so each is applied once and in order, even if it
+// is resent or the leader changes. A run ends when its node stops, or when no leader has heard from it for a
+// while.
 #pragma once
 
 #include <optional>
@@ -38,8 +38,8 @@ struct Subscription
     bool noLocal = false;
     bool keepsRetain = false;
     std::uint32_t id = 0;      ///< 0: none
-    Seq after{};               ///< it counts for later messages; set by the state
-    bool owesRetained = false; ///< the retained messages up to `after` are not all on their way yet
+    Seq after{};               ///< matches only later messages; set by the state machine
+    bool owesRetained = false; ///< not all retained messages up to `after` were sent yet
 
     bool isShared() const { return name.starts_with(sharePrefix); }
     bool operator==(const Subscription&) const = default;
@@ -92,7 +92,7 @@ struct Connect
 struct Publish
 {
     bool retain = false;
-    std::uint16_t packetId = 0; ///< of QoS 2 in a lasting session, until its Release; else 0
+    std::uint16_t packetId = 0; ///< for QoS 2 in a persistent session, until its Release; else 0
 
     bool operator==(const Publish&) const = default;
 };
@@ -111,10 +111,10 @@ struct Unsubscribe
     bool operator==(const Unsubscribe&) const = default;
 };
 
-/// Replaces what the state knows of the deliveries of a lasting session.
+/// Replaces the stored delivery progress of a persistent session.
 struct Progress
 {
-    Seq cursor{}; ///< up to here all is delivered but `open`
+    Seq cursor{}; ///< all up to here is delivered, except `open`
     std::vector<OpenDelivery> open{};
 
     bool operator==(const Progress&) const = default;
@@ -123,12 +123,12 @@ struct Progress
 struct Disconnect
 {
     bool withWill = true;
-    std::optional<Duration> expiry{}; ///< none: as at the connection
+    std::optional<Duration> expiry{}; ///< none: as set by Connect
 
     bool operator==(const Disconnect&) const = default;
 };
 
-/// Of no connection: the node is about to close its clients, which are expected at other nodes.
+/// A step without a connection: the node is about to close its clients, which will reconnect elsewhere.
 struct Stop
 {
     bool operator==(const Stop&) const = default;
@@ -144,7 +144,7 @@ struct Step
                  steps::Progress, steps::Disconnect, steps::Stop>
         what;
 
-    /// It changes no session's connection or subscriptions.
+    /// Whether the step leaves all connections and subscriptions unchanged.
     bool isPlain() const
     {
         return std::holds_alternative<steps::Publish>(what) || std::holds_alternative<steps::Release>(what) ||
@@ -162,8 +162,8 @@ struct SessionSteps
     UnixTime at{};
     bool diskFull = false; ///< the leader has left the messages out
     Duration doubt{};      ///< `at` may be ahead by this much; that margin ends no session
-    /// It was sent before the previous batch was answered. A run remembers only its last refusals, so it is
-    /// skipped if that batch had some.
+    /// The batch was sent before the previous one was answered. A run remembers only its last refusals, so
+    /// this batch is skipped if the previous one had any.
     bool follows = false;
 
     bool operator==(const SessionSteps&) const = default;
@@ -217,9 +217,9 @@ struct SessionCounts
 {
     std::uint64_t sessions = 0;
     std::uint64_t connected = 0;
-    std::uint64_t filters = 0; ///< stored ones
+    std::uint64_t filters = 0; ///< stored subscriptions
     std::uint64_t retained = 0;
-    std::uint64_t expired = 0; ///< lasting sessions whose clients did not come back in time, ever
+    std::uint64_t expired = 0; ///< the total of persistent sessions that have expired
 
     bool operator==(const SessionCounts&) const = default;
 };

@@ -57,7 +57,7 @@ public:
     const std::string& text() const { return text_; }
     bool matches(std::string_view recipient) const { return filterMatches(text_, recipient); }
     bool hasWildcards() const { return stemBytes_ < text_.size(); }
-    /// What stands before the first wildcard: empty, all of it, or levels with their last "/".
+    /// The text before the first wildcard: empty, the whole filter, or levels with their last "/".
     std::string_view stem() const { return std::string_view(text_).substr(0, stemBytes_); }
     /// "a" for "a/#", which matches it although it does not begin with the stem. Else empty.
     std::string_view parent() const;
@@ -73,7 +73,7 @@ private:
     std::size_t stemBytes_;
 };
 
-/// As its text, or null. Reading fails the reader when it is neither.
+/// Encoded as its text, or null. Any other value fails the reader.
 void writeFilter(CborWriter& writer, const std::optional<TopicFilter>& filter);
 std::optional<TopicFilter> readFilter(CborReader& reader);
 

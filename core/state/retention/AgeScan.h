@@ -2,7 +2,7 @@
 //
 // Finds the messages of MQTT clients that are old enough to be removed. Runs on the leader, like
 // RetentionScan. It reads each message once. Retained messages and open jobs are remembered in memory, and
-// rechecked in turn without another read.
+// rechecked round-robin without another read.
 #pragma once
 
 #include <map>
@@ -14,7 +14,7 @@ namespace dsmsg::messaging {
 class AgeScan
 {
 public:
-    /// All of them must outlive this.
+    /// All arguments must outlive this object.
     AgeScan(MessageReader& reader, const queues::QueueState& queues, const BridgeRegistry& bridges)
         : reader_(reader)
         , queues_(queues)

@@ -9,7 +9,7 @@ namespace {
 
 constexpr std::size_t tombstoneBytesPerCall = 4U << 20;
 constexpr std::uint64_t agendaStretch = 4096;
-/// An id is forgotten late by up to its delay divided by this, so that the agenda stays short.
+/// Due times are rounded up by at most 1/N of their delay, so that the agenda stays short.
 constexpr int agendaTimesPerDelay = 64;
 constexpr Duration agendaGrainLeast = std::chrono::seconds(1);
 /// A node that has not called find() for this long is not the leader, and drops its agenda.

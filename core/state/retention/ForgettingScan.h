@@ -56,7 +56,7 @@ private:
 
     Store& store_;
     std::optional<Delays> delays_; ///< none: there is no agenda
-    /// From a time and a block of seqs to the range in which tombstones are due by that time.
+    /// Maps a time and a block of seqs to the range in which tombstones are due by that time.
     std::map<std::pair<UnixTime, std::uint64_t>, SeqRange> agenda_;
     SeqRange unread_; ///< the seqs that the pass has not read yet
     UnixTime now_{};  ///< of the last find()

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Finds the messages that a later one of the same topic has outdated, for the rule `last_value`.
+// Finds the messages that a later one of the same topic supersedes, for the rule `last_value`.
 #pragma once
 
 #include <unordered_map>
@@ -13,7 +13,7 @@ namespace dsmsg::messaging {
 class LastValues
 {
 public:
-    /// Call in the order of seqs. Gives the message that `stored` outdates; 0: none.
+    /// Call in the order of seqs. Returns the seq of the message that `stored` supersedes; 0: none.
     Seq add(const StoredMessage& stored)
     {
         constexpr std::size_t topicsMax = 1'000'000; // further topics keep all their messages
@@ -21,7 +21,7 @@ public:
         return last_.size() < topicsMax || last_.contains(topic) ? std::exchange(last_[topic], stored.seq)
                                                                  : Seq();
     }
-    /// 0: the topic has none.
+    /// The newest message of `topic`; 0: there is none.
     Seq of(const std::string& topic) const
     {
         const auto found = last_.find(topic);

@@ -22,7 +22,7 @@ struct RetentionEffect
     std::optional<UnixTime> newest;                  ///< same
     std::map<std::string, std::uint64_t> recipients; ///< messages of each, of RetentionPreview::recipientsMax
     std::uint64_t ofOthers = 0;                      ///< messages of further recipients
-    bool complete = false;                           ///< false: it removes at least this
+    bool complete = false;                           ///< false: the counts are lower bounds
     std::string waits;                               ///< why removal by age is delayed; empty: it is not
 };
 

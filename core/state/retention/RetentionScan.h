@@ -19,8 +19,8 @@
 
 namespace dsmsg::messaging {
 
-/// Whether a rule of retention must pass over this message: it is an unsettled job, or retained. Before its
-/// queue exists, a message counts as a job until it is due.
+/// Whether a rule of retention must skip this message: it is an unsettled job, or retained. Before its queue
+/// exists, a message counts as a job until it is due.
 bool isSparedByRules(const StoredMessage& stored, const queues::QueueState& queues, UnixTime dueAfter);
 
 class RetentionScan
@@ -82,9 +82,9 @@ private:
         Seq oldest;  ///< nothing is kept up to here
         std::uint64_t messages = 0;
         std::uint64_t bytes = 0;
-        std::optional<LastValues> last{}; ///< if the rule keeps only those
+        std::optional<LastValues> last{}; ///< set for a rule with `lastValue`
         std::set<Seq> outdated{};
-        Seq rechecked{}; ///< the outdated ones up to here had their turn
+        Seq rechecked{}; ///< `outdated` was rechecked up to here
     };
 
     /// The spared messages up to `through`. The rule has no other messages up to there.

@@ -13,9 +13,9 @@
 
 namespace dsmsg::messaging {
 
-/// 0: the topic has none.
+/// The seq of the topic's retained message; 0: there is none.
 Seq retainedOf(const queues::QueueRows& rows, std::string_view topic);
-/// `seq` 0 leaves the topic without one.
+/// A `seq` of 0 clears the topic's retained message.
 void setRetained(queues::QueueRows& rows, std::string_view topic, Seq seq);
 
 struct RetainedPage

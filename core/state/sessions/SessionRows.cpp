@@ -61,7 +61,7 @@ CborWriter& SessionRows::fresh()
     return writer_;
 }
 
-/// The length comes first, so that no name is the beginning of another.
+/// The length comes first, so that no name is a prefix of another.
 std::string SessionRows::keyOf(List list, std::string_view name) const
 {
     return rows_.key(0, list, name.size()).append(name);

@@ -12,7 +12,7 @@
 
 namespace dsmsg::messaging {
 
-/// One connection, in the whole cluster.
+/// Identifies one connection across the cluster.
 struct SessionLink
 {
     std::uint64_t run = 0; ///< 0: none
@@ -27,11 +27,11 @@ struct SessionHead
     Duration expiry{};
     std::optional<Duration> willDelay{}; ///< none: it has no will
     UnixTime offlineSince{};
-    std::uint64_t filters = 0; ///< stored ones
-    bool resumed = false;      ///< by its last connection
+    std::uint64_t filters = 0; ///< the number of stored subscriptions
+    bool resumed = false;      ///< whether its last connection resumed it
 
     UnixTime ends() const { return offlineSince + expiry; }
-    /// Of a session without a connection: when its will is published, or else when it ends.
+    /// For an offline session: when its will is published, or else when it expires.
     UnixTime due() const { return offlineSince + std::min(expiry, willDelay.value_or(expiry)); }
 };
 
@@ -69,16 +69,17 @@ public:
     std::optional<SessionHead> anyConnectedTo(std::uint64_t run) const;
     std::optional<SessionHead> firstDue() const;
     std::optional<SessionHead> dueAfter(const SessionHead& head) const;
-    /// Also lists it by its connection, or by its time. Call unlist() before either changes.
+    /// Stores the head, and indexes it by connection or by due time. Call unlist() before either changes.
     void put(const SessionHead& head);
     void unlist(const SessionHead& head);
-    /// With its progress and its packet ids. It has no will and no subscription any more, and is not listed.
+    /// Erases the session with its progress and packet ids. Remove its will and subscriptions, and unlist()
+    /// it, first.
     void erase(const SessionHead& head);
 
     void putWill(std::string_view client, const Will& will);
     std::optional<Will> takeWill(const SessionHead& head);
-    /// A program that has no fixed client id is recognised by its owner and its will. This notes the session
-    /// as the last one of its program, and as the successor of the one before, if another run has that.
+    /// Indexes the session by its owner and will, which identify a client without a fixed client id. If that
+    /// client has an earlier session in another run, this one is recorded as its successor.
     void listWill(const SessionHead& head, const Will& will);
     /// The number of the next batch of the session's run, when its successor connected; 0: it has none.
     std::uint64_t succeededAt(std::string_view client) const;

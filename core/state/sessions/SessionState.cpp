@@ -19,8 +19,8 @@ bool holds(const Access& access, const SessionOwner& owner, const auto& test)
     return token && test(*token);
 }
 
-/// A client id belongs to its token, as long as that token exists. An anonymous client keeps no user out, nor
-/// does a name without a user of its own, which may be that of a deleted one.
+/// A client id belongs to its token, as long as that token exists. A user may take over from an anonymous
+/// client, and from a name without a user, which may have been deleted.
 bool mayTakeOver(const Access& access, const SessionOwner& before, const SessionOwner& owner)
 {
     const auto any = [](const Token&) { return true; };
@@ -33,12 +33,12 @@ bool mayTakeOver(const Access& access, const SessionOwner& before, const Session
 } // namespace
 
 /// The wills of one entry are one row of the state, and so one piece of a snapshot.
-bool SessionState::Turn::hasRoomForWill() const
+bool SessionState::Pass::hasRoomForWill() const
 {
     return willBytes < std::size_t{256} * 1024;
 }
 
-bool SessionState::Turn::hasEnded(const SessionHead& head) const
+bool SessionState::Pass::hasEnded(const SessionHead& head) const
 {
     return head.ends() <= (head.expiry > Duration::zero() ? at - doubt : at);
 }
@@ -63,11 +63,11 @@ void SessionState::lookAhead()
     }
 }
 
-SessionState::Effect SessionState::finish(Turn& turn)
+SessionState::Effect SessionState::finish(Pass& pass)
 {
     rows_.put(outlook_.counts);
     lookAhead();
-    return std::move(turn.effect);
+    return std::move(pass.effect);
 }
 
 RunReport SessionState::report(std::uint64_t run, std::span<const std::uint64_t> wanted) const
@@ -101,19 +101,19 @@ SessionState::Effect SessionState::apply(const SessionSteps& order, const Contex
         before ? !before->ended && order.number == before->number + 1 : order.number == 0 && order.run != 0;
     if (!isNext || (order.follows && before && !before->refused.empty()))
         return {};
-    Turn turn{context, order.at, order.doubt, order.diskFull};
+    Pass pass{context, order.at, order.doubt, order.diskFull};
     RunReport run{false, order.number, context.lastSeq};
     std::size_t nextMessage = 0;
     for (std::uint32_t position = 0; position < order.steps.size(); ++position) {
         const Step& step = order.steps[position];
         const bool hasMessage =
             std::holds_alternative<steps::Publish>(step.what) && nextMessage < context.messages.size();
-        turn.message = hasMessage ? context.messages[nextMessage++] : std::string_view();
-        if (const StepResult why = carryOut(turn, {order.run, step.connection}, step))
+        pass.message = hasMessage ? context.messages[nextMessage++] : std::string_view();
+        if (const StepResult why = carryOut(pass, {order.run, step.connection}, step))
             run.refused.push_back({position, *why});
     }
     rows_.putRun(order.run, run);
-    return finish(turn);
+    return finish(pass);
 }
 
 SessionHead* SessionState::publisherAt(SessionLink link)
@@ -128,7 +128,7 @@ SessionHead* SessionState::publisherAt(SessionLink link)
     return head ? &(publishers_[key] = std::move(*head)) : nullptr;
 }
 
-SessionState::StepResult SessionState::carryOut(Turn& turn, SessionLink link, const Step& step)
+SessionState::StepResult SessionState::carryOut(Pass& pass, SessionLink link, const Step& step)
 {
     if (std::holds_alternative<steps::Connect>(step.what) ||
         std::holds_alternative<steps::Disconnect>(step.what))
@@ -136,16 +136,16 @@ SessionState::StepResult SessionState::carryOut(Turn& turn, SessionLink link, co
     return std::visit(
         [&]<class What>(const What& what) -> StepResult {
             if constexpr (std::is_same_v<What, steps::Connect>) {
-                return connect(turn, link, what);
+                return connect(pass, link, what);
             } else if constexpr (std::is_same_v<What, steps::Publish>) {
                 SessionHead* head = publisherAt(link);
-                return head != nullptr ? carryOut(turn, *head, what) : StepRefusal::Superseded;
+                return head != nullptr ? carryOut(pass, *head, what) : StepRefusal::Superseded;
             } else if constexpr (std::is_same_v<What, steps::Stop>) {
                 rows_.putStop(link.run, rows_.run(link.run).value_or(RunReport()).number + 1);
                 return std::nullopt;
             } else {
                 if (auto head = rows_.connectedBy(link))
-                    return carryOut(turn, *head, what);
+                    return carryOut(pass, *head, what);
                 if (std::is_same_v<What, steps::Disconnect>)
                     rows_.setSuperseded(link, false);
                 return StepRefusal::Superseded;
@@ -154,28 +154,28 @@ SessionState::StepResult SessionState::carryOut(Turn& turn, SessionLink link, co
         step.what);
 }
 
-bool SessionState::takeOver(Turn& turn, SessionHead& before, const steps::Connect& step)
+bool SessionState::takeOver(Pass& pass, SessionHead& before, const steps::Connect& step)
 {
     const std::uint64_t run = before.link.run;
     rows_.unlist(before);
     if (run != 0) {
         rows_.setSuperseded(before.link, true);
-        goOffline(turn, before);
+        goOffline(pass, before);
     }
     // A session created while the cluster was open goes to the first token that connects.
     const bool isOwn = before.owner == step.owner || before.owner == SessionOwner();
-    const bool resumes = !step.clean && isOwn && !turn.hasEnded(before);
-    const bool moves = turn.context.sparesWills && run != 0 && isOwn && (resumes || rows_.stopOf(run) != 0);
-    if (!moves && (!resumes || before.due() <= turn.at))
-        publishWill(turn, before);
+    const bool resumes = !step.clean && isOwn && !pass.hasEnded(before);
+    const bool moves = pass.context.sparesWills && run != 0 && isOwn && (resumes || rows_.stopOf(run) != 0);
+    if (!moves && (!resumes || before.due() <= pass.at))
+        publishWill(pass, before);
     else
         rows_.takeWill(before);
     if (!resumes)
-        end(turn, before);
+        end(pass, before);
     return resumes;
 }
 
-/// One batch of a dead node may still have been on its way.
+/// One batch of a dead node may still have been in flight.
 bool SessionState::hasMovedOn(const SessionHead& head) const
 {
     const std::uint64_t stop = rows_.stopOf(head.link.run);
@@ -184,9 +184,9 @@ bool SessionState::hasMovedOn(const SessionHead& head) const
            succeeded >= (stop != 0 ? stop : rows_.run(head.link.run).value_or(RunReport()).number);
 }
 
-SessionState::StepResult SessionState::connect(Turn& turn, SessionLink link, const steps::Connect& step)
+SessionState::StepResult SessionState::connect(Pass& pass, SessionLink link, const steps::Connect& step)
 {
-    const Access& access = turn.context.access;
+    const Access& access = pass.context.access;
     SessionCounts& counts = outlook_.counts;
     auto before = rows_.head(step.client);
     if (!holds(access, step.owner, [](const Token&) { return true; }) ||
@@ -194,54 +194,54 @@ SessionState::StepResult SessionState::connect(Turn& turn, SessionLink link, con
         return StepRefusal::Forbidden;
     if (!before && counts.sessions >= sessionsMax)
         return StepRefusal::LimitReached;
-    if (before && before->willDelay && !turn.hasRoomForWill())
+    if (before && before->willDelay && !pass.hasRoomForWill())
         return StepRefusal::Busy;
 
     SessionHead head{step.client, step.owner, link, step.expiry};
-    head.resumed = before && takeOver(turn, *before, step);
+    head.resumed = before && takeOver(pass, *before, step);
     head.filters = before ? before->filters : 0;
     counts.sessions += head.resumed ? 0 : 1;
     ++counts.connected;
     if (!head.resumed && head.expiry > Duration::zero())
-        rows_.put(head.client, steps::Progress{turn.context.lastSeq});
+        rows_.put(head.client, steps::Progress{pass.context.lastSeq});
     if (step.will) {
         head.willDelay = step.will->delay;
         rows_.putWill(head.client, *step.will);
-        if (turn.context.sparesWills)
+        if (pass.context.sparesWills)
             rows_.listWill(head, *step.will);
     }
     rows_.put(head);
     return std::nullopt;
 }
 
-SessionState::StepResult SessionState::store(Turn& turn, const SessionHead& head, std::string_view encoded,
+SessionState::StepResult SessionState::store(Pass& pass, const SessionHead& head, std::string_view encoded,
                                              bool retains) const
 {
     const auto message = decodeMessage(encoded);
-    if (!message || !holds(turn.context.access, head.owner, [&](const Token& token) {
+    if (!message || !holds(pass.context.access, head.owner, [&](const Token& token) {
             return token.may(Act::Send, message->recipient, head.client);
         }))
         return StepRefusal::Forbidden;
     if (retains && !message->payload.empty() && !retainedOf(queues_.rows(), message->recipient)) {
-        if (outlook_.counts.retained + turn.newlyRetained >= retainedMax)
+        if (outlook_.counts.retained + pass.newlyRetained >= retainedMax)
             return StepRefusal::LimitReached;
-        ++turn.newlyRetained;
+        ++pass.newlyRetained;
     }
-    turn.effect.messages.push_back(encoded);
-    turn.effect.retains.push_back(retains);
+    pass.effect.messages.push_back(encoded);
+    pass.effect.retains.push_back(retains);
     return std::nullopt;
 }
 
-SessionState::StepResult SessionState::carryOut(Turn& turn, SessionHead& head, const steps::Publish& step)
+SessionState::StepResult SessionState::carryOut(Pass& pass, SessionHead& head, const steps::Publish& step)
 {
     const StepResult why =
-        turn.diskFull ? StepRefusal::DiskFull : store(turn, head, turn.message, step.retain);
+        pass.diskFull ? StepRefusal::DiskFull : store(pass, head, pass.message, step.retain);
     if (!why && step.packetId != 0)
         rows_.setUnreleased(head.client, step.packetId, true);
     return why;
 }
 
-SessionState::StepResult SessionState::carryOut(Turn&, SessionHead& head, const steps::Release& step)
+SessionState::StepResult SessionState::carryOut(Pass&, SessionHead& head, const steps::Release& step)
 {
     rows_.setUnreleased(head.client, step.packetId, false);
     return std::nullopt;
@@ -255,7 +255,8 @@ SessionState::StepResult SessionState::admitShare(const Access& access, const Se
         return StepRefusal::Forbidden;
     const queues::JobLedger::Heads& known = queues_.ledger().all();
     const TokenPtr token = owner.vouched || known.contains(queue) ? nullptr : access.named(owner.token);
-    // No right of a user names its queues, so they cannot be counted. Users leave the last ones to tokens.
+    // A user's rights name no queues, so its usage cannot be counted. The last free queues are kept for
+    // tokens.
     if (token && token->isUser() && Stock{known.size(), queuesMax}.isScarce())
         return StepRefusal::LimitReached;
     const auto why = token ? beyondAllowance(*token, {"queues", {known.size(), queuesMax}, countingIn(known)})
@@ -278,21 +279,21 @@ bool SessionState::openQueue(const std::string& name, Seq after)
 }
 
 /// A session that ends with its connection keeps its filters only on its own node.
-SessionState::StepResult SessionState::carryOut(Turn& turn, SessionHead& head, const Subscription& step)
+SessionState::StepResult SessionState::carryOut(Pass& pass, SessionHead& head, const Subscription& step)
 {
     if (head.expiry <= Duration::zero() && !step.isShared())
         return std::nullopt;
     const auto before = rows_.subscription(head.client, step.name);
     if (!before && (head.filters >= sessionFiltersMax || outlook_.counts.filters >= storedFiltersMax))
         return StepRefusal::LimitReached;
-    if (const StepResult why = step.isShared() && turn.context.checksShares
-                                   ? admitShare(turn.context.access, head.owner, step.name)
+    if (const StepResult why = step.isShared() && pass.context.checksShares
+                                   ? admitShare(pass.context.access, head.owner, step.name)
                                    : std::nullopt)
         return why;
-    if (step.isShared() && !openQueue(step.name, turn.context.lastSeq))
+    if (step.isShared() && !openQueue(step.name, pass.context.lastSeq))
         return StepRefusal::LimitReached;
     Subscription subscription = step;
-    subscription.after = before ? before->after : turn.context.lastSeq;
+    subscription.after = before ? before->after : pass.context.lastSeq;
     rows_.put(head.client, subscription);
     if (before)
         return std::nullopt;
@@ -304,83 +305,83 @@ SessionState::StepResult SessionState::carryOut(Turn& turn, SessionHead& head, c
     return std::nullopt;
 }
 
-void SessionState::unsubscribe(Turn& turn, SessionHead& head, const Subscription& subscription)
+void SessionState::unsubscribe(Pass& pass, SessionHead& head, const Subscription& subscription)
 {
     rows_.eraseSubscription(head.client, subscription.name);
     --outlook_.counts.filters;
     --head.filters;
     if (subscription.isShared() && rows_.addMembers(subscription.name, -1) == 0) {
         queues_.carryOut(SetQueue{subscription.name, std::nullopt});
-        turn.effect.forgottenQueues.push_back(subscription.name);
+        pass.effect.forgottenQueues.push_back(subscription.name);
     }
 }
 
-SessionState::StepResult SessionState::carryOut(Turn& turn, SessionHead& head, const steps::Unsubscribe& step)
+SessionState::StepResult SessionState::carryOut(Pass& pass, SessionHead& head, const steps::Unsubscribe& step)
 {
     if (const auto subscription = rows_.subscription(head.client, step.name)) {
-        unsubscribe(turn, head, *subscription);
+        unsubscribe(pass, head, *subscription);
         rows_.put(head);
     }
     return std::nullopt;
 }
 
-SessionState::StepResult SessionState::carryOut(Turn&, SessionHead& head, const steps::Progress& step)
+SessionState::StepResult SessionState::carryOut(Pass&, SessionHead& head, const steps::Progress& step)
 {
     rows_.put(head.client, step);
     return std::nullopt;
 }
 
-SessionState::StepResult SessionState::carryOut(Turn& turn, SessionHead& head, const steps::Disconnect& step)
+SessionState::StepResult SessionState::carryOut(Pass& pass, SessionHead& head, const steps::Disconnect& step)
 {
     rows_.unlist(head);
     head.expiry = step.expiry.value_or(head.expiry);
     if (!step.withWill && std::exchange(head.willDelay, std::nullopt))
         rows_.takeWill(head);
-    goOffline(turn, head);
-    settle(turn, head);
+    goOffline(pass, head);
+    settle(pass, head);
     return std::nullopt;
 }
 
-void SessionState::goOffline(const Turn& turn, SessionHead& head)
+void SessionState::goOffline(const Pass& pass, SessionHead& head)
 {
     head.link = {};
-    head.offlineSince = turn.at;
+    head.offlineSince = pass.at;
     --outlook_.counts.connected;
 }
 
-void SessionState::publishWill(Turn& turn, SessionHead& head)
+void SessionState::publishWill(Pass& pass, SessionHead& head)
 {
     auto will = std::exchange(head.willDelay, std::nullopt) ? rows_.takeWill(head) : std::nullopt;
     if (!will)
         return;
-    will->message.originalTs = will->message.receiveTs = turn.at;
+    will->message.originalTs = will->message.receiveTs = pass.at;
     CborWriter writer;
     encodeMessage(writer, will->message);
-    const std::string& encoded = turn.effect.wills.emplace_back(writer.take());
-    turn.willBytes += encoded.size();
+    const std::string& encoded = pass.effect.wills.emplace_back(writer.take());
+    pass.willBytes += encoded.size();
     // A refusal would reach no client, so a will beyond the limit of retained topics is sent as an ordinary
     // one.
-    if (store(turn, head, encoded, will->retain) == StepRefusal::LimitReached)
-        store(turn, head, encoded, false);
+    if (store(pass, head, encoded, will->retain) == StepRefusal::LimitReached)
+        store(pass, head, encoded, false);
 }
 
-void SessionState::end(Turn& turn, SessionHead& head)
+void SessionState::end(Pass& pass, SessionHead& head)
 {
     for (const Subscription& subscription :
          head.filters > 0 ? rows_.subscriptions(head.client) : std::vector<Subscription>())
-        unsubscribe(turn, head, subscription);
+        unsubscribe(pass, head, subscription);
     rows_.erase(head);
     --outlook_.counts.sessions;
 }
 
-void SessionState::settle(Turn& turn, SessionHead& head)
+void SessionState::settle(Pass& pass, SessionHead& head)
 {
-    if (head.due() <= turn.at && turn.hasRoomForWill())
-        publishWill(turn, head);
-    if (head.willDelay || !turn.hasEnded(head))
+    if (head.due() <= pass.at && pass.hasRoomForWill())
+        publishWill(pass, head);
+    if (head.willDelay || !pass.hasEnded(head))
         return rows_.put(head);
     outlook_.counts.expired += head.expiry > Duration::zero() ? 1U : 0U;
-    end(turn, head);
+    end(pass, head);
 }
 
 void SessionState::retime(UnixTime now)
@@ -399,7 +400,7 @@ void SessionState::retime(UnixTime now)
 SessionState::Effect SessionState::apply(const SessionUpkeep& order, const Context& context)
 {
     publishers_.clear();
-    Turn turn{context, order.at, order.doubt};
+    Pass pass{context, order.at, order.doubt};
     if (order.retimes)
         retime(order.at);
     for (const std::uint64_t id : order.silentRuns) {
@@ -410,21 +411,21 @@ SessionState::Effect SessionState::apply(const SessionUpkeep& order, const Conte
     for (auto id = rows_.runAfter(0); id; id = rows_.runAfter(*id)) {
         for (; left > 0 && rows_.run(*id).value_or(RunReport()).ended; --left) {
             if (auto head = rows_.anyConnectedTo(*id))
-                carryOut(turn, *head, steps::Disconnect{!hasMovedOn(*head)});
+                carryOut(pass, *head, steps::Disconnect{!hasMovedOn(*head)});
             else
                 rows_.eraseRun(*id);
         }
     }
-    for (auto head = rows_.firstDue(); head && head->due() <= turn.at && left > 0 && turn.hasRoomForWill();
+    for (auto head = rows_.firstDue(); head && head->due() <= pass.at && left > 0 && pass.hasRoomForWill();
          --left) {
         auto next = rows_.dueAfter(*head);
-        if (head->willDelay || turn.hasEnded(*head)) {
+        if (head->willDelay || pass.hasEnded(*head)) {
             rows_.unlist(*head);
-            settle(turn, *head);
+            settle(pass, *head);
         }
         head = std::move(next);
     }
-    return finish(turn);
+    return finish(pass);
 }
 
 /// An empty payload clears the retained message of its topic.

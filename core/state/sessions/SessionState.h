@@ -31,7 +31,7 @@ public:
         , rows_(queues.rows())
     {
     }
-    /// After the queues are loaded.
+    /// Call after the queues are loaded.
     void load();
     const SessionOutlook& outlook() const { return outlook_; }
     const SessionRows& rows() const { return rows_; }
@@ -55,13 +55,13 @@ public:
     };
     Effect apply(const SessionSteps& order, const Context& context);
     Effect apply(const SessionUpkeep& order, const Context& context);
-    /// A message that is to be retained has got its seq.
+    /// Call when a message with the retain flag has got its seq.
     void retain(const MessageView& message, Seq seq);
     void removed(const RemovedMessage& message);
 
 private:
-    /// While one order is applied.
-    struct Turn
+    /// The working state while one Order is applied.
+    struct Pass
     {
         const Context& context;
         UnixTime at;
@@ -82,30 +82,30 @@ private:
     /// Null: the connection has no session.
     SessionHead* publisherAt(SessionLink link);
     void retime(UnixTime now);
-    StepResult carryOut(Turn& turn, SessionLink link, const Step& step);
-    StepResult connect(Turn& turn, SessionLink link, const steps::Connect& step);
-    StepResult carryOut(Turn& turn, SessionHead& head, const steps::Publish& step);
-    StepResult carryOut(Turn& turn, SessionHead& head, const steps::Release& step);
-    StepResult carryOut(Turn& turn, SessionHead& head, const Subscription& step);
-    StepResult carryOut(Turn& turn, SessionHead& head, const steps::Unsubscribe& step);
-    StepResult carryOut(Turn& turn, SessionHead& head, const steps::Progress& step);
-    StepResult carryOut(Turn& turn, SessionHead& head, const steps::Disconnect& step);
+    StepResult carryOut(Pass& pass, SessionLink link, const Step& step);
+    StepResult connect(Pass& pass, SessionLink link, const steps::Connect& step);
+    StepResult carryOut(Pass& pass, SessionHead& head, const steps::Publish& step);
+    StepResult carryOut(Pass& pass, SessionHead& head, const steps::Release& step);
+    StepResult carryOut(Pass& pass, SessionHead& head, const Subscription& step);
+    StepResult carryOut(Pass& pass, SessionHead& head, const steps::Unsubscribe& step);
+    StepResult carryOut(Pass& pass, SessionHead& head, const steps::Progress& step);
+    StepResult carryOut(Pass& pass, SessionHead& head, const steps::Disconnect& step);
 
-    StepResult store(Turn& turn, const SessionHead& head, std::string_view encoded, bool retains) const;
+    StepResult store(Pass& pass, const SessionHead& head, std::string_view encoded, bool retains) const;
     /// Gives the session `before` to a new connection, or ends it. True: it is resumed.
-    bool takeOver(Turn& turn, SessionHead& before, const steps::Connect& step);
-    /// Whether the program of a session has connected elsewhere since the session's node stopped or died.
+    bool takeOver(Pass& pass, SessionHead& before, const steps::Connect& step);
+    /// Whether the client of a session has connected elsewhere since the session's node stopped or died.
     bool hasMovedOn(const SessionHead& head) const;
-    // These four take a head that is not listed.
-    void goOffline(const Turn& turn, SessionHead& head);
-    void publishWill(Turn& turn, SessionHead& head);
-    void end(Turn& turn, SessionHead& head);
-    /// Does what is due for a session without a connection, and lists it unless it ends.
-    void settle(Turn& turn, SessionHead& head);
-    void unsubscribe(Turn& turn, SessionHead& head, const Subscription& subscription);
+    // These four need a head that SessionRows::unlist() has taken out of the indexes.
+    void goOffline(const Pass& pass, SessionHead& head);
+    void publishWill(Pass& pass, SessionHead& head);
+    void end(Pass& pass, SessionHead& head);
+    /// Publishes the will of an offline session, or ends it, if that is due. A surviving session is indexed.
+    void settle(Pass& pass, SessionHead& head);
+    void unsubscribe(Pass& pass, SessionHead& head, const Subscription& subscription);
     StepResult admitShare(const Access& access, const SessionOwner& owner, const std::string& queue) const;
     bool openQueue(const std::string& name, Seq after);
-    Effect finish(Turn& turn);
+    Effect finish(Pass& pass);
 
     queues::QueueState& queues_;
     SessionRows rows_;

@@ -40,7 +40,7 @@ public:
     {
     }
 
-    // At the beginning of a transaction, within it, and at its end.
+    // Call these at the beginning of a transaction, within it, and at its end.
     void begin() { pending_.clear(); }
     void add(Kind kind, std::span<const SeqRange> ranges);
     void committed();

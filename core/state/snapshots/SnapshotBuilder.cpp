@@ -178,7 +178,7 @@ Result<void> SnapshotBuilder::addSegment(const StateSegment& segment, AppliedSta
     auto unpacked = unpack(segment);
     if (!unpacked)
         return unpacked.error();
-    // An id comes again if its first message was forgotten after it had been read.
+    // An id can occur twice if its first message was forgotten after its piece was read.
     const bool forgets = state.forgetting.hasBegun();
     if (auto checked = forgets ? Result<void>() : checkIdsAreNew(store_, unpacked->record.ids); !checked)
         return checked;
@@ -229,8 +229,7 @@ Result<void> SnapshotBuilder::addDeliveries(const StateChunk& chunk, AppliedStat
     return store_.addDeliveries(runs);
 }
 
-/// The store rewrites a row once for a call, so it gets many ranges at a time. A range may be far longer than
-/// what is kept of it.
+/// The store rewrites a row once for each call, so ranges are batched. A range may have few kept messages.
 Result<void> SnapshotBuilder::removeKept(std::span<const SeqRange> ranges, AppliedState& state)
 {
     std::vector<SeqRange> batch;

@@ -14,7 +14,7 @@ constexpr std::uint64_t bookmarkBit = std::uint64_t{1} << 62; // no seq has it
 constexpr std::size_t placesMax = 4096;
 constexpr std::size_t placesPerReaderMax = 64; // requests may be repeated, or come late
 constexpr std::size_t uncheckedRangesMax = 64;
-constexpr std::size_t growthMax = 32; // of a piece
+constexpr std::size_t growthMax = 32; // the most by which a piece is multiplied
 constexpr std::size_t grownBytesMax = std::size_t{4} << 20;
 /// Checking a row sends almost nothing over the link.
 constexpr std::size_t checkedBytesPerMessageByte = 8;
@@ -148,7 +148,7 @@ Result<StateChunk> SnapshotSource::read(std::uint64_t position, std::size_t byte
 
 Result<bool> SnapshotSource::addChanging(StateChunk& chunk, Place& place, std::size_t bytesMax)
 {
-    // The store reads all tokens for each of these pieces, so with many users the pieces are fewer.
+    // The store reads all tokens for each of these pieces, so many users call for fewer, larger pieces.
     const std::size_t leafBytes = std::max(timesOrMost(bytesMax, leafBytesPerMessageByte),
                                            chunk.tokens.size() / tokensMax * grownBytesMax / 10);
     auto written = store_.leavesAfter(place.stamp, leafBytes);

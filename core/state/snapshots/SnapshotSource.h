@@ -54,7 +54,7 @@ public:
     void applied(std::uint64_t bytes) { appliedBytes_ += bytes; }
 
 private:
-    /// What a reader has at a position.
+    /// The progress of a reader at one position.
     struct Place
     {
         std::uint64_t reader = 0;
@@ -70,7 +70,7 @@ private:
     /// None: it is a bookmark that this source does not know.
     std::optional<Place> placeOf(std::uint64_t position, const SnapshotReader& reader) const;
     void remember(Place place);
-    // Each adds what follows `place` to the chunk, and moves `place` behind it. True: more is left.
+    // Each adds what follows `place` to the chunk, and moves `place` past it. True: more is left.
     Result<bool> addChanging(StateChunk& chunk, Place& place, std::size_t bytesMax);
     Result<bool> addRemovals(StateChunk& chunk, Place& place, std::size_t bytesMax);
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Counts what the pieces of a snapshot keep, without a store. A node of an earlier version names only
-// its most recent removals. A follower that misses some begins again; a backup would show it only when it is
-// restored.
+// Counts the kept messages in the pieces of a snapshot, without a store, to validate a backup. A node of an
+// earlier version lists only its most recent removals. A follower that misses some starts over, but a backup
+// would fail only when it is restored.
 #pragma once
 
 #include "core/messaging/Store.h"
@@ -12,7 +12,7 @@ namespace dsmsg::messaging {
 class SnapshotTally
 {
 public:
-    /// The chunks in their order. False: this one finishes, and SnapshotBuilder would refuse it for its
+    /// Call with the chunks in order. False: this is the last one, and SnapshotBuilder would refuse its
     /// counts.
     bool take(const StateChunk& chunk);
 
