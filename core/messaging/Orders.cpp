@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// An order is [kind, ...]. Record.h encodes the rules, tokens, bridges and schedules in them.
+// An Order is [kind, ...]. Record.h encodes the rules, tokens, bridges and schedules in them.
 //
 //   [1, recipient, seq]                        [7, change of jobs]
 //   [2, retention rule]                        [8, name, bridge or null]

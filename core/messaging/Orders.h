@@ -30,7 +30,7 @@ namespace dsmsg::messaging {
 inline constexpr std::size_t cursorsMax = 50'000;       ///< inboxes with a cursor; a snapshot's last piece
                                                         ///< carries them all
 inline constexpr std::size_t retentionRulesMax = 1000;  ///< the cluster's included
-inline constexpr std::uint64_t removalsMax = 4096;      ///< messages removed by one order
+inline constexpr std::uint64_t removalsMax = 4096;      ///< messages removed by one Order
 inline constexpr std::uint64_t forgettingsMax = 32'768; ///< ids forgotten by one entry
 
 /// The consumer of `recipient`'s inbox is done with everything up to `seq`. Cumulative: a lower one than the
@@ -140,7 +140,7 @@ bool needsTopics(const Order& order);
 Need needOfRecord(const Order& order);
 Need needOf(const Order& order);
 
-/// Whether the next order is a Removal. Reads only its beginning.
+/// Whether the next Order is a Removal. Reads only its beginning.
 bool readsRemoval(CborReader& reader);
 
 void writeOrder(CborWriter& writer, const Order& order);

@@ -44,11 +44,11 @@ struct KeptMessages
     bool operator==(const KeptMessages&) const = default;
 };
 
-/// All zero until the first brief id, or the first order for which setsForgetting() holds. Earlier programs
+/// All zero until the first brief id, or the first Order for which setsForgetting() holds. Earlier programs
 /// refuse any other state.
 struct ForgettingState
 {
-    UnixTime since{};            ///< of that order; tombstones without a stamp are older
+    UnixTime since{};            ///< of that Order; tombstones without a stamp are older
     UnixTime lastRemoval{};      ///< the stamp of the newest tombstones
     std::uint64_t forgotten = 0; ///< messages
 

@@ -116,14 +116,14 @@ Result<void> NodeLife::compact()
 
 Result<void> NodeLife::perform(const std::vector<raft::Write>& writes)
 {
-    underWay_ = written_;
+    inFlight_ = written_;
     for (const raft::Write& write : writes)
-        underWay_->perform(write);
+        inFlight_->perform(write);
     auto done = storage_.log().write(writes);
     if (done)
-        written_ = std::move(*underWay_);
+        written_ = std::move(*inFlight_);
     if (done || done.error().kind == Error::Kind::DiskFull)
-        underWay_.reset();
+        inFlight_.reset();
     return done;
 }
 
@@ -193,11 +193,11 @@ Result<std::string> NodeLife::logTrouble()
         entries = std::move(*read);
     }
     const std::string difference = sim::differenceOf(written_, restored, entries);
-    if (!difference.empty() && underWay_ && sim::differenceOf(*underWay_, restored, entries).empty())
-        written_ = *underWay_;
+    if (!difference.empty() && inFlight_ && sim::differenceOf(*inFlight_, restored, entries).empty())
+        written_ = *inFlight_;
     else if (!difference.empty())
         return "the log: " + difference;
-    underWay_.reset();
+    inFlight_.reset();
     return std::string();
 }
 

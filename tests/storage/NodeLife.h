@@ -56,7 +56,7 @@ private:
     std::optional<messaging::StateMachine> machine_; ///< of the state in use
 
     sim::DiskImage written_;                 ///< what the log must hold
-    std::optional<sim::DiskImage> underWay_; ///< what it may hold instead, after a write that failed
+    std::optional<sim::DiskImage> inFlight_; ///< what it may hold instead, after a write that failed
 
     dsmsg::testing::MemoryStore memory_; ///< what the state is once everything is applied
     messaging::StateMachine remembered_{memory_};

@@ -14,7 +14,7 @@ inline constexpr std::uint64_t firstCommandVersion = 3;
 inline constexpr std::uint64_t summedVersion = 8;
 /// From the first removal on, tombstones have the Marks of their messages.
 inline constexpr std::uint64_t markingVersion = 9;
-/// An order moves its queue from LegacyQueues into the database.
+/// An Order moves its queue from LegacyQueues into the database.
 inline constexpr std::uint64_t jobsVersion = 12;
 /// A command ends with the leader's time.
 inline constexpr std::uint64_t stampedVersion = 14;

@@ -41,7 +41,7 @@ private:
     RemovalQuota left_;
 };
 
-/// The orders that remove `ranges`, each with at most removalsMax messages.
+/// The Orders that remove `ranges`, each with at most removalsMax messages.
 std::vector<Order> removalsOf(std::span<const SeqRange> ranges);
 
 } // namespace dsmsg::messaging
