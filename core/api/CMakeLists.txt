@@ -16,7 +16,7 @@ dsmsg_layer(api HEADERS dsmsg_precompiled_gateway
        concerns/Bounds.cpp concerns/Bounds.h concerns/ClusterJudgement.cpp concerns/ClusterJudgement.h concerns/ConcernOutput.cpp concerns/ConcernOutput.h
        concerns/Concern.cpp concerns/Concern.h concerns/Judgement.cpp concerns/Judgement.h routes/Concerns.cpp
        json/BridgeJson.cpp json/BridgeJson.h json/MemberChanges.cpp json/MemberChanges.h json/ObserveJson.cpp json/ObserveJson.h
-       json/OrderingJson.cpp json/OrderingJson.h json/StatusJson.cpp json/StatusJson.h json/TimeJson.cpp json/TimeJson.h
+       json/OkJson.h json/OrderingJson.cpp json/OrderingJson.h json/StatusJson.cpp json/StatusJson.h json/TimeJson.cpp json/TimeJson.h
        json/QueueJson.cpp json/QueueJson.h json/RecordJson.cpp json/RecordJson.h json/RequestTables.cpp json/RequestTables.h
        metrics/FrontFigures.h metrics/MetricsText.cpp metrics/MetricsText.h metrics/ProcessFigures.cpp metrics/ProcessFigures.h
        metrics/PrometheusText.cpp metrics/PrometheusText.h

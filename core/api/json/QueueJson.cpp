@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/api/json/QueueJson.h"
 
+#include "core/api/json/OkJson.h"
 #include "core/api/json/RecordJson.h"
 #include "core/api/json/Seconds.h"
 
@@ -98,13 +99,10 @@ void writeDestination(JsonWriter& json, const queues::LeasedMessage& leased, Uni
 
 Response CountedAs::operator()(const queues::JobCount& count) const
 {
-    Response response;
-    JsonWriter json(response.body);
-    json.beginObject().field("status", "ok");
+    OkJson json;
     if (name != nullptr)
         json.field(name, count.jobs);
-    json.endObject();
-    return response;
+    return json.finish();
 }
 
 } // namespace dsmsg::api

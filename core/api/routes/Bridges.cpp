@@ -2,6 +2,7 @@
 //
 // The status reports of bridges to other engines (BRIDGE.md).
 #include "core/api/json/BridgeJson.h"
+#include "core/api/json/OkJson.h"
 #include "core/api/json/RecordJson.h"
 #include "core/api/routes/Handlers.h"
 #include "core/api/routes/Steering.h"
@@ -26,9 +27,7 @@ std::optional<Refusal> readBridge(const Request& request, const Caller& caller,
 
 Response noted(const messaging::SetBridge&)
 {
-    Response response;
-    JsonWriter(response.body).beginObject().field("status", "ok").endObject();
-    return response;
+    return OkJson().finish();
 }
 
 } // namespace
@@ -36,12 +35,9 @@ Response noted(const messaging::SetBridge&)
 void listBridges(const Request&, const Caller& caller)
 {
     caller.ask(replica::GetBridges{}, [caller](const replica::GetBridges::Answer& bridges) {
-        Response response;
-        JsonWriter json(response.body);
-        writeBridges(json.beginObject().field("status", "ok").key("bridges"), *bridges,
-                     caller.client.lastSeq(), caller.services.clock.wall());
-        json.endObject();
-        return response;
+        OkJson json;
+        writeBridges(json.key("bridges"), *bridges, caller.client.lastSeq(), caller.services.clock.wall());
+        return json.finish();
     });
 }
 

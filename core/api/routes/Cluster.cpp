@@ -5,11 +5,11 @@
 
 #include "core/api/QueryFlag.h"
 #include "core/api/json/MemberChanges.h"
+#include "core/api/json/OkJson.h"
 #include "core/api/json/OrderReader.h"
 #include "core/api/routes/Handlers.h"
 #include "core/api/routes/Steering.h"
 #include "core/base/Json.h"
-#include "core/base/JsonWriter.h"
 #include "core/state/snapshots/Snapshot.h"
 
 namespace dsmsg::api {
@@ -18,12 +18,9 @@ namespace {
 
 Response membersResponse(const raft::Configuration& configuration)
 {
-    Response response;
-    JsonWriter json(response.body);
-    json.beginObject().field("status", "ok");
+    OkJson json;
     writeMembers(json, configuration);
-    json.endObject();
-    return response;
+    return json.finish();
 }
 
 constexpr std::array<std::string_view, 1> onlyForce{"force"};
@@ -99,13 +96,9 @@ void compactLog(const Request& request, const Caller& caller)
     caller.ask(replica::CompactLog{}, [](const Result<LogIndex>& first) {
         if (!first)
             return errorResponse(first.error());
-        Response response;
-        JsonWriter(response.body)
-            .beginObject()
-            .field("status", "ok")
-            .field("first_log_index", *first)
-            .endObject();
-        return response;
+        OkJson json;
+        json.field("first_log_index", *first);
+        return json.finish();
     });
 }
 
@@ -124,15 +117,11 @@ void readState(const Request& request, const Caller& caller)
     caller.ask(piece, [](const Result<std::string>& chunk) {
         if (!chunk)
             return errorResponse(chunk.error());
-        Response response;
+        OkJson json;
         const QByteArray bytes =
             QByteArray::fromRawData(chunk->data(), static_cast<qsizetype>(chunk->size()));
-        JsonWriter(response.body)
-            .beginObject()
-            .field("status", "ok")
-            .field("chunk", bytes.toBase64().toStdString())
-            .endObject();
-        return response;
+        json.field("chunk", bytes.toBase64().toStdString());
+        return json.finish();
     });
 }
 

@@ -2,6 +2,7 @@
 //
 // The routes for the events of an endpoint (ENDPOINTS.md): a test, the attempts, and replay.
 #include "core/api/QueryFlag.h"
+#include "core/api/json/OkJson.h"
 #include "core/api/json/QueueJson.h"
 #include "core/api/routes/Handlers.h"
 #include "core/api/routes/Queue.h"
@@ -45,9 +46,8 @@ std::optional<Refusal> readTestEvent(const Request& request, const Caller& calle
 Response attemptsResponse(std::span<const queues::JobReport> jobs, const std::optional<std::string>& next,
                           bool onlyFailed)
 {
-    Response response;
-    JsonWriter json(response.body);
-    json.beginObject().field("status", "ok").key("attempts").beginArray();
+    OkJson json;
+    json.key("attempts").beginArray();
     for (const queues::JobReport& job : jobs) {
         const messaging::Message& message = job.message->message;
         for (std::size_t left = job.history.attempts.size(); left > 0; --left) {
@@ -69,8 +69,7 @@ Response attemptsResponse(std::span<const queues::JobReport> jobs, const std::op
     }
     json.endArray().key("next");
     next ? json.value(std::to_string(messaging::numberIn(*next))) : json.null();
-    json.endObject();
-    return response;
+    return json.finish();
 }
 
 std::optional<Refusal> readReplayTime(std::string_view name, const JsonValue& value,
@@ -94,14 +93,9 @@ void testEndpoint(const Request& request, const Caller& caller)
         return caller.refuse(*refusal);
     const auto show = [](const queues::SettledJobs& settled) {
         const queues::SentMessage& sent = settled.sent.front();
-        Response response;
-        JsonWriter(response.body)
-            .beginObject()
-            .field("status", "ok")
-            .field("seq", sent.seq)
-            .field("msg_id", sent.msgId)
-            .endObject();
-        return response;
+        OkJson json;
+        json.field("seq", sent.seq).field("msg_id", sent.msgId);
+        return json.finish();
     };
     caller.client.settle(std::move(test), caller.answerWith(show, request.rawPath, request.query));
 }

@@ -3,6 +3,7 @@
 // The routes that list, create, change and remove endpoints (ENDPOINTS.md). Each is a request about a queue.
 #include <functional>
 
+#include "core/api/json/OkJson.h"
 #include "core/api/json/QueueJson.h"
 #include "core/api/json/RecordJson.h"
 #include "core/api/json/RequestTables.h"
@@ -78,13 +79,11 @@ void setEndpoint(const Request& request, const Caller& caller, queues::ChangeQue
 {
     const auto show = [&clock = caller.services.clock, queue = change.queue,
                        showsSecret = request.method == Method::Post](const messaging::QueueRule& rule) {
-        Response response;
-        JsonWriter json(response.body);
-        writeEndpoint(json.beginObject().field("status", "ok"), queue, rule, clock.wall());
+        OkJson json;
+        writeEndpoint(json, queue, rule, clock.wall());
         if (showsSecret)
             json.field("secret", Endpoint::decoded(rule.endpoint).secret);
-        json.endObject();
-        return response;
+        return json.finish();
     };
     caller.administer(request, std::move(change), show);
 }
@@ -95,11 +94,9 @@ void inspectEndpoints(const Request& request, const Caller& caller, queues::Show
 {
     asked.onlyEndpoints = true;
     caller.administer(request, std::move(asked), [write](const queues::QueueReport& report) {
-        Response response;
-        JsonWriter json(response.body);
-        write(json.beginObject().field("status", "ok"), report);
-        json.endObject();
-        return response;
+        OkJson json;
+        write(json, report);
+        return json.finish();
     });
 }
 

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/api/json/OkJson.h"
 #include "core/api/routes/FaultOrder.h"
 
 #include <array>
@@ -8,7 +9,6 @@
 #include "core/api/routes/Handlers.h"
 #include "core/api/routes/Steering.h"
 #include "core/base/Json.h"
-#include "core/base/JsonWriter.h"
 
 namespace dsmsg::api {
 
@@ -36,23 +36,20 @@ Response injected(const Result<node::ActiveFault>& fault)
 {
     if (!fault)
         return refusalResponse({fault.error().kind == Error::Kind::Busy ? 503 : 400, fault.error().text});
-    Response response;
-    JsonWriter json(response.body);
-    json.beginObject().field("status", "ok").key("fault");
+    OkJson json;
+    json.key("fault");
     writeFault(json, *fault);
-    json.endObject();
-    return response;
+    return json.finish();
 }
 
 Response listed(const std::vector<node::ActiveFault>& faults)
 {
-    Response response;
-    JsonWriter json(response.body);
-    json.beginObject().field("status", "ok").key("faults").beginArray();
+    OkJson json;
+    json.key("faults").beginArray();
     for (const node::ActiveFault& fault : faults)
         writeFault(json, fault);
-    json.endArray().endObject();
-    return response;
+    json.endArray();
+    return json.finish();
 }
 
 std::optional<std::uint64_t> readId(std::string_view text)
@@ -95,9 +92,9 @@ void healFaults(const Request& request, const Caller& caller)
     caller.ask(node::HealFault{id}, [id](std::size_t healed) {
         if (id && healed == 0)
             return refusalResponse({404, "there is no active fault " + std::to_string(*id)});
-        Response response;
-        JsonWriter(response.body).beginObject().field("status", "ok").field("healed", healed).endObject();
-        return response;
+        OkJson json;
+        json.field("healed", healed);
+        return json.finish();
     });
 }
 

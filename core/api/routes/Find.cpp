@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // GET /find: the messages with an id, in whatever space, or with some seqs, and their states as jobs.
+#include "core/api/json/OkJson.h"
 #include "core/api/json/QueueJson.h"
 #include "core/api/routes/Handlers.h"
 
@@ -39,9 +40,8 @@ Response foundResponse(const Result<replica::FoundMessages>& found)
 {
     if (!found)
         return refusalResponse({503, found.error().text});
-    Response response;
-    JsonWriter json(response.body);
-    json.beginObject().field("status", "ok").key("messages").beginArray();
+    OkJson json;
+    json.key("messages").beginArray();
     for (const replica::FoundMessage& message : found->messages) {
         json.beginObject().field("seq", message.seq).field("msg_id", message.msgId);
         if (!message.idSpace.empty())
@@ -57,8 +57,8 @@ Response foundResponse(const Result<replica::FoundMessages>& found)
         }
         json.endArray().field("more_jobs", message.hasMoreJobs).endObject();
     }
-    json.endArray().field("more", found->more).endObject();
-    return response;
+    json.endArray().field("more", found->more);
+    return json.finish();
 }
 
 } // namespace

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The routes that list, create, change and remove hooks (WEBHOOKS.md). No answer has a secret.
+#include "core/api/json/OkJson.h"
 #include "core/api/json/RecordJson.h"
 #include "core/api/json/RequestTables.h"
 #include "core/api/routes/Handlers.h"
 #include "core/api/routes/Steering.h"
-#include "core/base/JsonWriter.h"
 #include "core/base/NewSecret.h"
 #include "core/front/access/Tickets.h"
 
@@ -67,13 +67,10 @@ void orderHook(const Request& request, const Caller& caller, ChangeHook change)
 {
     caller.administer(request, std::move(change),
                       [&clock = caller.services.clock](const messaging::SetToken& order) {
-                          Response response;
-                          JsonWriter json(response.body);
-                          json.beginObject().field("status", "ok");
+                          OkJson json;
                           if (order.token)
                               writeHookSettings(json, *order.token, clock.wall());
-                          json.endObject();
-                          return response;
+                          return json.finish();
                       });
 }
 
@@ -85,13 +82,8 @@ void listHooks(const Request& request, const Caller& caller)
     if (!query)
         return caller.refuse({400, query.error().text});
     const auto only = query->find("name");
-    Response response;
-    JsonWriter json(response.body);
-    json.beginObject()
-        .field("status", "ok")
-        .field("node_id", caller.services.nodeId)
-        .key("hooks")
-        .beginArray();
+    OkJson json;
+    json.field("node_id", caller.services.nodeId).key("hooks").beginArray();
     for (const auto& [name, token] : caller.services.front.authenticator().access().hooks()) {
         if (only && *only != token->hookName())
             continue;
@@ -106,8 +98,8 @@ void listHooks(const Request& request, const Caller& caller)
         }
         json.endObject();
     }
-    json.endArray().endObject();
-    caller.answer(std::move(response));
+    json.endArray();
+    caller.answer(json.finish());
 }
 
 void createHook(const Request& request, const Caller& caller)

@@ -6,11 +6,11 @@
 
 #include "core/api/FeedPosition.h"
 #include "core/api/json/FilterReader.h"
+#include "core/api/json/OkJson.h"
 #include "core/api/json/OrderReader.h"
 #include "core/api/routes/Handlers.h"
 #include "core/api/routes/Steering.h"
 #include "core/base/Json.h"
-#include "core/base/JsonWriter.h"
 
 namespace dsmsg::api {
 
@@ -20,14 +20,9 @@ namespace {
 auto answerWithCursor(const Request& request, const Caller& caller)
 {
     const auto render = [recipient = request.segment](Seq cursor) {
-        Response response;
-        JsonWriter(response.body)
-            .beginObject()
-            .field("status", "ok")
-            .field("recipient", recipient)
-            .field("cursor", cursor)
-            .endObject();
-        return response;
+        OkJson json;
+        json.field("recipient", recipient).field("cursor", cursor);
+        return json.finish();
     };
     return caller.answerWith(render, request.rawPath, request.query);
 }

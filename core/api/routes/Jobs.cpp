@@ -8,11 +8,11 @@
 #include "core/api/MessagesQuery.h"
 #include "core/api/QueryFlag.h"
 #include "core/api/json/MessageJson.h"
+#include "core/api/json/OkJson.h"
 #include "core/api/json/QueueJson.h"
 #include "core/api/routes/Handlers.h"
 #include "core/api/routes/Queue.h"
 #include "core/api/routes/Steering.h"
-#include "core/base/JsonWriter.h"
 #include "core/front/Drafts.h"
 #include "core/queues/state/JobIndex.h"
 
@@ -62,11 +62,9 @@ void writeJob(JsonWriter& json, const queues::JobReport& report, bool brief = fa
 
 Response jobResponse(const queues::JobReport& report)
 {
-    Response response;
-    JsonWriter json(response.body);
-    writeJob(json.beginObject().field("status", "ok").key("job"), report);
-    json.endObject();
-    return response;
+    OkJson json;
+    writeJob(json.key("job"), report);
+    return json.finish();
 }
 
 /// An empty reason would match every job, which is not what a script with an unset variable means.
@@ -196,18 +194,16 @@ void listJobs(const Request& request, const Caller& caller)
     const bool brief = asked.brief;
     const std::optional<bool> retrying = asked.retrying;
     caller.administer(request, std::move(asked), [brief, retrying](const queues::JobPage& page) {
-        Response response;
-        JsonWriter json(response.body);
-        json.beginObject().field("status", "ok").key("jobs").beginArray();
+        OkJson json;
+        json.key("jobs").beginArray();
         for (const queues::JobReport& job : page.jobs) {
             if (retrying != !queues::awaitsRetry(job.status, job.job)) // a leader of 1.0 lists both kinds
                 writeJob(json, job, brief);
         }
         const std::string next = QByteArray::fromStdString(page.next.value_or("")).toHex().toStdString();
         json.endArray().field("more", page.next.has_value());
-        json.field("next_after", page.next ? std::optional<std::string_view>(next) : std::nullopt)
-            .endObject();
-        return response;
+        json.field("next_after", page.next ? std::optional<std::string_view>(next) : std::nullopt);
+        return json.finish();
     });
 }
 
@@ -221,9 +217,8 @@ void showDead(const Request& request, const Caller& caller)
     if (const auto parameters = Query::parse(request.query, caller.limits().queryPairsMax))
         dead.reason = parameters->find("reason").value_or("");
     caller.administer(request, std::move(dead), [](const queues::JobPage& page) {
-        Response response;
-        JsonWriter json(response.body);
-        json.beginObject().field("status", "ok").key("messages").beginArray();
+        OkJson json;
+        json.key("messages").beginArray();
         for (const queues::JobReport& one : page.jobs) {
             beginMessage(json, *one.message);
             json.field("attempts", one.job.attempts)
@@ -233,9 +228,8 @@ void showDead(const Request& request, const Caller& caller)
         }
         json.endArray().field("more", page.next.has_value());
         json.field("next_after",
-                   page.next ? std::optional(messaging::lastNumberIn(*page.next)) : std::nullopt)
-            .endObject();
-        return response;
+                   page.next ? std::optional(messaging::lastNumberIn(*page.next)) : std::nullopt);
+        return json.finish();
     });
 }
 

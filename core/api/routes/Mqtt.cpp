@@ -3,6 +3,7 @@
 // The HTTP routes for MQTT: its WebSocket, the retained messages, and the connected clients (MQTT.md).
 #include "core/api/json/FilterReader.h"
 #include "core/api/json/MessageJson.h"
+#include "core/api/json/OkJson.h"
 #include "core/api/routes/Handlers.h"
 #include "core/api/routes/Paging.h"
 #include "core/http/Server.h"
@@ -16,9 +17,8 @@ namespace {
 /// The cursor of a page may be any bytes, so it is written in hex.
 Response retainedResponse(const Caller& caller, const messaging::RetainedPage& page)
 {
-    Response response;
-    JsonWriter json(response.body);
-    json.beginObject().field("status", "ok").key("messages").beginArray();
+    OkJson json;
+    json.key("messages").beginArray();
     std::optional<std::string> next = page.next;
     for (const Seq seq : page.seqs) {
         const auto read = caller.reader().bySeq(seq);
@@ -27,17 +27,15 @@ Response retainedResponse(const Caller& caller, const messaging::RetainedPage& p
         const std::optional<messaging::StoredMessage>& stored = *read;
         if (!stored || stored->expired)
             continue;
-        if (response.body.size() >= listedBytesMax) {
+        if (json.bytesWritten() >= listedBytesMax) {
             next = stored->message.recipient;
             break;
         }
         writeMessage(json, *stored);
     }
-    json.endArray()
-        .field("next",
-               next ? std::optional(QByteArray::fromStdString(*next).toHex().toStdString()) : std::nullopt)
-        .endObject();
-    return response;
+    json.endArray().field("next", next ? std::optional(QByteArray::fromStdString(*next).toHex().toStdString())
+                                       : std::nullopt);
+    return json.finish();
 }
 
 void writeClient(JsonWriter& json, const front::ConnectionView& connection,
@@ -111,13 +109,8 @@ void listClients(const Request& request, const Caller& caller)
     const auto after = decodeCounter(query->find("after").value_or("0"));
     if (!after)
         return caller.refuse({400, "after must be the next of the page before"});
-    Response response;
-    JsonWriter json(response.body);
-    json.beginObject()
-        .field("status", "ok")
-        .field("node_id", caller.services.nodeId)
-        .key("clients")
-        .beginArray();
+    OkJson json;
+    json.field("node_id", caller.services.nodeId).key("clients").beginArray();
     std::map<std::string_view, std::uint64_t> counts{
         {"http", 0}, {"events", 0}, {"websocket", 0}, {"mqtt", 0}};
     std::size_t matching = 0;
@@ -142,8 +135,8 @@ void listClients(const Request& request, const Caller& caller)
     json.field("matching", matching).key("counts").beginObject();
     for (const auto& [protocol, count] : counts)
         json.field(protocol, count);
-    json.endObject().endObject();
-    caller.answer(std::move(response));
+    json.endObject();
+    caller.answer(json.finish());
 }
 
 } // namespace dsmsg::api

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The routes by which an operator sees and ends MQTT sessions and connections (MQTT.md).
+#include "core/api/json/OkJson.h"
 #include "core/api/routes/Handlers.h"
 #include "core/api/routes/Paging.h"
 #include "core/api/routes/Steering.h"
-#include "core/base/JsonWriter.h"
 #include "core/mqtt/Broker.h"
 #include "core/mqtt/Inflow.h"
 
@@ -46,9 +46,8 @@ Result<void> writeBacklog(JsonWriter& json, const replica::SessionPage::Entry& s
 Response sessionsResponse(const Caller& caller, const replica::SessionPage& page)
 {
     const Instant end = caller.services.clock.now() + backlogTimeMax;
-    Response response;
-    JsonWriter json(response.body);
-    json.beginObject().field("status", "ok").key("sessions").beginArray();
+    OkJson json;
+    json.key("sessions").beginArray();
     std::optional<std::string> next;
     for (const replica::SessionPage::Entry& session : page.sessions) {
         const messaging::SessionHead& head = session.head;
@@ -71,8 +70,8 @@ Response sessionsResponse(const Caller& caller, const replica::SessionPage& page
         if (caller.services.clock.now() >= end)
             break;
     }
-    json.endArray().field("next", next).endObject();
-    return response;
+    json.endArray().field("next", next);
+    return json.finish();
 }
 
 constexpr std::array<std::string_view, 1> clientIdName{"id"};
@@ -101,7 +100,7 @@ void deleteSession(const Request& request, const Caller& caller)
         caller.services.broker.dismiss(client);
         caller.client.withBriefSession(
             client, {}, front::Client::Retain::No,
-            caller.then([caller](front::Done) { caller.answer({.body = R"({"status":"ok"})"}); }));
+            caller.then([caller](front::Done) { caller.answer(OkJson().finish()); }));
     };
     caller.client.catchUp(caller.then(
         [caller, id, end](front::Done) { caller.client.ask(replica::FindSessions{id}, caller.then(end)); }));
@@ -118,13 +117,9 @@ void closeMqttClient(const Request& request, const Caller& caller)
         refusal = readText("id", given, caller.limits().nameBytesMax, id);
     if (refusal || id.empty())
         return caller.refuse(refusal.value_or(Refusal{400, noClientId}));
-    Response response;
-    JsonWriter(response.body)
-        .beginObject()
-        .field("status", "ok")
-        .field("closed", caller.services.broker.dismiss(id))
-        .endObject();
-    caller.answer(std::move(response));
+    OkJson json;
+    json.field("closed", caller.services.broker.dismiss(id));
+    caller.answer(json.finish());
 }
 
 void listClosedClients(const Request& request, const Caller& caller)
@@ -138,13 +133,8 @@ void listClosedClients(const Request& request, const Caller& caller)
     if (!offset)
         return caller.refuse({400, "offset must be a whole number, 0 or more"});
     std::size_t matching = 0;
-    Response response;
-    JsonWriter json(response.body);
-    json.beginObject()
-        .field("status", "ok")
-        .field("node_id", caller.services.nodeId)
-        .key("clients")
-        .beginArray();
+    OkJson json;
+    json.field("node_id", caller.services.nodeId).key("clients").beginArray();
     for (const mqtt::Incident& one : caller.services.broker.incidents().all()) {
         if (one.client != id.value_or(one.client))
             continue;
@@ -155,8 +145,8 @@ void listClosedClients(const Request& request, const Caller& caller)
         json.field("at", one.at).field("what", one.kind).field("reason", one.reason);
         json.field("count", one.count).endObject();
     }
-    json.endArray().field("matching", matching).endObject();
-    caller.answer(std::move(response));
+    json.endArray().field("matching", matching);
+    caller.answer(json.finish());
 }
 
 } // namespace dsmsg::api

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The routes of MQTT users (MQTT.md).
+#include "core/api/json/OkJson.h"
 #include "core/api/json/RecordJson.h"
 #include "core/api/routes/Handlers.h"
 #include "core/api/routes/Paging.h"
@@ -73,13 +74,9 @@ void changeUsers(const Request& request, const Caller& caller)
     if (refusal)
         return caller.refuse(*refusal);
     const auto render = [](const replica::ChangeUsers::Count& count) {
-        Response response;
-        JsonWriter(response.body)
-            .beginObject()
-            .field("status", "ok")
-            .field("changed", count.changed)
-            .endObject();
-        return response;
+        OkJson json;
+        json.field("changed", count.changed);
+        return json.finish();
     };
     caller.client.changeUsers(std::move(change), std::move(passwords),
                               caller.answerWith(render, request.rawPath));
@@ -98,17 +95,16 @@ void listUsers(const Request& request, const Caller& caller)
         return users.from(name ? std::string(messaging::userPrefix) + *name + '\0' : "");
     };
     std::optional<std::string> last = query->findText("after");
-    Response response;
-    JsonWriter json(response.body);
-    json.beginObject().field("status", "ok").key("users").beginArray();
+    OkJson json;
+    json.key("users").beginArray();
     for (messaging::TokenPtr user = following(last);
-         user && limit-- > 0 && response.body.size() < listedBytesMax; user = following(last)) {
+         user && limit-- > 0 && json.bytesWritten() < listedBytesMax; user = following(last)) {
         last = user->userName();
         writeMembers(json.beginObject().field("name", last), *user);
         json.field("login", user->login).field("created", user->created).endObject();
     }
-    json.endArray().field("next", following(last) ? last : std::nullopt).endObject();
-    caller.answer(std::move(response));
+    json.endArray().field("next", following(last) ? last : std::nullopt);
+    caller.answer(json.finish());
 }
 
 } // namespace dsmsg::api

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "core/api/PageReader.h"
+#include "core/api/json/OkJson.h"
 #include "core/api/json/OrderingJson.h"
 #include "core/api/routes/Handlers.h"
 
@@ -26,11 +27,8 @@ Response forced(messaging::MessageReader& reader, const replica::ForcedDelivery&
             return refusalResponse(readRefusal(read.error()));
         page = std::move(*read);
     }
-    Response response;
-    JsonWriter json(response.body);
-    json.beginObject()
-        .field("status", "ok")
-        .field("message", delivery.count > 0
+    OkJson json;
+    json.field("message", delivery.count > 0
                               ? "Delivered " + std::to_string(delivery.count) + " waiting messages."
                               : std::string("No message was waiting."))
         .field("delivered_count", delivery.count)
@@ -44,8 +42,8 @@ Response forced(messaging::MessageReader& reader, const replica::ForcedDelivery&
             .field("recipient", stored.message.recipient)
             .field("delivery_seq", stored.delivery)
             .endObject();
-    json.endArray().field("more", page.more).endObject();
-    return response;
+    json.endArray().field("more", page.more);
+    return json.finish();
 }
 
 } // namespace
@@ -55,12 +53,10 @@ void showOrdering(const Request&, const Caller& caller)
     caller.ask(node::GetOrdering{}, [](const Result<node::OrderingStatus>& status) {
         if (!status)
             return refusalResponse({503, status.error().text});
-        Response response;
-        JsonWriter json(response.body);
-        json.beginObject().field("status", "ok").key("ordering_status");
+        OkJson json;
+        json.key("ordering_status");
         writeOrdering(json, *status);
-        json.endObject();
-        return response;
+        return json.finish();
     });
 }
 

@@ -3,13 +3,13 @@
 // The operators' routes of queues (QUEUES.md): their numbers and their settings.
 #include <array>
 
+#include "core/api/json/OkJson.h"
 #include "core/api/json/QueueJson.h"
 #include "core/api/json/RecordJson.h"
 #include "core/api/json/RequestTables.h"
 #include "core/api/routes/Handlers.h"
 #include "core/api/routes/Queue.h"
 #include "core/api/routes/Steering.h"
-#include "core/base/JsonWriter.h"
 
 namespace dsmsg::api {
 
@@ -124,14 +124,12 @@ void showQueue(const Request& request, const Caller& caller)
 {
     const auto show = [](const queues::QueueReport& report) {
         const queues::QueueSummary& queue = report.queues.front();
-        Response response;
-        JsonWriter json(response.body);
-        json.beginObject().field("status", "ok");
+        OkJson json;
         writeSummary(json, queue);
         writeWorkers(json, queue);
         writeSettings(json, queue.rule);
-        json.field("exists", queue.exists).endObject();
-        return response;
+        json.field("exists", queue.exists);
+        return json.finish();
     };
     caller.administer(request, queues::ShowQueues{request.segment, {}, 1, detailMax}, show);
 }
@@ -142,9 +140,8 @@ void listQueues(const Request& request, const Caller& caller)
     if (const auto refusal = readListing(request, caller.limits(), asked))
         return caller.refuse(*refusal);
     caller.administer(request, std::move(asked), [](const queues::QueueReport& report) {
-        Response response;
-        JsonWriter json(response.body);
-        json.beginObject().field("status", "ok").key("queues").beginArray();
+        OkJson json;
+        json.key("queues").beginArray();
         for (const queues::QueueSummary& queue : report.queues) {
             json.beginObject();
             writeSummary(json, queue);
@@ -152,8 +149,8 @@ void listQueues(const Request& request, const Caller& caller)
         }
         json.endArray().field("count", report.matching).field("more", report.more);
         writeSums(json.key("sums"), report);
-        json.field("own_only", report.ownOnly).endObject();
-        return response;
+        json.field("own_only", report.ownOnly);
+        return json.finish();
     });
 }
 
@@ -164,12 +161,10 @@ void changeQueue(const Request& request, const Caller& caller)
         return caller.refuse(*refusal);
     caller.administer(request, std::move(change),
                       [queue = request.segment](const messaging::QueueRule& rule) {
-                          Response response;
-                          JsonWriter json(response.body);
-                          json.beginObject().field("status", "ok").field("queue", queue);
+                          OkJson json;
+                          json.field("queue", queue);
                           writeSettings(json, rule);
-                          json.endObject();
-                          return response;
+                          return json.finish();
                       });
 }
 

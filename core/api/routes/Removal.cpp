@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Removes one message by hand (OPERATIONS.md). The leader carries it out.
+#include "core/api/json/OkJson.h"
 #include "core/api/routes/Handlers.h"
 #include "core/api/routes/Steering.h"
 #include "core/base/Json.h"
-#include "core/base/JsonWriter.h"
 
 namespace dsmsg::api {
 
@@ -18,14 +18,9 @@ void removeMessage(const Request& request, const Caller& caller)
         return caller.refuse({400, "say which message by its seq: DELETE /messages/12"});
     using Outcome = replica::RemoveMessage::Outcome;
     const auto answer = [seq](Outcome outcome) {
-        Response response;
-        JsonWriter(response.body)
-            .beginObject()
-            .field("status", "ok")
-            .field("seq", seq)
-            .field("already_removed", outcome == Outcome::AlreadyRemoved)
-            .endObject();
-        return response;
+        OkJson json;
+        json.field("seq", seq).field("already_removed", outcome == Outcome::AlreadyRemoved);
+        return json.finish();
     };
     caller.administer(request, replica::RemoveMessage{seq}, answer);
 }

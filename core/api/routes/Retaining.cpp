@@ -2,6 +2,7 @@
 //
 // The routes that publish as an MQTT client does, and that set and clear retained messages (MQTT.md).
 #include "core/api/json/DraftReader.h"
+#include "core/api/json/OkJson.h"
 #include "core/api/json/RecordJson.h"
 #include "core/api/routes/Handlers.h"
 #include "core/api/routes/Steering.h"
@@ -78,9 +79,9 @@ void publishDrafts(const Caller& caller, const std::optional<Refusal>& refusal,
     if (refusal)
         return caller.refuse(*refusal);
     const auto render = [count = drafts.size()](front::Done) {
-        Response response;
-        JsonWriter(response.body).beginObject().field("status", "ok").field("stored", count).endObject();
-        return response;
+        OkJson json;
+        json.field("stored", count);
+        return json.finish();
     };
     caller.client.withBriefSession("http-" + newUuid(), std::move(drafts), retain, caller.answerWith(render));
 }

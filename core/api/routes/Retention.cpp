@@ -5,11 +5,11 @@
 
 #include "core/api/QueryFlag.h"
 #include "core/api/json/FilterReader.h"
+#include "core/api/json/OkJson.h"
 #include "core/api/json/RecordJson.h"
 #include "core/api/routes/Handlers.h"
 #include "core/api/routes/Steering.h"
 #include "core/base/Json.h"
-#include "core/base/JsonWriter.h"
 
 namespace dsmsg::api {
 
@@ -64,9 +64,8 @@ std::optional<std::string> unlessEmpty(const std::string& text)
 Response previewResponse(const RetentionRule& rule, const messaging::RetentionEffect& effect,
                          const messaging::TokenPtr& token)
 {
-    Response response;
-    JsonWriter json(response.body);
-    json.beginObject().field("status", "ok").field("preview", true);
+    OkJson json;
+    json.field("preview", true);
     writeRule(json, rule);
     json.key("removes")
         .beginObject()
@@ -87,18 +86,15 @@ Response previewResponse(const RetentionRule& rule, const messaging::RetentionEf
         .field("of_others", ofOthers)
         .field("complete", effect.complete)
         .endObject()
-        .field("waits", unlessEmpty(effect.waits))
-        .endObject();
-    return response;
+        .field("waits", unlessEmpty(effect.waits));
+    return json.finish();
 }
 
 Response statusResponse(const Result<node::RetentionStatus>& status)
 {
     if (!status)
         return errorResponse(status.error());
-    Response response;
-    JsonWriter json(response.body);
-    json.beginObject().field("status", "ok");
+    OkJson json;
     // Filter rules are listed apart: a program that knows no filters would take one for the cluster's rule.
     for (const bool ofFilters : {false, true}) {
         if (ofFilters && std::ranges::none_of(status->rules, &RetentionRule::isFilter))
@@ -130,19 +126,15 @@ Response statusResponse(const Result<node::RetentionStatus>& status)
         .field("of_removed", status->removedIds)
         .field("forgotten", status->forgottenIds)
         .endObject()
-        .field("waits", unlessEmpty(status->waits))
-        .endObject();
-    return response;
+        .field("waits", unlessEmpty(status->waits));
+    return json.finish();
 }
 
 Response ruleResponse(const RetentionRule& rule)
 {
-    Response response;
-    JsonWriter json(response.body);
-    json.beginObject().field("status", "ok");
+    OkJson json;
     writeRule(json, rule);
-    json.endObject();
-    return response;
+    return json.finish();
 }
 
 /// A leader of an older version would ignore the parameter and set the rule. So a preview is sent to a

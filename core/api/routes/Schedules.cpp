@@ -7,12 +7,12 @@
 
 #include "core/api/json/DraftReader.h"
 #include "core/api/json/MessageJson.h"
+#include "core/api/json/OkJson.h"
 #include "core/api/json/RecordJson.h"
 #include "core/api/json/RequestTables.h"
 #include "core/api/routes/Handlers.h"
 #include "core/api/routes/Queue.h"
 #include "core/api/routes/Steering.h"
-#include "core/base/JsonWriter.h"
 
 namespace dsmsg::api {
 
@@ -83,12 +83,11 @@ std::optional<Refusal> readSchedule(const Request& request, const Caller& caller
 void listSchedules(const Request& request, const Caller& caller)
 {
     caller.administer(request, queues::ShowSchedules{request.segment}, [](const queues::Schedules& all) {
-        Response response;
-        JsonWriter json(response.body);
-        json.beginObject().field("status", "ok").key("schedules").beginArray();
+        OkJson json;
+        json.key("schedules").beginArray();
         writeSchedules(json, all);
-        json.endArray().endObject();
-        return response;
+        json.endArray();
+        return json.finish();
     });
 }
 
@@ -98,11 +97,9 @@ void setSchedule(const Request& request, const Caller& caller)
     if (const auto refusal = readSchedule(request, caller, change))
         return caller.refuse(*refusal);
     caller.administer(request, std::move(change), [](const queues::Schedules& set) {
-        Response response;
-        JsonWriter json(response.body);
-        writeSchedules(json.beginObject().field("status", "ok").key("schedule"), set);
-        json.endObject();
-        return response;
+        OkJson json;
+        writeSchedules(json.key("schedule"), set);
+        return json.finish();
     });
 }
 
@@ -115,14 +112,12 @@ void removeSchedule(const Request& request, const Caller& caller)
     const std::string name(query ? query->find("name").value_or("") : "");
     if (name.empty())
         return caller.refuse({400, "say which schedule is to be removed: ?name=NAME"});
-    caller.administer(
-        request, queues::ChangeSchedule{request.segment, name, std::nullopt},
-        [](const queues::Schedules& removed) {
-            Response response;
-            JsonWriter json(response.body);
-            json.beginObject().field("status", "ok").field("removed", removed.schedules.size()).endObject();
-            return response;
-        });
+    caller.administer(request, queues::ChangeSchedule{request.segment, name, std::nullopt},
+                      [](const queues::Schedules& removed) {
+                          OkJson json;
+                          json.field("removed", removed.schedules.size());
+                          return json.finish();
+                      });
 }
 
 } // namespace dsmsg::api

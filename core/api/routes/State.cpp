@@ -3,13 +3,12 @@
 // A node's status: in short, in full, and for Prometheus.
 #include "core/api/Expiries.h"
 #include "core/api/concerns/Judgement.h"
+#include "core/api/json/OkJson.h"
 #include "core/api/json/StatusJson.h"
 #include "core/api/metrics/MetricsText.h"
 #include "core/api/metrics/PrometheusText.h"
 #include "core/api/openapi/OpenApi.h"
 #include "core/api/routes/Handlers.h"
-
-#include "core/base/JsonWriter.h"
 
 namespace dsmsg::api {
 
@@ -72,14 +71,9 @@ void describe(const Request&, const Caller& caller)
 
 void heartbeat(const Request&, const Caller& caller)
 {
-    Response response;
-    JsonWriter(response.body)
-        .beginObject()
-        .field("status", "ok")
-        .field("node_id", caller.services.nodeId)
-        .field("time", caller.services.clock.wall())
-        .endObject();
-    caller.answer(std::move(response));
+    OkJson json;
+    json.field("node_id", caller.services.nodeId).field("time", caller.services.clock.wall());
+    caller.answer(json.finish());
 }
 
 void showStatus(const Request&, const Caller& caller)

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <array>
 
+#include "core/api/json/OkJson.h"
 #include "core/api/json/Seconds.h"
 #include "core/api/json/TimeJson.h"
 #include "core/api/routes/Handlers.h"
 #include "core/base/Json.h"
-#include "core/base/JsonWriter.h"
 
 namespace dsmsg::api {
 
@@ -99,28 +99,20 @@ Response corrected(const Result<timesync::CorrectedTime>& result)
 {
     if (!result)
         return refused(result.error().text);
-    Response response;
-    JsonWriter json(response.body);
-    json.beginObject()
-        .field("status", "ok")
-        .field("original_timestamp", result->original)
-        .field("corrected_timestamp", result->corrected());
+    OkJson json;
+    json.field("original_timestamp", result->original).field("corrected_timestamp", result->corrected());
     writeCorrected(json, *result);
-    json.field("client_clock", result->verified ? "verified" : "unverified").endObject();
-    return response;
+    json.field("client_clock", result->verified ? "verified" : "unverified");
+    return json.finish();
 }
 
 Response wasReset(const replica::TimeStatus& time)
 {
-    Response response;
-    JsonWriter(response.body)
-        .beginObject()
-        .field("status", "ok")
-        .field("message", "The statistics of corrections and clock skew start anew. Cluster time is not "
+    OkJson json;
+    json.field("message", "The statistics of corrections and clock skew start anew. Cluster time is not "
                           "touched.")
-        .field("timestamp", time.localTime)
-        .endObject();
-    return response;
+        .field("timestamp", time.localTime);
+    return json.finish();
 }
 
 } // namespace

@@ -4,6 +4,7 @@
 // ticket for a browser.
 #include <array>
 
+#include "core/api/json/OkJson.h"
 #include "core/base/NewSecret.h"
 
 #include "core/api/FeedPosition.h"
@@ -12,7 +13,6 @@
 #include "core/api/routes/Handlers.h"
 #include "core/api/routes/Steering.h"
 #include "core/base/Json.h"
-#include "core/base/JsonWriter.h"
 #include "core/front/access/Authenticator.h"
 #include "core/front/access/Tickets.h"
 #include "core/http/Credentials.h"
@@ -64,13 +64,11 @@ Refusal noRights()
 auto showingToken(const Caller& caller, std::string secret)
 {
     return [&clock = caller.services.clock, secret = std::move(secret)](const messaging::SetToken& order) {
-        Response response;
-        JsonWriter json(response.body);
-        writeToken(json.beginObject().field("status", "ok"), *order.token, clock.wall());
+        OkJson json;
+        writeToken(json, *order.token, clock.wall());
         if (!secret.empty())
             json.field("token", secret);
-        json.endObject();
-        return response;
+        return json.finish();
     };
 }
 
@@ -193,11 +191,7 @@ void revokeToken(const Request& request, const Caller& caller)
         return caller.refuse(*refusal);
     const auto query = Query::parse(request.query, caller.limits().queryPairsMax);
     const bool mayOpen = query && query->find("open") == "true";
-    const auto revoked = [](const messaging::SetToken&) {
-        Response response;
-        JsonWriter(response.body).beginObject().field("status", "ok").endObject();
-        return response;
-    };
+    const auto revoked = [](const messaging::SetToken&) { return OkJson().finish(); };
     caller.administer(request, replica::ChangeToken{{request.segment, std::nullopt}, std::nullopt, mayOpen},
                       revoked);
 }
