@@ -55,7 +55,7 @@ void handleWhenFresh(const Route& route, const Request& request, const Caller& c
     });
 }
 
-/// Null: no route has its path and its method.
+/// Null: no route has the request's path and method.
 const Route* routeOf(const Request& request)
 {
     return request.route && !request.otherMethod ? &allRoutes()[*request.route] : nullptr;
@@ -140,7 +140,7 @@ void Api::dispatch(const Request& request, Caller caller)
     route->handler(request, caller);
 }
 
-/// OPTIONS, 404 or 405.
+/// Answers a request that has no route: OPTIONS, or else with 404 or 405.
 Response Api::otherMethod(const Request& request)
 {
     std::vector<std::string_view> methods;

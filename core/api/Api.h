@@ -19,7 +19,8 @@ namespace dsmsg::api {
 class Api final : private http::Application, private AnswerSink
 {
 public:
-    /// Call in the front's thread. The front outlives this; the event loop must not run between their ends.
+    /// Call in the front's thread. The front outlives this; the event loop must not run between their
+    /// destructions.
     Api(front::Front& front, AnswerBudget& budget, http::ServerSettings settings, mqtt::Settings mqtt = {});
     ~Api() override;
 

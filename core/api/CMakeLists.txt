@@ -5,9 +5,9 @@ dsmsg_layer(api HEADERS dsmsg_precompiled_gateway
           RaftHeaders.h Routes.cpp Routes.h SingleWrites.cpp SingleWrites.h SteeringGuard.cpp SteeringGuard.h
           hooks/Delivery.cpp hooks/Delivery.h hooks/HookCounts.h
           json/BatchReader.cpp json/BatchReader.h json/DraftReader.cpp json/DraftReader.h json/FilterReader.cpp json/FilterReader.h
-          json/MessageJson.cpp json/MessageJson.h json/NoticeJson.cpp json/NoticeJson.h json/OrderReader.cpp json/OrderReader.h
+          json/MessageJson.cpp json/MessageJson.h json/NoticeJson.cpp json/NoticeJson.h json/ArgumentReader.cpp json/ArgumentReader.h
           json/OutcomeJson.cpp json/OutcomeJson.h json/RaftNames.h json/Seconds.cpp json/Seconds.h
-          routes/Handlers.h routes/HookIntake.cpp routes/InboxOrders.cpp routes/Inboxes.cpp routes/Intake.cpp routes/Messages.cpp
+          routes/Handlers.h routes/HookIntake.cpp routes/InboxCursors.cpp routes/Inboxes.cpp routes/Intake.cpp routes/Messages.cpp
           routes/Queue.h routes/QueueWork.cpp routes/Sending.cpp routes/Steering.h routes/Streams.cpp
           streams/EventStream.cpp streams/EventStream.h streams/EventStreams.cpp streams/EventStreams.h
           ws/CborFrame.cpp ws/ClientFrame.cpp ws/ClientFrame.h ws/JsonFrame.cpp ws/ServerFrames.cpp ws/ServerFrames.h ws/Subscription.cpp

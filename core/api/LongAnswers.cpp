@@ -10,7 +10,7 @@ namespace {
 
 /// After this time the steps yield to other work. A message that is sent passes the HTTP thread twice.
 constexpr std::chrono::microseconds turnMax{500};
-/// While clients send messages, the pause after a turn is this many times the turn.
+/// While clients send messages, the steps pause this many times as long as they have run.
 constexpr int rest = 3;
 constexpr std::chrono::milliseconds recountInterval{50};
 

@@ -46,7 +46,7 @@ private:
         std::string query{};   ///< for a redirect
         bool seesPeers = true; ///< as in Request
         ReplyTo to{};
-        Then then{}; ///< instead of all the above
+        Then then{}; ///< set by forward(); the other members are then unused
     };
     std::optional<front::Failure> publish(const front::Client& client, replica::Draft&& draft,
                                           replica::AckLevel ack, Waiting waiting);

@@ -81,7 +81,7 @@ Result<ApplyReport> ApplyWorker::openState(const LostTail& lostTail)
     if (auto loaded = state_->load(); !loaded)
         return loaded.error();
     if (lostTail) {
-        // Into memory, so that a full disk hides none of it.
+        // The lost entries are replayed into memory, so that they can be read even if the disk is full.
         const auto replayed = state_->apply(lostTail(store_->applied().index), [] { return false; });
         if (!replayed && replayed.error().kind != Error::Kind::DiskFull)
             return replayed.error();
@@ -182,7 +182,7 @@ void ApplyWorker::postMaintenance()
         QTimer::singleShot(maintenancePause, this, &ApplyWorker::maintain);
 }
 
-/// Queried now and then, and after every removal, because it costs a statement.
+/// Cached, because it costs a database query. It is refreshed periodically, and after every removal.
 std::uint64_t ApplyWorker::reusableBytes()
 {
     const Instant now = bootTime();
@@ -261,7 +261,7 @@ void ApplyWorker::waitForSpace()
         retryTimer_.start(fullDiskRetry);
 }
 
-/// The store remembers any other failure, and reports it with the next transaction.
+/// Handles only a full disk. The store reports any other failure with the next transaction.
 bool ApplyWorker::reclaimIfShort()
 {
     const bool isShort = isShortOfSpace_ = directory_.freeBytes() < settings_.reserveBytes;

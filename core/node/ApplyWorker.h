@@ -63,7 +63,7 @@ public:
     ApplyWorker(const storage::DataDirectory& directory, Settings settings, Callbacks callbacks);
     ~ApplyWorker() override;
 
-    /// The entries that the previous process had applied after this one.
+    /// Returns the entries after `stored` that the previous process had applied only in memory.
     using LostTail = std::function<std::vector<raft::EntryPtr>(LogIndex stored)>;
     /// In the apply thread, before anything else.
     Result<ApplyReport> open(const LostTail& lostTail);
@@ -131,7 +131,7 @@ private:
     std::size_t rules_ = 0;                  ///< same
     storage::DataDirectory::Extras extras_;
     Instant extrasDue_ = Instant::min();
-    std::optional<Instant> lookedAtIt_;      ///< when those were queried; none: they are stale
+    std::optional<Instant> lookedAtIt_;      ///< when reusableBytes() last queried; none: stale
     LogThrottle troubles_;                   ///< for warnings that could repeat at every retry
     bool applyPosted_ = false;
     bool maintenancePosted_ = false;
@@ -142,7 +142,7 @@ private:
     PieceSizes pieceSizes_;
     RemovalBrake brake_{settings_.reserveBytes};
     QTimer retryTimer_{this}; ///< while entries wait for room
-    QTimer commitTimer_{this}; ///< while the state has a tail
+    QTimer commitTimer_{this}; ///< runs while applied entries are only in memory
     storage::TailNote tailNote_{directory_};
     bool isShortOfSpace_ = false;
     Instant reclaimsAt_{};    ///< reclaim() is not retried before this

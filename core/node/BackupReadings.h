@@ -37,7 +37,7 @@ public:
         std::function<Instant()> now;
     };
 
-    /// The files lie in `directory`. `parent` lives in the thread.
+    /// The spools are created in `directory`. `parent` lives in the apply thread.
     BackupReadings(QString directory, Surroundings surroundings, QObject* parent);
 
     /// The encoded piece that continues `position`. `id`: see ReadState.
@@ -63,14 +63,14 @@ private:
     {
         Instant askedAt;
         Instant judgedAt;
-        Seq through;      ///< at `judgedAt`
+        Seq through;      ///< how far the client had read at `judgedAt`
         Seq lastSeq;      ///< same
         int roomless = 0; ///< spools that were given up
         std::optional<Spool> spool{};
     };
 
     void judge(Reading& reading, const messaging::StateChunk& chunk);
-    /// None: the spool does not have it.
+    /// The piece that continues `position`; none: the spool does not have it.
     std::optional<std::string> fromSpool(std::uint64_t id, Spool& spool, std::uint64_t position) const;
     bool readAhead(std::uint64_t id, Spool& spool) const;
     void tend();

@@ -15,14 +15,14 @@ struct MemberHealth
     std::string silence{};       ///< why this node does not hear it; empty: it does
     bool isForeign = false;      ///< a node of another cluster answers at its address
     std::optional<bool> syncs{}; ///< it is set to sync_quorum; none: unknown
-    std::uint64_t quorum = 0;    ///< its setting; 0: unknown
+    std::uint64_t quorum = 0;    ///< its configured quorum; 0: unknown
 };
 
 struct ClusterHealth
 {
     ClusterId cluster{};
-    std::vector<MemberHealth> members{}; ///< with this node; none while it is no member
-    /// None: this node does not lead, and hears too few to speak for the cluster.
+    std::vector<MemberHealth> members{}; ///< including this node; empty while it is no member
+    /// None: this node does not lead, and hears too few voters to judge the cluster.
     std::optional<replica::Redundancy> redundancy{};
     bool syncs = false; ///< any voter is set to sync_quorum
     bool isRemoved = false;

@@ -46,7 +46,7 @@ struct DiskOutlook
     double growth = 0;              ///< of the whole file system, in bytes a second
     std::optional<Duration> fullIn; ///< until the reserve; none: it does not fill
     std::string advice;             ///< with `fullIn`: what grows, and what helps
-    std::string command;            ///< the one in `advice`; empty: there is none
+    std::string command;            ///< the command that `advice` suggests; empty: there is none
     std::string warning;            ///< `fullIn` and `advice` in words; empty unless it is soon
 };
 
@@ -68,7 +68,7 @@ private:
         double extras = 0;
     };
 
-    /// Advice for the cases in which no removal of messages helps; empty: it is not one of them.
+    /// Advice for a disk that removing messages would not free; otherwise empty.
     std::string adviseAboutFiles(const DiskOutlook& outlook, std::uint64_t reserveBytes, bool isFull) const;
 
     DiskLook last_;

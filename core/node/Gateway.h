@@ -58,7 +58,7 @@ public:
     virtual replica::TokenKnowledge tokenKnowledge() const { return replica::TokenKnowledge::Current; }
     /// The receiver is called in the front's thread when access() or tokenKnowledge() has changed.
     virtual void setAccessReceiver(std::function<void()> /*receiver*/) {}
-    /// The time that has certainly passed, at that reading of the node's clock.
+    /// A time that has certainly been reached, even if `clock` has jumped ahead.
     virtual UnixTime certainTime(const Clock& clock) const { return clock.wall(); }
     /// The node was started with fault injection.
     virtual bool takesFaults() const { return false; }

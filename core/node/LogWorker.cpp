@@ -14,9 +14,9 @@ namespace dsmsg::node {
 namespace {
 
 constexpr std::chrono::milliseconds watchInterval{1000};
-/// Below the reserve: a follower that catches up must not use up the last reserve between two checks.
+/// Used below the disk reserve, so that a follower that catches up cannot fill the disk between two checks.
 constexpr std::chrono::milliseconds shortWatchInterval{100};
-constexpr std::uint64_t quietBytesMax = 1U << 20; ///< a second
+constexpr std::uint64_t quietBytesMax = 1U << 20; ///< written per second
 constexpr const char* unreadable = "the log cannot be read";
 
 std::uint64_t bytesOf(const std::vector<raft::Write>& writes)

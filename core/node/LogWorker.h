@@ -27,7 +27,7 @@ public:
     {
         std::function<void(WriteId through, Duration sync)> persisted;
         std::function<void(raft::LogReadRequest request, std::vector<raft::EntryPtr> entries)> read;
-        /// Without `reusableInState`.
+        /// Reports the disk's usage. `look.reusableInState` is not set.
         std::function<void(DiskLook look)> space;
         std::function<void(std::string why)> failed;
     };

@@ -27,7 +27,7 @@ struct NodeOptions : replica::Settings
     QString dataDirectory;
     bool faultInjection = false; ///< /faults is there, and the databases go through a FaultVfs
     std::string secret;          ///< empty: peer links are not authenticated, the raft JSON routes refuse
-    std::string oldSecret;       ///< counts too, while the cluster changes its secret; empty: none
+    std::string oldSecret;       ///< also accepted while the cluster changes its secret; empty: none
 
     std::shared_ptr<const net::TlsIdentity> tls{}; ///< of links to and from peers; null: in the clear
     net::PeerHub::Timings peers;

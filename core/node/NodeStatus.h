@@ -141,7 +141,7 @@ struct Limits
     std::uint64_t orderingBuffer = 0;
 };
 
-/// How many the state has of the things that are bounded, as of a second ago.
+/// Counts of the stored objects that have a limit, as of a second ago.
 struct Stocks
 {
     std::uint64_t queues = 0;

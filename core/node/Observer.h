@@ -5,7 +5,7 @@
 // that nothing depends on being watched. Constant time and no allocation for each entry, acknowledgement and
 // frame; each part has a bound. No thread, no clock: the time comes in.
 //
-// Full, on a leader of three nodes: about 3 MB of events, 3 MB of entries' lives (0.3 MB more for each
+// Full, on a leader of three nodes: about 3 MB of events, 3 MB of entry traces (0.3 MB more for each
 // further node), 1 MB of rows.
 #pragma once
 

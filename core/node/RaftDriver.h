@@ -153,9 +153,9 @@ private:
     SharedMembership membership_;
     std::atomic<Duration> certainAnchor_{};
     std::function<void(std::vector<replica::Outcome>)> outcomeSink_;
-    QTimer timer_;                              ///< of the replica
+    QTimer timer_;                              ///< wakes the replica at its deadline
     Instant wakesAt_{};                         ///< when `timer_` fires
-    QTimer second_;                             ///< of the reporter
+    QTimer second_;                             ///< calls the reporter each second
     std::uint64_t membersVersion_ = UINT64_MAX; ///< what the links follow
     bool removed_ = false;                      ///< as `membership_` says
     SharedAccess& access_;

@@ -23,7 +23,8 @@ public:
     {
     }
 
-    /// What one transaction may rewrite. It takes twice that: in the write-ahead log, and in the database.
+    /// The bytes that one transaction may rewrite. They take space in both the write-ahead log and the
+    /// database.
     std::size_t sliceBytes() const
     {
         return std::clamp<std::size_t>(reserveBytes_ / 16, 64U << 10, 4U << 20);

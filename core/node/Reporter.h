@@ -31,7 +31,7 @@ public:
     void handle(const HistoryQuery& query, const replica::AnswerTo<HistoryQuery>& answer) const;
     void handle(const TraceQuery& query, const replica::AnswerTo<TraceQuery>& answer) const;
 
-    /// Each second.
+    /// Called each second: adds a row to the history, and warns of slow links or a missing leader.
     void second();
     /// Announces the message that the core processes next, and its sender.
     void hears(ServerId from, const raft::Message& message);
@@ -61,7 +61,7 @@ private:
     void watchLinks();
     void watchLeader();
     std::string whyNoLeader() const;
-    /// To the other members.
+    /// The links to the other members.
     std::vector<net::PeerLinkStatus> links() const;
     Duration silenceMax() const;
     MemberHealth healthOf(const raft::Member& member, const raft::Status& status,

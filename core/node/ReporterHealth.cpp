@@ -120,7 +120,7 @@ ClusterHealth Reporter::health(const raft::Status& status) const
         return peer != status.peers.end() ? replica::obstacleOf(*peer, silenceMax()) : "";
     };
     replica::Redundancy redundancy = replica::redundancyOf(members, health.syncs ? quorum : 0, obstacle);
-    // A follower knows neither the others' disks nor their links to the leader, so it must not contradict it.
+    // Only the leader reports a missing quorum: a follower knows neither the others' disks nor their links.
     if (status.role == raft::Role::Leader || (redundancy.suffices() && replica_.space().sufficient))
         health.redundancy = std::move(redundancy);
     return health;

@@ -99,7 +99,7 @@ struct FindId
     std::string idSpace{};
 };
 
-/// The faults that are injected into this node. Like the next two only with fault injection.
+/// The faults that are injected into this node. This and the next two requests need fault injection.
 struct GetFaults
 {
     using Answer = std::vector<ActiveFault>;

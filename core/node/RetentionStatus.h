@@ -20,7 +20,7 @@ struct RetentionStatus
     std::uint64_t removedBytes = 0;    ///< same
     std::string waits{};               ///< why removal by age is delayed; empty: it is not
     std::uint64_t removedIds = 0;      ///< ids of removed messages that are known
-    std::uint64_t forgottenIds = 0;    ///< in all
+    std::uint64_t forgottenIds = 0;    ///< total of the ids that are no longer known
 };
 
 } // namespace dsmsg::node

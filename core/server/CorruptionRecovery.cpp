@@ -241,7 +241,7 @@ void CorruptionRecovery::say(const std::string& waitsFor)
 
 void CorruptionRecovery::finish(bool anew)
 {
-    port_.reset(); // the start needs it
+    port_.reset(); // frees the port for the node
     Q_EMIT over(anew);
 }
 

@@ -25,7 +25,7 @@
 
 namespace dsmsg::server {
 
-/// Destroyed before it is over, it leaves everything as it is.
+/// Destroying this object before the recovery has ended leaves the data untouched.
 class CorruptionRecovery : public QObject
 {
     Q_OBJECT
@@ -66,13 +66,13 @@ private:
     std::atomic<bool> stopped_ = false;
     std::unique_ptr<QThread> examiner_;
     NodeCalls calls_;
-    std::unique_ptr<WaitingPort> port_; ///< null: it could not be had, or is given back
+    std::unique_ptr<WaitingPort> port_; ///< null: the port could not be bound, or was released
     QNetworkAccessManager network_;
     std::map<std::string, replica::PeerReport> reports_; ///< of every node to be asked, by URL
     int unanswered_ = 0;
     QTimer next_;
     std::string said_;
-    std::string refusal_; ///< of a peer, in this round
+    std::string refusal_; ///< why a peer has refused this node in this round
     QElapsedTimer saidAt_;
 };
 

@@ -88,7 +88,7 @@ QNetworkRequest Joiner::requestTo(const QUrl& url) const
 
 void Joiner::lookAtPeers()
 {
-    first_ = next_ = membersUrl(QUrl(peers_[turn_++ % peers_.size()]));
+    first_ = next_ = membersUrl(QUrl(peers_[nextPeer_++ % peers_.size()]));
     QNetworkReply* reply = network_.get(requestTo(first_));
     breakOffAfter(reply, joinedWithin);
     connect(reply, &QNetworkReply::finished, this, [this, reply] {
@@ -176,7 +176,7 @@ QString Joiner::obstacleIn(QNetworkReply& reply) const
                : said;
 }
 
-/// Remembers several obstacles, because attempts with and without TLS take turns.
+/// Remembers several obstacles, because attempts with and without TLS alternate.
 void Joiner::complain(const QUrl& asked, const QString& obstacle)
 {
     if (complaints_.contains(obstacle))

@@ -50,13 +50,13 @@ private:
     const Self self_;
     NodeCalls calls_;
     QStringList peers_; ///< none: started with --join
-    qsizetype turn_ = 0;
+    qsizetype nextPeer_ = 0;
     QUrl first_;
     QUrl next_; ///< the leader, when the first node has named it
     QNetworkAccessManager network_;
     MovedHosts hosts_;
     QTimer retry_;
-    QStringList complaints_; ///< logged last
+    QStringList complaints_; ///< the obstacles that were logged last
 };
 
 } // namespace dsmsg::server

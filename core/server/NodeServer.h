@@ -86,9 +86,9 @@ public:
     /// object when another leads or none can be found. It may take an election timeout, and never comes when
     /// the Raft thread stands still.
     void handOver(std::function<void()> done);
-    /// Before that: see mqtt::Broker::drain().
+    /// Call before handOver(); see mqtt::Broker::drain().
     void drain(std::function<void()> done);
-    /// After it: closes the port, and answers the requests that have come (http::Server::finishRequests()).
+    /// Call after handOver(). Closes the port, and answers the requests that have already arrived.
     void finishRequests(std::function<void()> done);
 
 Q_SIGNALS:

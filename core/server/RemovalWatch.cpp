@@ -54,7 +54,7 @@ void RemovalWatch::look()
             return watch->next_.start(interval);
         watch->cluster_ = QString::fromStdString(toHex(configuration.cluster));
         watch->asksLeader_ = false;
-        watch->ask(QUrl(QString::fromStdString(others[watch->turn_++ % others.size()])));
+        watch->ask(QUrl(QString::fromStdString(others[watch->nextMember_++ % others.size()])));
     });
 }
 

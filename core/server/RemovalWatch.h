@@ -36,7 +36,7 @@ private:
     const std::string url_;
     NodeCalls calls_;
     QString cluster_;      ///< this node's cluster id
-    std::size_t turn_ = 0; ///< which member is asked next
+    std::size_t nextMember_ = 0;
     bool asksLeader_ = false;
     bool toldOfRefusal_ = false;
     QNetworkAccessManager network_;

@@ -25,7 +25,7 @@ struct ServerOptions;
 class WaitingPort : public QObject
 {
 public:
-    /// Null if the port cannot be had; the next start will say why. `tls` may be null.
+    /// Null if the port cannot be bound; the next start will say why. `tls` may be null.
     static std::unique_ptr<WaitingPort> open(const ServerOptions& options,
                                              std::shared_ptr<net::TlsIdentity> tls);
     ~WaitingPort() override;

@@ -54,7 +54,7 @@ void judgeRedundancy(const replica::Redundancy& redundancy, std::vector<Concern>
         all.push_back({Kind::LowRedundancy, {}, redundancy.tolerated(), {}, redundancy.text()});
 }
 
-/// Names the voters whose setting differs from the most common one; of two as common, the greater counts.
+/// Names the voters whose setting differs from the most common one; in a tie, the greater value wins.
 /// `settingOf` gives 0 if it is unknown.
 void judgeSetting(const node::ClusterHealth& health, Kind kind, const auto& settingOf, const auto& explain,
                   std::vector<Concern>& all)

@@ -22,7 +22,7 @@ std::uint64_t waitingIn(const queues::QueueSummary& queue)
     return queue.ready + queue.blocked;
 }
 
-/// True: that explains its backlog.
+/// Returns true if a concern about the endpoint already explains its backlog.
 bool judgeEndpoint(const queues::QueueSummary& queue, std::vector<Concern>& all)
 {
     const std::string name(messaging::endpointNameOf(queue.queue));
@@ -66,7 +66,8 @@ void judgeQueues(const front::QueueSurvey& survey, std::vector<Concern>& all)
             all.push_back({Trouble::DeadJobs, queue.queue, queue.dead});
         if (!isEndpoint && !queue.rule.paused && trend.failures >= failedAttemptsMin)
             all.push_back({Trouble::FailingJobs, queue.queue, trend.failures});
-        // Only the age of the jobs is the same after an election, and right for a queue that is new.
+        // The age of the oldest job is checked too: unlike the idle time, it survives an election, and is
+        // right for a new queue.
         if (!survey.unattended.contains(queue.queue) || queue.oldestAge < front::WorkSurvey::idleMax) {
             if (!isExplained)
                 judgeBacklog(queue, trend.growth, all);
@@ -142,7 +143,7 @@ void judgeDevices(const Caller& caller, std::vector<Concern>& all)
         std::uint64_t streakMin;
         std::vector<const mqtt::Incident*> found{};
     };
-    constexpr std::size_t strangersMin = 10; // of a program that has a new client id each time
+    constexpr std::size_t strangersMin = 10; // catches a program that uses a new client id each time
     constexpr std::chrono::seconds strangersWithin{60};
     Rule refused{Trouble::RefusedDevices, 3};
     Rule denied{Trouble::DeniedDevices, 3};

@@ -11,7 +11,7 @@ namespace dsmsg::api {
 
 namespace {
 
-/// /in recognises no later kind: the same request must get the same id from every release.
+/// /in recognises only the sources of release 1.0, so that a request gets the same id from every release.
 bool isKnownToIntake(const signing::Kind& kind)
 {
     return kind.since == Release::V1_0;
@@ -54,7 +54,7 @@ std::string asName(std::string text, const HttpLimits& limits)
 Response responseFor(const signing::Reply& reply, const signing::Kind& kind, const signing::Parts& request,
                      std::string_view key)
 {
-    // A foreign type, because the body may repeat a text of the request. It is also sent with a 204.
+    // Uses `foreignType`, because the body may echo the request. That type is also sent with a 204.
     return {.status = reply.status,
             .body = signing::bodyOf(reply, kind, request, key),
             .foreignType = std::string(reply.contentType)};

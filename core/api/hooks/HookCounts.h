@@ -30,9 +30,9 @@ struct HookCount
     struct Streak
     {
         std::uint64_t refusals = 0;
-        messaging::TokenPtr by{}; ///< the hook as it was at all of them
+        messaging::TokenPtr by{}; ///< the hook's settings during these refusals
         Instant last{};
-        Seq lastSeq{}; ///< of this node, at the last one
+        Seq lastSeq{}; ///< this node's last seq at the last refusal
     };
 
     std::uint64_t stored = 0;

@@ -3,7 +3,7 @@
 // Reads the parameter or the member "filter" of a request.
 #pragma once
 
-#include "core/api/json/OrderReader.h"
+#include "core/api/json/ArgumentReader.h"
 #include "core/http/Query.h"
 #include "core/messaging/topics/TopicFilter.h"
 

@@ -4,7 +4,7 @@
 #include <array>
 #include <charconv>
 
-#include "core/api/json/OrderReader.h"
+#include "core/api/json/ArgumentReader.h"
 #include "core/base/Json.h"
 #include "core/net/Urls.h"
 #include "core/replica/Settings.h"
@@ -124,7 +124,7 @@ std::optional<Refusal> readMemberChanges(std::string_view body, const HttpLimits
     std::optional<Refusal> refusal;
     const auto take = [&](std::string_view object) {
         values = {};
-        refusal = readOrder(object, limits, fieldNames, values);
+        refusal = readArguments(object, limits, fieldNames, values);
         if (!refusal)
             refusal =
                 readChange(values, limits, change.changes.emplace_back(), change.replaced.emplace_back());
@@ -134,7 +134,7 @@ std::optional<Refusal> readMemberChanges(std::string_view body, const HttpLimits
         take(body);
         return refusal;
     }
-    if (auto unknown = readOrder(body, limits, listName, list))
+    if (auto unknown = readArguments(body, limits, listName, list))
         return unknown;
     if (list[0].kind != JsonKind::Array)
         return Refusal{400, "changes must be an array of objects"};

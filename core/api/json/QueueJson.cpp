@@ -30,7 +30,7 @@ std::optional<Refusal> readJobName(const http::Query& query, queues::JobName& na
 std::optional<Refusal> readJobName(const JsonValue& id, const JsonValue& idSpace, const JsonValue& seq,
                                    const HttpLimits& limits, queues::JobName& name)
 {
-    constexpr std::size_t widening = 8; // of an id with its space, percent-encoded
+    constexpr std::size_t widening = 8; // an id may include its space, and be percent-encoded
     auto refusal = readText("id", id, widening * limits.nameBytesMax, name.msgId);
     if (!refusal && !idSpace.missing())
         refusal = readText("id_space", idSpace, limits.nameBytesMax, name.idSpace.emplace());

@@ -5,7 +5,7 @@
 
 #include <array>
 
-#include "core/api/json/OrderReader.h"
+#include "core/api/json/ArgumentReader.h"
 #include "core/base/JsonWriter.h"
 #include "core/http/Query.h"
 #include "core/queues/QueueRequests.h"

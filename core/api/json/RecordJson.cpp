@@ -170,7 +170,7 @@ std::optional<Refusal> readObject(std::string_view text, std::string_view outer,
     std::ranges::transform(members, std::back_inserter(names), &BodyMember::name);
     names.insert(names.end(), others.begin(), others.end());
     std::vector<JsonValue> values(names.size());
-    auto refusal = readOrder(text, limits, names, values);
+    auto refusal = readArguments(text, limits, names, values);
     std::ranges::copy(std::span(values).last(others.size()), otherValues.begin());
     for (std::size_t i = 0; i < members.size() && !refusal; ++i) {
         const BodyMember& member = members[i];
@@ -271,7 +271,7 @@ std::optional<Refusal> readList(std::string_view body, const HttpLimits& limits,
                                 const std::function<std::optional<Refusal>(std::string_view)>& read)
 {
     JsonValue list;
-    auto refusal = readOrder(body, limits, {&name, 1}, {&list, 1});
+    auto refusal = readArguments(body, limits, {&name, 1}, {&list, 1});
     std::size_t count = 0;
     if (!refusal && list.kind == JsonKind::Array) {
         forEachElement(list.raw, [&](const JsonValue& element) {

@@ -3,7 +3,7 @@
 // Reads and writes the JSON of any record by its table (messaging/records/Record.h).
 #pragma once
 
-#include "core/api/json/OrderReader.h"
+#include "core/api/json/ArgumentReader.h"
 #include "core/base/JsonWriter.h"
 #include "core/messaging/records/Record.h"
 

@@ -4,9 +4,9 @@
 #include <charconv>
 
 #include "core/api/QueryFlag.h"
+#include "core/api/json/ArgumentReader.h"
 #include "core/api/json/MemberChanges.h"
 #include "core/api/json/OkJson.h"
-#include "core/api/json/OrderReader.h"
 #include "core/api/routes/Handlers.h"
 #include "core/api/routes/Steering.h"
 #include "core/base/Json.h"
@@ -76,7 +76,7 @@ void transferLeadership(const Request& request, const Caller& caller)
     bool isForced = false;
     if (const auto refusal = readForce(request, caller, onlyForce, isForced))
         return caller.refuse(*refusal);
-    if (const auto refusal = readOrder(body, caller.limits(), names, values))
+    if (const auto refusal = readArguments(body, caller.limits(), names, values))
         return caller.refuse(*refusal);
     const auto successor = values[0].missing()                  ? std::optional(std::string())
                            : values[0].kind == JsonKind::String ? decodeString(values[0].raw)

@@ -28,7 +28,7 @@ std::optional<Refusal> readTestEvent(const Request& request, const Caller& calle
     std::string id = newUuid();
     auto refusal = changeRefusal(request, caller);
     if (!refusal && !request.body.empty())
-        refusal = readOrder(request.body, caller.limits(), names, values);
+        refusal = readArguments(request.body, caller.limits(), names, values);
     if (!refusal)
         refusal = readText("msg_id", values[1], testIdBytesMax, id);
     if (values[0].raw.size() > testPayloadBytesMax)
@@ -139,7 +139,7 @@ void replayEvents(const Request& request, const Caller& caller)
     queues::ChangeJob one{many.queue, {}, queues::ChangeJob::Action::Rerun};
     auto refusal = changeRefusal(request, caller);
     if (!refusal)
-        refusal = readOrder(request.body, caller.limits(), names, values);
+        refusal = readArguments(request.body, caller.limits(), names, values);
     const bool isOne = !id.missing() || !seq.missing();
     const bool onlyFailed = failed.raw == "true";
     if (!refusal && (isOne == (onlyFailed || !since.missing()) ||

@@ -182,7 +182,7 @@ void rotateEndpoint(const Request& request, const Caller& caller)
     const std::string_view body = request.body.empty() ? "{}" : request.body;
     auto refusal = changeRefusal(request, caller);
     if (!refusal)
-        refusal = readOrder(body, caller.limits(), names, values);
+        refusal = readArguments(body, caller.limits(), names, values);
     if (!refusal)
         refusal = readRecords(body, caller.limits(),
                               {{{requests::endpointChange, &endpoint}}, targetOf(endpoint.settings)});

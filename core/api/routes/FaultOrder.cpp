@@ -4,7 +4,7 @@
 #include <array>
 #include <cmath>
 
-#include "core/api/json/OrderReader.h"
+#include "core/api/json/ArgumentReader.h"
 #include "core/base/Json.h"
 
 namespace dsmsg::api {
@@ -72,7 +72,7 @@ std::optional<Refusal> readFaultOrder(std::string_view body, const HttpLimits& l
 {
     constexpr std::array<std::string_view, 5> names{"kind", "peers", "direction", "value", "for_s"};
     std::array<JsonValue, 5> values;
-    if (auto refusal = readOrder(body, limits, names, values))
+    if (auto refusal = readArguments(body, limits, names, values))
         return refusal;
     if (auto refusal = readKind(values[0], order.kind))
         return refusal;

@@ -5,7 +5,7 @@
 #include <array>
 #include <charconv>
 
-#include "core/api/json/OrderReader.h"
+#include "core/api/json/ArgumentReader.h"
 #include "core/api/routes/Handlers.h"
 #include "core/api/routes/Steering.h"
 #include "core/base/Json.h"

@@ -11,7 +11,7 @@ namespace {
 
 std::optional<Refusal> readFinding(const Query& query, const HttpLimits& limits, replica::FindMessages& find)
 {
-    constexpr std::size_t widening = 8; // of an id with its space, percent-encoded
+    constexpr std::size_t widening = 8; // an id may include its space, and be percent-encoded
     const auto id = query.find("id");
     const auto seqs = query.find("seqs");
     if (id.has_value() == seqs.has_value())

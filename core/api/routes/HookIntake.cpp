@@ -30,7 +30,7 @@ struct HookCall
     void refuse(const Refusal& refusal) const
     {
         noteRefusal(refusal.reason);
-        // The cluster's own troubles have their own alerts.
+        // A 5xx does not count against the hook: failures of the cluster have their own alerts.
         if (HookCount::Streak& streak = caller.services.countOf(*token).streak; refusal.status < 500) {
             const bool goesOn = streak.by && streak.by->hook == token->hook;
             streak = {goesOn ? streak.refusals + 1 : 1, token, caller.services.clock.now(),

@@ -66,10 +66,10 @@ void writeHookCount(JsonWriter& json, const HookCount& count)
 void orderHook(const Request& request, const Caller& caller, ChangeHook change)
 {
     caller.administer(request, std::move(change),
-                      [&clock = caller.services.clock](const messaging::SetToken& order) {
+                      [&clock = caller.services.clock](const messaging::SetToken& stored) {
                           OkJson json;
-                          if (order.token)
-                              writeHookSettings(json, *order.token, clock.wall());
+                          if (stored.token)
+                              writeHookSettings(json, *stored.token, clock.wall());
                           return json.finish();
                       });
 }

@@ -45,9 +45,9 @@ void serve(const Caller& caller, const InboxRequest& asked);
 /// A page of an inbox that is being written. It must not move: the writer refers to the body.
 struct Look
 {
-    Look(const Caller& who, InboxRequest wish, messaging::AppliedState applied, Seq cursor)
+    Look(const Caller& who, InboxRequest request, messaging::AppliedState applied, Seq cursor)
         : caller(who)
-        , asked(std::move(wish))
+        , asked(std::move(request))
         , state(std::move(applied))
         , from(cursor)
         , walk(caller.reader(), asked.recipient, cursor)

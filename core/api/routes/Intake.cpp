@@ -27,7 +27,7 @@ struct EventName
     std::string id;
 };
 
-/// Reads them from the headers, percent-encoded (HTTP binding, section 3.1.3.2), or from the body.
+/// Reads both from the headers, percent-encoded (HTTP binding, section 3.1.3.2), or from the body.
 EventName eventNameOf(const Request& request, const HttpLimits& limits)
 {
     const auto decoded = [&](std::string_view header) {
@@ -136,7 +136,7 @@ struct Intake
     Caller caller;
     bool seesPeers = true;
     bool offersBasic = false;
-    /// The id is that of a known source's delivery. Some repeat one with other counters in its body.
+    /// The id is a known source's delivery id. Such a source may repeat a delivery with a changed body.
     bool isDelivery = false;
     /// Sent instead when the id belongs to another message; may be null.
     std::shared_ptr<replica::Draft> otherwise{};
@@ -148,7 +148,8 @@ struct Intake
             caller.refuse(refusalOf(*failure));
     }
 
-    /// For an id of another recipient: with tokens the leader refuses it, and without them this node checks.
+    /// Whether a duplicate id is a repeated delivery, and not that of another recipient. With tokens the
+    /// leader refuses the latter; without them this node checks.
     bool isRepetition(const replica::Accepted& accepted) const
     {
         if (!isDelivery || !otherwise || !caller.client.principal().readsAudit())
@@ -177,7 +178,7 @@ struct Intake
 
 } // namespace
 
-/// Answered when a majority has it on disk.
+/// Answers when a majority has the message on disk.
 void takeIn(const Request& request, const Caller& caller)
 {
     if (auto answer = challengeAnswer(request))

@@ -130,7 +130,7 @@ std::optional<Refusal> readJobChange(const Request& request, const Caller& calle
     const auto& [id, seq, action, delay, at, idSpace, running] = values;
     auto refusal = changeRefusal(request, caller);
     if (!refusal)
-        refusal = readOrder(request.body, caller.limits(), names, values);
+        refusal = readArguments(request.body, caller.limits(), names, values);
     if (!refusal)
         refusal = readJobName(id, idSpace, seq, caller.limits(), change.job);
     if (refusal)
@@ -159,7 +159,7 @@ std::optional<Refusal> readRevival(const Request& request, const Caller& caller,
     std::array<JsonValue, names.size()> values;
     auto refusal = changeRefusal(request, caller);
     if (!refusal && !request.body.empty())
-        refusal = readOrder(request.body, caller.limits(), names, values);
+        refusal = readArguments(request.body, caller.limits(), names, values);
     if (!refusal)
         refusal = readText("reason", values[1], messaging::reasonBytesMax, revive.reason);
     if (!refusal)

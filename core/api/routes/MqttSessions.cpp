@@ -12,10 +12,10 @@ namespace dsmsg::api {
 
 namespace {
 
-/// For counting backlogs, which holds up the other clients. A page ends after it, and so does one count.
+/// Counting backlogs blocks the other clients. This limits the time of one count, and that of a page.
 constexpr Milliseconds backlogTimeMax{20};
 
-/// Counts what the session would get if it resumed now. Shared subscriptions have their queues' numbers.
+/// Counts what the session would get if it resumed now. Shared subscriptions count in their queues.
 Result<void> writeBacklog(JsonWriter& json, const replica::SessionPage::Entry& session, const Caller& caller)
 {
     const messaging::TokenPtr owner =
@@ -112,7 +112,7 @@ void closeMqttClient(const Request& request, const Caller& caller)
     std::string id;
     auto refusal = changeRefusal(request, caller);
     if (!refusal)
-        refusal = readOrder(request.body, caller.limits(), clientIdName, {&given, 1});
+        refusal = readArguments(request.body, caller.limits(), clientIdName, {&given, 1});
     if (!refusal)
         refusal = readText("id", given, caller.limits().nameBytesMax, id);
     if (refusal || id.empty())

@@ -62,7 +62,7 @@ std::optional<Refusal> readTake(const Request& request, const Caller& caller, qu
 {
     std::array<JsonValue, takeNames.size()> values;
     if (!request.body.empty()) {
-        if (auto refusal = readOrder(request.body, caller.limits(), takeNames, values))
+        if (auto refusal = readArguments(request.body, caller.limits(), takeNames, values))
             return refusal;
     }
     call.queue = request.segment;
@@ -117,7 +117,7 @@ std::optional<Refusal> readResult(const JsonValue& value, const HttpLimits& limi
     std::array<JsonValue, names.size()> values;
     if (value.kind != JsonKind::Object)
         return Refusal{400, "each of results must be an object: {\"lease\": ..., \"do\": \"done\"}"};
-    if (auto refusal = readOrder(value.raw, limits, names, values))
+    if (auto refusal = readArguments(value.raw, limits, names, values))
         return refusal;
     const auto lease = values[0].kind == JsonKind::String ? decodeString(values[0].raw) : std::nullopt;
     const auto known = lease ? leaseIn(*lease) : std::nullopt;
@@ -166,13 +166,13 @@ std::optional<Refusal> readSettle(const Request& request, const Caller& caller, 
     call.queue = request.segment;
     constexpr std::array<std::string_view, 3> names{"results", "send", "take"};
     std::array<JsonValue, 3> values;
-    if (auto refusal = readOrder(request.body, limits, names, values))
+    if (auto refusal = readArguments(request.body, limits, names, values))
         return refusal;
     std::optional<Refusal> refusal;
     if (!values[2].missing()) {
         std::array<JsonValue, takeNames.size()> taker;
         call.take.emplace().queue = call.queue;
-        refusal = readOrder(values[2].raw, limits, takeNames, taker);
+        refusal = readArguments(values[2].raw, limits, takeNames, taker);
         if (!refusal)
             refusal = readTaker(taker, limits, *call.take);
         if (refusal)

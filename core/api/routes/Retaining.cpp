@@ -41,7 +41,7 @@ std::optional<Refusal> readPublished(std::string_view object, const HttpLimits& 
     std::string topic;
     std::string payload;
     replica::Draft further;
-    auto refusal = readOrder(object, limits, names, values);
+    auto refusal = readArguments(object, limits, names, values);
     for (std::size_t i = 0; i < 3 && !refusal; ++i)
         refusal = readText(names[i], values[i], i == 0 ? limits.nameBytesMax : limits.bodyBytesMax,
                            i == 0 ? topic : payload);

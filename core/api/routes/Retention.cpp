@@ -151,8 +151,8 @@ void preview(const RetentionRule& rule, const Caller& caller)
 }
 
 /// Reads the rule to set or to preview. The query decides which, and sets `previews`.
-std::optional<Refusal> readRuleOrder(const Request& request, const Caller& caller, RetentionRule& rule,
-                                     bool& previews)
+std::optional<Refusal> readRuleRequest(const Request& request, const Caller& caller, RetentionRule& rule,
+                                       bool& previews)
 {
     constexpr std::array<std::string_view, 1> parameters{"preview"};
     if (auto refusal = changeRefusal(request, caller, parameters))
@@ -175,7 +175,7 @@ void setRetention(const Request& request, const Caller& caller)
 {
     RetentionRule rule;
     bool previews = false;
-    if (const auto refusal = readRuleOrder(request, caller, rule, previews))
+    if (const auto refusal = readRuleRequest(request, caller, rule, previews))
         return caller.refuse(*refusal);
     if (previews)
         return preview(rule, caller);
@@ -186,7 +186,7 @@ void previewRetention(const Request& request, const Caller& caller)
 {
     RetentionRule rule;
     bool previews = false;
-    if (const auto refusal = readRuleOrder(request, caller, rule, previews))
+    if (const auto refusal = readRuleRequest(request, caller, rule, previews))
         return caller.refuse(*refusal);
     preview(rule, caller);
 }

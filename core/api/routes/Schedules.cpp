@@ -43,7 +43,7 @@ std::optional<Refusal> readTemplate(const JsonValue& value, const std::string& q
     if (!value.missing() && value.kind != JsonKind::Object)
         return Refusal{400, R"(message must be an object, such as {"payload": "hello"})"};
     const std::string_view json = value.missing() ? "{}" : value.raw;
-    auto refusal = readOrder(json, limits, names, values);
+    auto refusal = readArguments(json, limits, names, values);
     if (!refusal)
         refusal = readDraft(json, DraftForm::Sent, limits, draft);
     if (values[0].missing())

@@ -87,7 +87,7 @@ void showStatus(const Request&, const Caller& caller)
     });
 }
 
-/// A part that cannot be had is left out: metrics are needed most when something fails.
+/// A part that cannot be read is left out: metrics are needed most when something fails.
 void showMetrics(const Request&, const Caller& caller)
 {
     caller.client.ask(node::GetStatus{}, caller.then([caller](const node::NodeStatus& status) {

@@ -3,7 +3,7 @@
 
 #include "core/api/Caller.h"
 #include "core/api/SteeringGuard.h"
-#include "core/api/json/OrderReader.h"
+#include "core/api/json/ArgumentReader.h"
 
 namespace dsmsg::api {
 

@@ -63,9 +63,9 @@ Refusal noRights()
 /// A secret is in this answer and nowhere else.
 auto showingToken(const Caller& caller, std::string secret)
 {
-    return [&clock = caller.services.clock, secret = std::move(secret)](const messaging::SetToken& order) {
+    return [&clock = caller.services.clock, secret = std::move(secret)](const messaging::SetToken& stored) {
         OkJson json;
-        writeToken(json, *order.token, clock.wall());
+        writeToken(json, *stored.token, clock.wall());
         if (!secret.empty())
             json.field("token", secret);
         return json.finish();
@@ -145,7 +145,7 @@ void createToken(const Request& request, const Caller& caller)
         return caller.refuse({400, "a token cannot be named \"" + name + "\"; choose another name"});
     if (given.terms.values.grants.empty())
         return caller.refuse(noRights());
-    const UnixTime now = caller.services.clock.wall(); // for the size; the leader sets both times
+    const UnixTime now = caller.services.clock.wall(); // only to check the size; the leader sets both times
     messaging::Token token =
         given.appliedTo({name, front::secretHashOf(secret), front::ticketKeyOf(secret), {}, now, {}}, now);
     if (const auto why = messaging::tooLarge(token))

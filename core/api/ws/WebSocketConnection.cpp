@@ -64,7 +64,7 @@ void WebSocketConnection::take(const http::WireReader::Piece& piece)
     case http::WireKind::Ping:
         return transmit(http::WireKind::Pong, piece.payload);
     case http::WireKind::Pong:
-    case http::WireKind::Continuation: // is never a piece
+    case http::WireKind::Continuation: // the reader never reports this kind
         return;
     case http::WireKind::Close:
         return close(http::closeAnswer(piece.payload));

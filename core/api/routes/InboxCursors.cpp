@@ -5,9 +5,9 @@
 #include <array>
 
 #include "core/api/FeedPosition.h"
+#include "core/api/json/ArgumentReader.h"
 #include "core/api/json/FilterReader.h"
 #include "core/api/json/OkJson.h"
-#include "core/api/json/OrderReader.h"
 #include "core/api/routes/Handlers.h"
 #include "core/api/routes/Steering.h"
 #include "core/base/Json.h"
@@ -60,7 +60,7 @@ void setInboxCursor(const Request& request, const Caller& caller)
         return caller.refuse(*refusal);
     constexpr std::array<std::string_view, 2> names{"seq", "filter"};
     std::array<JsonValue, names.size()> values;
-    if (const auto refusal = readOrder(request.body, caller.limits(), names, values))
+    if (const auto refusal = readArguments(request.body, caller.limits(), names, values))
         return caller.refuse(*refusal);
     const bool toLast = values[0].raw == "\"last\"";
     const auto seq = seqIn(values[0]);

@@ -17,8 +17,8 @@ namespace dsmsg::api {
 using Names = std::span<const std::string_view>;
 
 /// As readMembers(), and no other member may be there.
-std::optional<Refusal> readOrder(std::string_view body, const HttpLimits& limits, Names names,
-                                 std::span<JsonValue> values);
+std::optional<Refusal> readArguments(std::string_view body, const HttpLimits& limits, Names names,
+                                     std::span<JsonValue> values);
 /// Refuses a parameter that is not in `names`. Also refuses a DELETE with no query but members in its body,
 /// because they would be ignored.
 std::optional<Refusal> checkParameters(const Request& request, const HttpLimits& limits, Names names);

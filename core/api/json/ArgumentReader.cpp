@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/api/json/OrderReader.h"
+#include "core/api/json/ArgumentReader.h"
 
 #include "core/api/Names.h"
 #include "core/base/Nearest.h"
@@ -32,8 +32,8 @@ Refusal unknownName(const char* what, std::string_view name, Names names)
 
 } // namespace
 
-std::optional<Refusal> readOrder(std::string_view body, const HttpLimits& limits, Names names,
-                                 std::span<JsonValue> values)
+std::optional<Refusal> readArguments(std::string_view body, const HttpLimits& limits, Names names,
+                                     std::span<JsonValue> values)
 {
     OtherMembers others;
     if (const auto read = readMembers(body, limits.jsonDepthMax, names, values, &others); !read)
@@ -76,7 +76,7 @@ std::optional<Refusal> checkNoArguments(const Request& request, const HttpLimits
     if (auto refusal = checkParameters(request, limits, {}))
         return refusal;
     const bool isObject = readMembers(request.body, limits.jsonDepthMax, {}, {}).ok();
-    return isObject ? readOrder(request.body, limits, {}, {}) : std::nullopt;
+    return isObject ? readArguments(request.body, limits, {}, {}) : std::nullopt;
 }
 
 std::optional<Refusal> checkPlainName(std::string_view name)
