@@ -145,9 +145,16 @@ class TestChecks(unittest.TestCase):
         self.assertIn("clang-tidy: 1 found", said)
 
     def test_a_file_with_only_new_comments_and_includes_is_not_read(self):
-        old = (self.tree / "core/Old.cpp").read_text()
+        old = (self.tree / "core/Old.cpp").read_text().replace("nothing for", "null in")
         self.commit({"core/Old.cpp": "/// A comment.\n#include <absent.h>\n\n" + old})
         self.assertIn("in 0 of 0 files", self.tidy(0))
+
+    def test_a_line_is_new_if_its_nolint_goes_or_a_string_with_slashes_changes(self):
+        base = self.commit({"core/A.cpp": 'int* a = 0; // NOLINT\nauto b = "//b";\nint c; // c\n'})
+        self.commit({"core/A.cpp": 'int* a = 0; // null\nauto b = "//B";\nint c; // C\n'})
+        script = "packaging/scripts/checking/new-lines.py"
+        self.assertEqual(self.run_script(0, script, base, "--code"), "core/A.cpp\t1:2\n")
+        self.assertEqual(self.run_script(0, script, base), "core/A.cpp\t1:3\n")
 
     def test_sources_that_use_one_name_are_checked_apart(self) -> None:
         self.commit({"core/A.cpp": "static " + clean("twice"),

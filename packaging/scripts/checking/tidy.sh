@@ -36,7 +36,7 @@ if [ "${1:-}" = --analyzer ]; then
     [ $# -gt 0 ] || set -- "$last_unlinted"
 fi
 choose_base "$@"
-new_lines=$("$checking/new-lines.py" "$base") || fail "the lines that are new since $base_name cannot be found."
+new_lines=$("$checking/new-lines.py" "$base" --code) || fail "the lines that are new since $base_name cannot be found."
 if [ -z "$new_lines" ]; then
     say "No line of C++ is new since $base_name."
     exit 0
