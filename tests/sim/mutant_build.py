@@ -15,8 +15,8 @@ import shutil
 import subprocess
 from pathlib import Path
 
-LAYERS = "raft signing timesync messaging queues state replica"  # of core, between base and storage
-TESTS = "sim raft timesync messaging queues state replica storage"  # folders of tests
+LAYERS = "raft signing timesync messaging queues state replica"  # between base and storage
+TESTS = "sim raft messaging timesync replica storage"  # folders of tests
 SIMULATOR = "dsmsg-sim"
 PROJECT = f"""cmake_minimum_required(VERSION 3.25)
 project(dsmsg_mutations VERSION 0 LANGUAGES CXX)
