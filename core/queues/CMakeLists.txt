@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 dsmsg_layer(queues WITHOUT_MOC
-  SOURCES JobTypes.h QueueQueries.h QueueRequests.h
+  SOURCES DecidedBatch.h JobTypes.h QueueQueries.h QueueRequests.h
           dispatch/Attendance.h dispatch/JobLookup.cpp dispatch/JobPicker.cpp dispatch/JobPicker.h dispatch/JobTerms.h
           dispatch/LeaseClock.cpp dispatch/LeaseClock.h dispatch/QueueChanges.cpp dispatch/QueueDispatcher.cpp dispatch/QueueDispatcher.h
           dispatch/QueueFollowUps.cpp dispatch/QueueInspector.cpp dispatch/QueueInspector.h dispatch/QueueRetiming.cpp

@@ -123,7 +123,7 @@ struct JobReport
 {
     std::shared_ptr<const messaging::StoredMessage> message;
     JobStatus status = JobStatus::Done;
-    Job job{};                         ///< all empty if no command has touched it
+    Job job{};                         ///< all empty if no operation has touched it
     std::optional<UnixTime> due{};     ///< none: it is dead or settled
     std::optional<UnixTime> expires{}; ///< its lease
     messaging::JobHistory history{};
@@ -192,7 +192,7 @@ struct QueueTime
 {
     Instant now;
     UnixTime stamp;         ///< in the cluster's time
-    bool maySend = false;   ///< the turn may send the messages of schedules
+    bool maySend = false;   ///< the batch may send the messages of schedules
     bool isUpgraded = true; ///< every member knows what release 1.1 has added
     UnixTime certain{};     ///< this time has certainly come
 };

@@ -46,7 +46,7 @@ struct LeasedMessage
 
 struct TakenJobs
 {
-    std::vector<LeasedMessage> messages; ///< in the order of their turns; none: nothing was ready in time
+    std::vector<LeasedMessage> messages; ///< in the order of their batches; none: nothing was ready in time
     bool isUpgraded = false;             ///< see QueueTime
 };
 

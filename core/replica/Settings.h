@@ -49,7 +49,7 @@ struct Settings
     std::size_t ordersPerEntryMax = 1000;        ///< cursors that one entry moves
     std::size_t inboxAcksWaitingMax = 16384;     ///< acknowledgements of inboxes without an answer
     /// A batch of the queues that hands out this many messages does not delay the next batch.
-    std::size_t queueTurnLarge = 100;
+    std::size_t queueBatchLarge = 100;
     std::size_t queueRequestsWaitingMax = 16384; ///< requests to queues without an answer
     std::size_t ordersInFlightMax = 64; ///< entries of orders that somebody waits for, as forced deliveries
     std::size_t readsWaitingMax = 4096;

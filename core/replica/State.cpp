@@ -120,7 +120,7 @@ Result<State::Removals> State::removals(UnixTime now, Duration mqttKeep, UnixTim
         return found.error();
     if (auto health = machine_.queues().health(); !health)
         return health.error();
-    if (!dispatcher_.mayGo(found->ranges))
+    if (!dispatcher_.announceRemoval(found->ranges))
         *found = {{}, true};
     auto forgotten = forgetting_.find(now);
     if (!forgotten)

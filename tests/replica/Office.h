@@ -63,9 +63,10 @@ public:
         }
         commit(messages, {});
     }
-    void commit(const std::vector<messaging::Message>& messages, const std::vector<messaging::Order>& orders)
+    void commit(const std::vector<messaging::Message>& messages,
+                const std::vector<messaging::Order>& operations)
     {
-        apply(messaging::encodeBatch(messages, stamp(), orders, formatsOf(release).command, stamp()));
+        apply(messaging::encodeBatch(messages, stamp(), operations, formatsOf(release).command, stamp()));
     }
     void apply(const std::string& command)
     {
@@ -81,26 +82,26 @@ public:
     template <class Answer>
     std::optional<Answer> ask(const QueueRequest& request)
     {
-        auto turn = state_->dispatcher().serve({request}, time());
-        if (!turn)
+        auto decided = state_->dispatcher().serve({request}, time());
+        if (!decided)
             return std::nullopt;
         std::vector<messaging::Message> messages;
         if (const auto* settle = std::get_if<SettleJobs>(&request)) {
             for (const Draft& draft : settle->send)
-                if (turn->replies[0].when == QueueDispatcher::Reply::When::Applied)
+                if (decided->replies[0].when == When::Applied)
                     messages.push_back(
                         {{}, draft.msgId, "s", draft.recipient, draft.payload, stamp(), stamp(), {}});
         }
-        for (Draft& tick : turn->ticks)
+        for (Draft& tick : decided->messages)
             messages.push_back(messageOf(std::move(tick), stamp(), {}));
-        if (!turn->orders.empty())
-            commit(messages, turn->orders);
-        due = turn->due;
-        if (const auto& rest = turn->replies[0].rest)
+        if (!decided->operations.empty())
+            commit(messages, decided->operations);
+        due = decided->due;
+        if (const auto& rest = decided->replies[0].rest)
             return ask<Answer>(*rest);
-        if (turn->replies[0].when == QueueDispatcher::Reply::When::NextTurn) // there is more to be read
+        if (decided->replies[0].when == When::NextBatch) // there is more to be read
             return ask<Answer>(request);
-        auto* answer = std::get_if<Answer>(&turn->replies[0].answer);
+        auto* answer = std::get_if<Answer>(&decided->replies[0].answer);
         return answer != nullptr ? std::optional(std::move(*answer)) : std::nullopt;
     }
     std::vector<LeasedMessage> take(const std::string& queue, std::uint32_t max = 1,
@@ -116,18 +117,17 @@ public:
         auto taken = ask<TakenJobs>(request);
         return taken ? std::move(taken->messages) : std::vector<LeasedMessage>();
     }
-    /// Workers that ask in the same turn: what each hears.
-    std::vector<QueueDispatcher::Reply> takeTogether(const std::string& queue, std::size_t workers,
-                                                     std::uint32_t max)
+    /// Workers that ask in the same batch: what each hears.
+    std::vector<Reply> takeTogether(const std::string& queue, std::size_t workers, std::uint32_t max)
     {
         TakeJobs request;
         request.queue = queue;
         request.max = max;
-        auto turn = state_->dispatcher().serve(std::vector<QueueRequest>(workers, request), time());
-        if (!turn)
+        auto decided = state_->dispatcher().serve(std::vector<QueueRequest>(workers, request), time());
+        if (!decided)
             return {};
-        commit({}, turn->orders);
-        return std::move(turn->replies);
+        commit({}, decided->operations);
+        return std::move(decided->replies);
     }
     SettledJobs settle(const std::string& queue, const Lease& lease, SettleAction action,
                        const std::vector<std::string>& send = {}, std::optional<Duration> after = {})
@@ -153,7 +153,7 @@ public:
         pass(time);
         (void)ask<JobCount>(ReviveJobs{"none", {}});
     }
-    /// Advances the clock without a turn.
+    /// Advances the clock without a batch.
     void pass(Duration time) { now_ += time; }
     /// The clocks are set, and the steady one runs on.
     void setClocks(Duration forward) { ahead_ += forward; }
@@ -215,7 +215,7 @@ public:
     State& state() { return *state_; }
     std::size_t parts() { return store_.parts()->size(); }
 
-    Release release = thisRelease; ///< whose commands commit() writes
+    Release release = thisRelease; ///< whose operations commit() writes
     std::string worker;
     std::vector<std::string> news;
     std::optional<Instant> due;

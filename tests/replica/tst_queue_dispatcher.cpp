@@ -26,8 +26,8 @@ private Q_SLOTS:
         QCOMPARE(seqs(office.take("b", 9)), Seqs{2});
     }
 
-    /// One entry changes at most 4096 jobs. A take that does not fit gets its jobs in the next turn.
-    void whoFindsNoRoomInATurnHasTheNext()
+    /// One entry changes at most 4096 jobs. A take that does not fit gets its jobs in the next batch.
+    void whoFindsNoRoomInABatchHasTheNext()
     {
         Office office;
         std::vector<messaging::Message> jobs;
@@ -36,9 +36,9 @@ private Q_SLOTS:
         office.commit(jobs, {});
         std::size_t taken = 0;
         std::size_t postponed = 0;
-        for (const QueueDispatcher::Reply& reply : office.takeTogether("q", 70, 64)) {
-            QVERIFY(reply.when != QueueDispatcher::Reply::When::Later);
-            postponed += reply.when == QueueDispatcher::Reply::When::NextTurn ? 1 : 0;
+        for (const Reply& reply : office.takeTogether("q", 70, 64)) {
+            QVERIFY(reply.when != When::Later);
+            postponed += reply.when == When::NextBatch ? 1 : 0;
             if (const auto* jobsOfOne = std::get_if<TakenJobs>(&reply.answer))
                 taken += jobsOfOne->messages.size();
         }
@@ -330,7 +330,7 @@ private Q_SLOTS:
             office.send("q", key);
         QCOMPARE(seqs(office.take("q")), Seqs{1});
         const std::vector<messaging::SeqRange> going{{Seq(2), 2}};
-        QVERIFY(office.state().dispatcher().mayGo(going));
+        QVERIFY(office.state().dispatcher().announceRemoval(going));
         QVERIFY(office.take("q").empty());
         office.commit({}, {messaging::Removal{going}});
         QCOMPARE(office.news, std::vector<std::string>{"q"});
@@ -343,14 +343,14 @@ private Q_SLOTS:
         for (const char* key : {"", "k", "k", "k"})
             office.send("q", key);
         QCOMPARE(seqs(office.take("q")), Seqs{1});
-        QVERIFY(office.state().dispatcher().mayGo({{Seq(2), 2}}));
+        QVERIFY(office.state().dispatcher().announceRemoval({{Seq(2), 2}}));
         office.commit({}, {messaging::Removal{{{Seq(3), 1}}}});
         QVERIFY(office.take("q").empty());
         office.commit({}, {messaging::Removal{{{Seq(2), 2}}}});
         QCOMPARE(seqs(office.take("q")), Seqs{4});
         QVERIFY(office.take("q").empty());
         office.news.clear();
-        QVERIFY(office.state().dispatcher().mayGo({}));
+        QVERIFY(office.state().dispatcher().announceRemoval({}));
         office.send("other");
         QCOMPARE(office.news, std::vector<std::string>()); // no removal was in progress any more
     }

@@ -314,9 +314,9 @@ private Q_SLOTS:
         Office office;
         office.send("q");
         const SettleJobs done{"q", {{office.take("q").at(0).lease, SettleAction::Done, {}, {}}}, {}, {}};
-        const auto turn = office.state().dispatcher().serve({done}, office.time()).value();
+        const auto decided = office.state().dispatcher().serve({done}, office.time()).value();
         office.commit({}, {messaging::Removal{{{Seq(1), 1}}}});
-        office.commit({}, turn.orders);
+        office.commit({}, decided.operations);
         QCOMPARE(office.summary("q").totals, (queues::JobTotals{0, 0, 0, 1, 1}));
     }
 

@@ -59,11 +59,12 @@ private Q_SLOTS:
         Office office;
         office.sendMany("q", 100, [](Message& message, int) { message.group = "m"; });
         int old = 0;
-        for (int order = 1000; order < 1100; ++order) {
-            office.sendMany("q", 1, [&](Message& message, int) { message.group = std::to_string(order); });
-            for (int take = 0; take < (order < 1050 ? 1 : 2); ++take)
+        for (int operation = 1000; operation < 1100; ++operation) {
+            office.sendMany("q", 1,
+                            [&](Message& message, int) { message.group = std::to_string(operation); });
+            for (int take = 0; take < (operation < 1050 ? 1 : 2); ++take)
                 old += office.take("q").at(0).message->message.group == "m" ? 1 : 0;
-            QVERIFY(order != 1049 || old >= 9);
+            QVERIFY(operation != 1049 || old >= 9);
         }
         QVERIFY(old >= 20);
     }
@@ -179,7 +180,7 @@ private Q_SLOTS:
         office.pass(11s);
         QueueDispatcher& dispatcher = office.state().dispatcher();
         const SettleJobs extension{"q", {{lease, SettleAction::Extend, {}, {}}}, {}, {}};
-        QCOMPARE(dispatcher.serve({extension}, office.time())->orders.size(), std::size_t(1));
+        QCOMPARE(dispatcher.serve({extension}, office.time())->operations.size(), std::size_t(1));
         TakeJobs take;
         take.queue = "q";
         take.worker = "w";

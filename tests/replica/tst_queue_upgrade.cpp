@@ -72,8 +72,8 @@ private Q_SLOTS:
         office.restart();
         int turns = 0;
         for (; turns < 99 && !office.ledger().legacy().all().empty(); ++turns) {
-            const auto turn = office.state().dispatcher().serve({}, office.time()).value();
-            office.commit({}, turn.orders);
+            const auto decided = office.state().dispatcher().serve({}, office.time()).value();
+            office.commit({}, decided.operations);
             for (Seq seq(1); seq <= Seq(25); ++seq) {
                 const std::string key = office.store().message(seq)->message.key;
                 QCOMPARE(office.ledger().isOpenAnywhere("q", seq, key), seq != Seq(1));

@@ -69,7 +69,7 @@ replica::Settings drawSettings(Random& random, int nodes)
     settings.entriesInFlightMax = 1 + random.below(4);
     settings.bytesInFlightMax = 4 * settings.batchBytesMax;
     if (random.chance(1, 2)) // simulated batches never have hundreds of jobs
-        settings.queueTurnLarge = 1;
+        settings.queueBatchLarge = 1;
     if (random.chance(1, 2)) // traffic is never steady for long, and clients use every node
         settings.applying = {Milliseconds(random.between(1, 30)), Milliseconds(random.between(0, 20)),
                              Milliseconds(random.between(20, 200)), Milliseconds(random.between(0, 100))};

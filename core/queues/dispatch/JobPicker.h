@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The order in which one turn hands out the ready jobs of a queue: the higher priority first; within a
+// The order in which one batch hands out the ready jobs of a queue: the higher priority first; within a
 // priority the groups take turns; within a group the lower seq first.
 //
 // A round serves each group once, in the order of the index. A group whose first job was sent after the round
@@ -23,7 +23,7 @@ public:
         std::string group; ///< served last
         Seq newest;        ///< when the round began
     };
-    /// By suspicion and priority. They outlast the turn.
+    /// By suspicion and priority. They outlast the batch.
     using Rounds = std::map<std::pair<Suspicion, std::int8_t>, Round>;
     struct Pick
     {
@@ -57,7 +57,7 @@ private:
     };
 
     bool beginPriority();
-    /// The next group: first those left of the round that an earlier turn began, then all from the first.
+    /// The next group: first those left of the round that an earlier batch began, then all from the first.
     std::optional<Cursor> discover();
     /// Whether the job waits for the next round.
     bool postpones(Seq seq);
@@ -72,8 +72,8 @@ private:
     int below_ = messaging::priorityMax + 1; ///< the priority that is being served
     std::optional<Seq> earlierRound_;        ///< Round::newest, while that round goes on
     std::optional<JobIndex::Lane> met_;      ///< the last group found; none: all were found
-    std::size_t postponable_ = 1024;         ///< groups; bounds the time of a turn
-    std::deque<Cursor> waiting_;             ///< groups that this turn has served, and may have more
+    std::size_t postponable_ = 1024;         ///< groups; bounds the time of a batch
+    std::deque<Cursor> waiting_;             ///< groups that this batch has served, and may have more
     std::optional<Cursor> next_;
 };
 

@@ -5,8 +5,6 @@
 
 namespace dsmsg::queues {
 
-using When = QueueDispatcher::Reply::When;
-
 namespace {
 
 std::optional<Error> cannotChange(JobStatus status)
@@ -28,8 +26,8 @@ void QueueDispatcher::setRule(Decision& decision, std::optional<QueueRule> rule)
 {
     if (rule)
         used_.noteBytes += rule->endpoint.size() + rule->filters.size() * messaging::filterBytesMax;
-    decision.sweeps = true;
-    decision.orders.emplace_back(messaging::SetQueue{decision.queue(), std::move(rule)});
+    decision.isExclusive = true;
+    decision.operations.emplace_back(messaging::SetQueue{decision.queue(), std::move(rule)});
 }
 
 void QueueDispatcher::drop(Decision& decision, Seq seq)
@@ -39,13 +37,13 @@ void QueueDispatcher::drop(Decision& decision, Seq seq)
     ++used_.changes;
 }
 
-Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ChangeQueue& request)
+Result<Reply> QueueDispatcher::serve(const ChangeQueue& request)
 {
-    if (auto why = noMoreQueues(request.queue))
+    if (auto why = whyNotCreate(request.queue))
         return Reply{When::Now, std::move(*why)};
     Decision& decision = this->decision(request.queue);
-    if (!decision.isUndisturbed() || !isRoomy())
-        return Reply{When::NextTurn};
+    if (!decision.isUndisturbed() || !hasRoom())
+        return Reply{When::NextBatch};
     const QueueRule rule = request.rule.appliedTo(decision.rule());
     if (rule.filter && rule.keepDone && !time_.isUpgraded)
         return Reply{
@@ -69,14 +67,13 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ChangeQueue& request
 }
 
 /// The queue begins anew, because its position and its marks say nothing about other messages.
-Result<QueueDispatcher::Reply> QueueDispatcher::changeFilter(Decision& decision, const QueueRule& rule,
-                                                             bool fromFirst)
+Result<Reply> QueueDispatcher::changeFilter(Decision& decision, const QueueRule& rule, bool fromFirst)
 {
     const std::string& queue = decision.queue();
     if (const auto prepared = prepare(decision); !prepared)
         return prepared.error();
     if (!decision.tracked->current)
-        return Reply{When::NextTurn};
+        return Reply{When::NextBatch};
     if (decision.tracked->open() > 0 || !queues_.schedules().of(queue).empty())
         return Reply{
             When::Now,
@@ -92,17 +89,17 @@ Result<QueueDispatcher::Reply> QueueDispatcher::changeFilter(Decision& decision,
 }
 
 template <class Request, class Change>
-Result<QueueDispatcher::Reply> QueueDispatcher::sweepDead(Request request, const Change& change)
+Result<Reply> QueueDispatcher::sweepDead(Request request, const Change& change)
 {
     Decision& decision = this->decision(request.queue);
     const auto prepared = prepare(decision);
     if (!prepared)
         return prepared.error();
     if (!*prepared)
-        return Reply{When::NextTurn};
+        return Reply{When::NextBatch};
     Sweep& sweep = request.sweep;
     JobIndex::Place place = JobIndex::placeOf(sweep.through);
-    for (std::size_t left = queues_.limits().slice; left > 0 && isRoomy(); --left) {
+    for (std::size_t left = queues_.limits().slice; left > 0 && hasRoom(); --left) {
         const auto seq = queues_.index().next(*decision.tracked, JobStatus::Dead, place);
         if (!seq)
             return Reply{decision.change.empty() ? When::Now : When::Applied, JobCount{sweep.jobs}};
@@ -112,14 +109,14 @@ Result<QueueDispatcher::Reply> QueueDispatcher::sweepDead(Request request, const
             ++sweep.jobs;
         }
     }
-    return Reply{decision.change.empty() ? When::NextTurn : When::Applied, {}, std::move(request)};
+    return Reply{decision.change.empty() ? When::NextBatch : When::Applied, {}, std::move(request)};
 }
 
-Result<QueueDispatcher::Reply> QueueDispatcher::serve(const PurgeQueue& request)
+Result<Reply> QueueDispatcher::serve(const PurgeQueue& request)
 {
     Decision& decision = this->decision(request.queue);
-    if (!decision.isUndisturbed() || !isRoomy())
-        return Reply{When::NextTurn};
+    if (!decision.isUndisturbed() || !hasRoom())
+        return Reply{When::NextBatch};
     if (request.what == PurgeQueue::What::All)
         return purgeAll(decision);
     if (request.what == PurgeQueue::What::Queue) {
@@ -131,16 +128,16 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const PurgeQueue& request)
     return sweepDead(request, [&](const Job& dead) { drop(decision, dead.seq); });
 }
 
-Result<QueueDispatcher::Reply> QueueDispatcher::purgeAll(Decision& decision)
+Result<Reply> QueueDispatcher::purgeAll(Decision& decision)
 {
-    if (auto why = noMoreQueues(decision.queue()))
+    if (auto why = whyNotCreate(decision.queue()))
         return Reply{When::Now, std::move(*why)};
     if (const auto prepared = prepare(decision); !prepared)
         return prepared.error();
     if (!decision.tracked->current) // the answer and the totals need the exact number of jobs
-        return Reply{When::NextTurn};
+        return Reply{When::NextBatch};
     const JobTotals totals = decision.head != nullptr ? decision.head->totals : JobTotals();
-    decision.sweeps = decision.change.anew = true;
+    decision.isExclusive = decision.change.anew = true;
     decision.change.through = machine_.applied().lastSeq;
     decision.change.sent = totals.done + totals.dropped + decision.tracked->open();
     return Reply{When::Applied, JobCount{decision.tracked->open()}};
@@ -152,7 +149,7 @@ void QueueDispatcher::revive(Decision& decision, Job job, UnixTime at)
     job.state = JobState::Waiting;
     job.attempts = 0;
     job.at = at;
-    decision.sweeps = true;
+    decision.isExclusive = true;
     record(decision, std::move(job));
 }
 
@@ -192,7 +189,7 @@ void QueueDispatcher::reviveIfMeant(Decision& decision, Seq seq, ReviveJobs& req
 }
 
 /// Goes by seqs rather than by due times, so that a job which fails again meanwhile is not run twice.
-Result<QueueDispatcher::Reply> QueueDispatcher::runRetries(Decision& decision, ReviveJobs request)
+Result<Reply> QueueDispatcher::runRetries(Decision& decision, ReviveJobs request)
 {
     const auto prepared = prepare(decision);
     if (!prepared)
@@ -208,16 +205,16 @@ Result<QueueDispatcher::Reply> QueueDispatcher::runRetries(Decision& decision, R
     }
     if (sweep.through >= sweep.end)
         return Reply{decision.change.empty() ? When::Now : When::Applied, JobCount{sweep.jobs}};
-    return Reply{decision.change.empty() ? When::NextTurn : When::Applied, {}, std::move(request)};
+    return Reply{decision.change.empty() ? When::NextBatch : When::Applied, {}, std::move(request)};
 }
 
-Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ReviveJobs& request)
+Result<Reply> QueueDispatcher::serve(const ReviveJobs& request)
 {
     Decision& decision = this->decision(request.queue);
     if (decision.head == nullptr)
         return Reply{When::Now, JobCount{}};
-    if (!decision.isUndisturbed() || !isRoomy())
-        return Reply{When::NextTurn};
+    if (!decision.isUndisturbed() || !hasRoom())
+        return Reply{When::NextBatch};
     if (request.which > ReviveJobs::Which::Retrying)
         return replay(decision, request);
     if (request.seqs.empty() && request.which == ReviveJobs::Which::Retrying)
@@ -225,7 +222,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ReviveJobs& request)
     if (request.seqs.empty())
         return sweepDead(request, [&](Job dead) { revive(decision, std::move(dead), time_.stamp); });
     ReviveJobs rest = request;
-    for (; !rest.seqs.empty() && isRoomy(); rest.seqs.pop_back())
+    for (; !rest.seqs.empty() && hasRoom(); rest.seqs.pop_back())
         reviveIfMeant(decision, rest.seqs.back(), rest);
     return Reply{decision.change.empty() ? When::Now : When::Applied, JobCount{rest.sweep.jobs},
                  rest.seqs.empty() ? std::nullopt : std::optional<QueueRequest>(rest)};
@@ -265,20 +262,20 @@ std::optional<Error> QueueDispatcher::change(Decision& decision, const ChangeJob
     return std::nullopt;
 }
 
-Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ChangeJob& request)
+Result<Reply> QueueDispatcher::serve(const ChangeJob& request)
 {
-    if (auto why = noMoreQueues(request.queue))
+    if (auto why = whyNotCreate(request.queue))
         return Reply{When::Now, std::move(*why)};
     Decision& decision = this->decision(request.queue);
-    // The inspector may move the index on, which a picker of this turn would not survive.
-    if (decision.tracked != nullptr || decision.sweeps || !isRoomy())
-        return Reply{When::NextTurn};
+    // The inspector may move the index on, which a picker of this batch would not survive.
+    if (decision.tracked != nullptr || decision.isExclusive || !hasRoom())
+        return Reply{When::NextBatch};
     auto shown = inspector_.show(ShowJob{request.queue, request.job, principal_}, time_);
     if (!shown)
         return shown.error();
     auto* report = std::get_if<JobReport>(&shown->answer);
     if (report == nullptr)
-        return shown->final ? Reply{When::Now, std::get<Error>(shown->answer)} : Reply{When::NextTurn};
+        return shown->final ? Reply{When::Now, std::get<Error>(shown->answer)} : Reply{When::NextBatch};
     const bool cancels = request.cancels();
     const bool reruns = request.action == ChangeJob::Action::Rerun;
     const bool hastens =
@@ -288,8 +285,9 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ChangeJob& request)
         return Reply{When::Now, std::move(*report)};
     const Seq seq = report->message->seq;
     const bool revives = reruns || (!cancels && report->status == JobStatus::Dead);
-    if (decision.isTouched(seq) || (revives && !decision.isUndisturbed()) || (reruns && guard_.isGoing(seq)))
-        return Reply{When::NextTurn};
+    if (decision.isTouched(seq) || (revives && !decision.isUndisturbed()) ||
+        (reruns && guard_.isBeingRemoved(seq)))
+        return Reply{When::NextBatch};
     if (auto why = change(decision, request, std::move(*report)))
         return Reply{When::Now, std::move(*why)};
     ChangeJob rest = request;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The dispatcher's turns. The header says where each kind of request is decided.
+// The dispatcher's batches. The header says where each kind of request is decided.
 #include "core/queues/dispatch/QueueDispatcher.h"
 
 #include <algorithm>
@@ -18,16 +18,16 @@ const QueueRule& QueueDispatcher::Decision::rule() const
 Seq QueueDispatcher::Decision::through() const
 {
     return std::max({change.through, head != nullptr ? head->through : Seq(),
-                     before != nullptr ? before->change.through : Seq()});
+                     previous != nullptr ? previous->change.through : Seq()});
 }
 
 bool QueueDispatcher::Decision::isTouched(Seq seq) const
 {
-    return touched.contains(seq) || (before != nullptr && before->touched.contains(seq));
+    return touched.contains(seq) || (previous != nullptr && previous->touched.contains(seq));
 }
 
-Result<QueueDispatcher::Turn> QueueDispatcher::serve(const std::vector<QueueRequest>& requests,
-                                                     const QueueTime& time, LogIndex before)
+Result<DecidedBatch> QueueDispatcher::serve(const std::vector<QueueRequest>& requests, const QueueTime& time,
+                                            LogIndex before)
 {
     const bool opens = !std::exchange(open_, true);
     if (opens) {
@@ -49,37 +49,37 @@ Result<QueueDispatcher::Turn> QueueDispatcher::serve(const std::vector<QueueRequ
     leases_.begin(time.now);
     attendance_.begin(time.now);
     attendance_.tidy(queues_.ledger());
-    Turn turn;
-    turn.replies.reserve(requests.size());
+    DecidedBatch decided;
+    decided.replies.reserve(requests.size());
     for (const QueueRequest& request : requests) {
         auto reply = decide(request);
         if (!reply)
             return reply.error();
-        turn.replies.push_back(std::move(*reply));
+        decided.replies.push_back(std::move(*reply));
     }
     if (auto tended = tend(); !tended)
         return tended.error();
     if (auto retimed = retime(); !retimed)
         return retimed.error();
     endLeases();
-    sendTicks(turn);
-    disableEndpoints(turn);
-    if (auto read = readMessages(turn.replies); !read)
+    sendTicks(decided);
+    disableEndpoints(decided);
+    if (auto read = readMessages(decided.replies); !read)
         return read.error();
-    finish(turn);
-    collectNews(turn);
+    finish(decided);
+    collectNews(decided);
     if (auto written = queues_.writeIfOverdue(); !written)
         return written.error();
-    return turn;
+    return decided;
 }
 
-Result<QueueDispatcher::Reply> QueueDispatcher::decide(const QueueRequest& request)
+Result<Reply> QueueDispatcher::decide(const QueueRequest& request)
 {
     principal_ = principalOf(request);
     if (auto why = denial(request))
-        return Reply{Reply::When::Now, std::move(*why)};
+        return Reply{When::Now, std::move(*why)};
     if (hasLines(queueOf(request)))
-        return Reply{Reply::When::NextTurn};
+        return Reply{When::NextBatch};
     return std::visit([this](const auto& one) { return serve(one); }, request);
 }
 
@@ -113,7 +113,7 @@ QueueDispatcher::Decision& QueueDispatcher::decision(const std::string& queue)
     decision.head = head;
     decision.leases = head != nullptr ? head->leases : 0;
     if (const auto before = decided_.find(queue); before != decided_.end()) {
-        decision.before = &before->second;
+        decision.previous = &before->second;
         decision.leases = std::max(decision.leases, before->second.leases);
     }
     return decision;
@@ -171,15 +171,15 @@ void QueueDispatcher::record(Decision& decision, Job job)
     decision.change.jobs.push_back(std::move(job));
 }
 
-bool QueueDispatcher::isRoomy() const
+bool QueueDispatcher::hasRoom() const
 {
-    // Jobs in flight to workers free their memory soon. The first job of a turn always fits.
+    // Jobs in flight to workers free their memory soon. The first job of a batch always fits.
     const bool fits =
         used_.messageBytes == 0 || used_.messageBytes + budget_->held() < AnswerBudget::bytesMax / 2;
     return used_.changes < messaging::changesMax && used_.noteBytes < noteBytesMax && fits;
 }
 
-std::optional<Error> QueueDispatcher::noMoreQueues(const std::string& queue) const
+std::optional<Error> QueueDispatcher::whyNotCreate(const std::string& queue) const
 {
     const JobLedger& ledger = queues_.ledger();
     if (ledger.find(queue) != nullptr)
@@ -193,8 +193,8 @@ std::optional<Error> QueueDispatcher::noMoreQueues(const std::string& queue) con
         return std::nullopt;
 
     std::set<std::string_view> arriving;
-    for (const auto* turn : {&decided_, &decisions_}) {
-        for (const auto& [name, decision] : *turn) {
+    for (const auto* decided : {&decided_, &decisions_}) {
+        for (const auto& [name, decision] : *decided) {
             if (name != queue && ledger.find(name) == nullptr)
                 arriving.insert(name);
         }
@@ -218,7 +218,8 @@ std::optional<Error> QueueDispatcher::noMoreQueues(const std::string& queue) con
                                                 "(dsmsg queue NAME --forget)."};
 }
 
-/// Moves the position up to the first message that no command has touched, so that the ledger needs no marks.
+/// Moves the position up to the first message that no operation has touched, so that the ledger needs no
+/// marks.
 void QueueDispatcher::movePosition(Decision& decision)
 {
     const TrackedQueue& queue = queues_.track(decision.queue());
@@ -237,35 +238,35 @@ void QueueDispatcher::movePosition(Decision& decision)
     decision.change.through = through;
 }
 
-void QueueDispatcher::finish(Turn& turn)
+void QueueDispatcher::finish(DecidedBatch& decided)
 {
     guard_.dropApplied(queues_.ledger());
     for (auto& [name, decision] : decisions_) {
-        turn.sweeps = turn.sweeps || decision.sweeps;
-        turn.handedOut += decision.handedOut;
-        std::ranges::move(std::exchange(decision.orders, {}), std::back_inserter(turn.orders));
+        decided.isExclusive = decided.isExclusive || decision.isExclusive;
+        decided.handedOut += decision.handedOut;
+        std::ranges::move(std::exchange(decision.operations, {}), std::back_inserter(decided.operations));
         if (!decision.touched.empty() && !hasLines(name))
             movePosition(decision);
-        // These point into the applied state, which changes before the next turn.
+        // These point into the applied state, which changes before the next batch.
         decision.pickers.clear();
         decision.head = nullptr;
-        decision.before = nullptr;
+        decision.previous = nullptr;
         decision.tracked = nullptr;
         if (decision.change.empty() && !decision.creates)
             continue;
         if (decision.handedOut > 0)
             guard_.handsOut(decision.change, decision.leases);
         JobChange kept{name, decision.change.through, false, {}, {}, {}};
-        turn.orders.emplace_back(std::exchange(decision.change, std::move(kept)));
+        decided.operations.emplace_back(std::exchange(decision.change, std::move(kept)));
     }
-    if (!turn.orders.empty())
+    if (!decided.operations.empty())
         decided_ = std::move(decisions_);
-    turn.ranDry = used_.ranDry;
+    decided.ranDry = used_.ranDry;
     decisions_.clear();
     used_ = {};
 }
 
-void QueueDispatcher::collectNews(Turn& turn)
+void QueueDispatcher::collectNews(DecidedBatch& decided)
 {
     constexpr Duration soon = std::chrono::milliseconds(1);
     const bool isIdle = known_.unadopted.empty() && known_.legacy.empty() && known_.uncheckedQueues.empty() &&
@@ -277,20 +278,20 @@ void QueueDispatcher::collectNews(Turn& turn)
         else
             wake = std::min(wake, at);
     }
-    if (turn.nextTick > time_.stamp)
-        wake = std::min(wake, turn.nextTick.value_or(wake));
-    turn.due = leases_.next();
-    if (known_.retimesAgainAt < turn.due.value_or(Instant::max()))
-        turn.due = known_.retimesAgainAt;
+    if (decided.nextTick > time_.stamp)
+        wake = std::min(wake, decided.nextTick.value_or(wake));
+    decided.due = leases_.next();
+    if (known_.retimesAgainAt < decided.due.value_or(Instant::max()))
+        decided.due = known_.retimesAgainAt;
     if (wake != UnixTime::max()) {
         // The cluster's time may be set meanwhile, so a long wait is cut into several.
         const Instant at =
             time_.now + std::clamp<Duration>(wake - time_.stamp, soon, std::chrono::seconds(1));
-        turn.due = std::min(turn.due.value_or(at), at);
+        decided.due = std::min(decided.due.value_or(at), at);
     }
     for (const std::string& name : std::exchange(known_.news, {})) {
         known_.awaited.erase(name);
-        turn.news.push_back(name);
+        decided.news.push_back(name);
     }
 }
 
@@ -309,14 +310,14 @@ bool QueueDispatcher::endsWait(const std::string& queue)
     return true;
 }
 
-bool QueueDispatcher::mayGo(const std::vector<messaging::SeqRange>& ranges)
+bool QueueDispatcher::announceRemoval(const std::vector<messaging::SeqRange>& ranges)
 {
     guard_.dropApplied(queues_.ledger());
-    if (guard_.isAnyGoing()) { // some messages may not be removed after all
+    if (guard_.isRemovalAnnounced()) { // some messages may not be removed after all
         for (const auto& [name, at] : known_.awaited)
             known_.news.insert(name);
     }
-    return guard_.mayGo(ranges);
+    return guard_.announceRemoval(ranges);
 }
 
 void QueueDispatcher::forgetTurns()
@@ -336,7 +337,7 @@ void QueueDispatcher::close()
     forgetTurns();
 }
 
-void QueueDispatcher::takeBackTurn()
+void QueueDispatcher::takeBackBatch()
 {
     for (const auto& [name, decision] : decided_) {
         if (decision.handedOut > 0)
@@ -352,7 +353,7 @@ std::vector<std::string> QueueDispatcher::applied(const std::vector<messaging::A
         return {};
     for (const messaging::AppliedEntry& outcome : outcomes) {
         for (const messaging::RemovedMessage& message : outcome.removed) {
-            guard_.gone(message.seq);
+            guard_.removed(message.seq);
             queues_.ledger().forEachQueueOf(message.recipient, [&](const QueueHead& queue) {
                 leases_.noteSettled(queue.name, message.seq);
             });

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Serves a leader's queues: decides which worker gets which job, how jobs are settled, when a lease ends and
-// when a schedule sends. It works in turns. A turn takes any number of requests and returns the commands of
-// one log entry for all of them. The next turn begins when that is applied, or earlier if it only hands out
-// and settles many jobs; it then skips the jobs that the previous turn has touched. So no two decisions
+// when a schedule sends. It works in batches. A batch takes any number of requests and returns the operations
+// of one log entry for all of them. The next batch begins when that is applied, or earlier if it only hands
+// out and settles many jobs; it then skips the jobs that the previous batch has touched. So no two decisions
 // contradict each other.
 //
 // Belongs to the apply thread.
@@ -15,6 +15,7 @@
 
 #include "core/base/AnswerBudget.h"
 #include "core/messaging/AppliedEntry.h"
+#include "core/queues/DecidedBatch.h"
 #include "core/queues/QueueRequests.h"
 #include "core/queues/dispatch/JobPicker.h"
 #include "core/queues/dispatch/JobTerms.h"
@@ -27,43 +28,6 @@ namespace dsmsg::queues {
 class QueueDispatcher
 {
 public:
-    /// The terms on which a waiting taker can get a new message without a turn.
-    struct Standby
-    {
-        LogIndex seen; ///< the queue had no ready job after this entry; 0: the taker needs a turn
-        Duration lease{};
-        std::uint64_t number = 0; ///< of the lease; every later lease of that job has a higher one
-        bool allowsAhead = false;
-    };
-    struct Reply
-    {
-        enum class When : std::uint8_t
-        {
-            Now,
-            Applied,  ///< when the commands of this turn are applied
-            NextTurn, ///< this turn had no room for the request, or did not finish it: repeat it at once
-            Later     ///< nothing is ready: repeat the request when the queue has news
-        };
-        When when = When::Now;
-        QueueAnswer answer{};
-        std::optional<QueueRequest> rest{}; ///< with Applied or NextTurn: the request that continues this one
-        Standby standby{};                  ///< with Later
-    };
-    struct Turn
-    {
-        std::vector<Reply> replies;           ///< in the order of the requests
-        std::vector<messaging::Order> orders; ///< for one entry
-        std::vector<messaging::Draft>
-            ticks;                     ///< the messages of schedules and about endpoints, for the same entry
-        std::vector<std::string> news; ///< queues that may have a job for a waiting taker
-        std::vector<std::string> warnings; ///< for the operator
-        std::optional<Instant> due;        ///< of the next turn, unless a request comes first
-        std::optional<UnixTime> nextTick;  ///< from then on a turn with QueueTime::maySend is needed
-        std::size_t handedOut = 0;         ///< jobs
-        bool ranDry = false;               ///< a take has found no job
-        bool sweeps = false;               ///< the next turn waits until this one is applied
-    };
-
     /// All arguments outlive the dispatcher.
     QueueDispatcher(const StateView& machine, QueueState& queues, messaging::Store& store,
                     messaging::MessageReader& reader,
@@ -76,9 +40,9 @@ public:
     {
     }
 
-    /// `before`: the entry with the commands of the previous turn. Those of earlier turns are applied.
-    Result<Turn> serve(const std::vector<QueueRequest>& requests, const QueueTime& time,
-                       LogIndex before = {});
+    /// `before`: the entry with the operations of the previous batch. Those of earlier batches are applied.
+    Result<DecidedBatch> serve(const std::vector<QueueRequest>& requests, const QueueTime& time,
+                               LogIndex before = {});
     /// May be called at any time on a leader.
     template <ReadsQueues Request>
     Result<QueueInspector::Shown<Request>> show(const Request& request, const QueueTime& time)
@@ -91,33 +55,33 @@ public:
     std::vector<std::string> applied(const std::vector<messaging::AppliedEntry>& outcomes);
     /// Announces the messages that retention is about to remove, which are no longer handed out. Replaces the
     /// previous announcement. False: one of them is being handed out, and must not be removed.
-    bool mayGo(const std::vector<messaging::SeqRange>& ranges);
-    /// The time of the last turn; none: it serves no leader.
+    bool announceRemoval(const std::vector<messaging::SeqRange>& ranges);
+    /// The time of the last batch; none: it serves no leader.
     std::optional<QueueTime> time() const { return open_ ? std::optional(time_) : std::nullopt; }
     /// This node leads no more.
     void close();
-    /// The last turn was not put into the log. A removal and the turn before it may still be there.
-    void takeBackTurn();
+    /// The last batch was not put into the log. A removal and the batch before it may still be there.
+    void takeBackBatch();
 
 private:
-    /// What this turn does to a queue.
+    /// What this batch does to a queue.
     struct Decision
     {
         JobChange change;
-        const QueueHead* head = nullptr;  ///< null: the queue does not exist yet
-        const Decision* before = nullptr; ///< of the previous turn, unless that is applied
-        TrackedQueue* tracked = nullptr;  ///< see prepare()
-        std::unordered_set<Seq> touched;  ///< not to be decided on again
+        const QueueHead* head = nullptr;    ///< null: the queue does not exist yet
+        const Decision* previous = nullptr; ///< of the previous batch, unless that is applied
+        TrackedQueue* tracked = nullptr;    ///< see prepare()
+        std::unordered_set<Seq> touched;    ///< not to be decided on again
         std::set<std::uint64_t> takes;
         std::set<std::string> suspectsAt; ///< workers that get a job of Suspicion::Apart
         std::vector<JobPicker> pickers;   ///< by suspicion
         std::uint64_t leases = 0;         ///< the highest lease number given out
         std::size_t handedOut = 0;
         std::size_t released = 0; ///< leases that end
-        bool fails = false;       ///< an attempt of its endpoint, which may then be throttled or disabled
+        bool hasFailure = false;  ///< an attempt of its endpoint, which may then be throttled or disabled
         bool creates = false;     ///< the change goes into the log even if it is empty
-        bool sweeps = false;      ///< nothing else about the queue can be decided before this is applied
-        std::vector<messaging::Order> orders; ///< besides the change
+        bool isExclusive = false; ///< nothing else about the queue can be decided before this is applied
+        std::vector<messaging::Order> operations; ///< besides the change
 
         const std::string& queue() const { return change.queue; }
         const QueueRule& rule() const;
@@ -126,12 +90,15 @@ private:
         /// No unapplied command may change that schedule, or forget its queue.
         bool maySetSchedule(const std::string& name) const;
         /// Whether the queue has no unapplied change, as a sweep requires.
-        bool isUndisturbed() const { return before == nullptr && !sweeps && !creates && change.empty(); }
+        bool isUndisturbed() const
+        {
+            return previous == nullptr && !isExclusive && !creates && change.empty();
+        }
     };
 
-    // --- turns (QueueDispatcher.cpp) ---
+    // --- batches (QueueDispatcher.cpp) ---
     Decision& decision(const std::string& queue);
-    /// Advances the index by one step. False: it still lacks some jobs that commands have touched.
+    /// Advances the index by one step. False: it still lacks some jobs that operations have touched.
     Result<bool> prepare(Decision& decision);
     Result<Reply> decide(const QueueRequest& request);
     /// Why the request is refused whatever the jobs are; none: it is served.
@@ -144,17 +111,17 @@ private:
     }
     void record(Decision& decision, Job job);
     void movePosition(Decision& decision);
-    /// One entry changes a bounded number of jobs; the rest waits for the next turn.
-    bool isRoomy() const;
-    /// Whether this turn can do more work that no request waits for.
-    bool hasTime() const { return used_.work < queues_.limits().slice && isRoomy(); }
+    /// One entry changes a bounded number of jobs; the rest waits for the next batch.
+    bool hasRoom() const;
+    /// Whether this batch can do more work that no request waits for.
+    bool hasTime() const { return used_.work < queues_.limits().slice && hasRoom(); }
     /// Why the queue cannot be created; none: it exists, or can be created.
-    std::optional<Error> noMoreQueues(const std::string& queue) const;
-    void finish(Turn& turn);
-    void collectNews(Turn& turn);
+    std::optional<Error> whyNotCreate(const std::string& queue) const;
+    void finish(DecidedBatch& decided);
+    void collectNews(DecidedBatch& decided);
     /// Whether the takers that wait for this queue are to ask again. If so, it is no longer awaited.
     bool endsWait(const std::string& queue);
-    /// The next turn begins from the applied state. Only the guard is kept.
+    /// The next batch begins from the applied state. Only the guard is kept.
     void forgetTurns();
 
     // --- takes (QueueTakes.cpp) ---
@@ -178,7 +145,7 @@ private:
     SettledJob settle(Decision& decision, const Job& job, const JobResult& result, std::size_t reasonBytes);
     /// The job of an endpoint after a failed attempt.
     Job undelivered(Decision& decision, const Job& job, const JobResult& result, std::string reason);
-    /// Whether this turn has room for the request, and has not changed its jobs.
+    /// Whether this batch has room for the request, and has not changed its jobs.
     bool maySettle(const SettleJobs& request);
     /// Of the queue that has the job.
     Decision& decision(const SettleJobs& request, const JobResult& result);
@@ -186,10 +153,10 @@ private:
     JobState release(Decision& decision, const Job& job, Job next, std::string_view outcome,
                      const JobResult& result);
     /// Adds to the history of a job. `outcome`: empty if no attempt ends.
-    void tell(Decision& decision, const Job& job, std::string_view outcome, std::string_view reason,
-              const JobResult& result);
+    void addToHistory(Decision& decision, const Job& job, std::string_view outcome, std::string_view reason,
+                      const JobResult& result);
     /// The reply to a settlement, with the next jobs if the request includes a take.
-    Result<Reply> takeAlong(const SettleJobs& request, Reply::When when, SettledJobs settled);
+    Result<Reply> takeAlong(const SettleJobs& request, When when, SettledJobs settled);
     void endLeases();
 
     // --- QueueFollowUps.cpp ---
@@ -212,7 +179,7 @@ private:
     void setRule(Decision& decision, std::optional<QueueRule> rule);
     void drop(Decision& decision, Seq seq);
     Result<Reply> purgeAll(Decision& decision);
-    /// Calls `change` for the dead jobs that the request means, as many as this turn has room for.
+    /// Calls `change` for the dead jobs that the request means, as many as this batch has room for.
     template <class Request, class Change>
     Result<Reply> sweepDead(Request request, const Change& change);
     void revive(Decision& decision, Job job, UnixTime at);
@@ -226,19 +193,19 @@ private:
 
     // --- schedules (QueueSchedules.cpp) ---
     Result<Reply> serve(const ChangeSchedule& request);
-    std::optional<Error> noRoomFor(const SetSchedule& order) const;
-    void sendTicks(Turn& turn);
-    void sendTicks(Turn& turn, const std::string& queue, const std::string& name);
+    std::optional<Error> noRoomFor(const SetSchedule& operation) const;
+    void sendTicks(DecidedBatch& decided);
+    void sendTicks(DecidedBatch& decided, const std::string& queue, const std::string& name);
 
     // --- EndpointTakes.cpp ---
     void lineUpEndpoints();
     Result<Reply> takeFromPool(const TakeJobs& request);
-    /// Adds jobs of one endpoint to `taken`. Returns the time of its next turn; the maximum: when it has
+    /// Adds jobs of one endpoint to `taken`. Returns the time of its next batch; the maximum: when it has
     /// news.
     Result<UnixTime> takeFromEndpoint(const QueueHead& head, const TakeJobs& request, TakenJobs& taken);
     /// Empty: the endpoint may go on, or is paused already.
     std::string whyDisable(const QueueHead& head) const;
-    void disableEndpoints(Turn& turn);
+    void disableEndpoints(DecidedBatch& decided);
 
     // --- EndpointChanges.cpp ---
     /// denial() for an endpoint or their pool.
@@ -264,7 +231,7 @@ private:
     Result<void> retime();
     /// True: the queue is done.
     bool retimeJobs(Decision& decision, JobIndex::Place& place);
-    /// False: not in this turn.
+    /// False: not in this batch.
     bool retimeSchedule(const std::string& queue, const std::string& name);
 
     // --- compat/LegacyLines.cpp ---
@@ -287,7 +254,7 @@ private:
     QueueTime time_{};
     messaging::TokenPtr principal_; ///< of the request that is being served
 
-    /// What this turn has used.
+    /// What this batch has used.
     struct Used
     {
         std::size_t changes = 0;      ///< of jobs
@@ -298,8 +265,8 @@ private:
         std::map<messaging::IdHash, std::string> sentTo; ///< with tokens: recipients by id, of what it sends
     };
     Used used_;
-    std::map<std::string, Decision> decisions_; ///< of this turn
-    std::map<std::string, Decision> decided_;   ///< of the previous turn, until it is applied
+    std::map<std::string, Decision> decisions_; ///< of this batch
+    std::map<std::string, Decision> decided_;   ///< of the previous batch, until it is applied
 
     /// State that lasts for one leadership.
     struct Known
@@ -312,7 +279,7 @@ private:
             awaited; ///< queues that had no ready job, and when they may have one
         std::set<std::string> news;
         EndpointLine endpoints;
-        std::set<std::string> disabling; ///< endpoints that wait for a turn that may send
+        std::set<std::string> disabling; ///< endpoints that wait for a batch that may send
         // Jobs and schedules that a wrong clock may have timed.
         Instant retimesAgainAt = Instant::max(); ///< for entries that were not applied yet
         std::map<std::string, JobIndex::Place> uncheckedQueues;

@@ -7,8 +7,6 @@
 
 namespace dsmsg::queues {
 
-using When = QueueDispatcher::Reply::When;
-
 namespace {
 
 /// Whether a client has derived the id from that of a job: "out:", "out2:", and so on.
@@ -35,9 +33,9 @@ Result<std::optional<Error>> QueueDispatcher::idConflict(const SettleJobs& reque
         if (!first)
             return first.error();
         const auto marks = *first ? (*first)->marks() : std::nullopt;
-        const auto inTurn = used_.sentTo.find(id);
+        const auto inBatch = used_.sentTo.find(id);
         if ((marks && marks->recipient != messaging::recipientMark(draft.recipient)) ||
-            (inTurn != used_.sentTo.end() && inTurn->second != draft.recipient) ||
+            (inBatch != used_.sentTo.end() && inBatch->second != draft.recipient) ||
             sentTo.try_emplace(id, draft.recipient).first->second != draft.recipient)
             return std::optional(
                 Error{Error::Kind::Refused, messaging::idBelongsToAnother(draft.msgId) +
@@ -94,8 +92,8 @@ Result<std::optional<Error>> QueueDispatcher::staleOutput(const SettleJobs& requ
     return std::optional<Error>();
 }
 
-Result<QueueDispatcher::Reply> QueueDispatcher::refuseOrRepeat(const SettleJobs& request,
-                                                               const std::vector<std::string>& objections)
+Result<Reply> QueueDispatcher::refuseOrRepeat(const SettleJobs& request,
+                                              const std::vector<std::string>& objections)
 {
     const bool isDone = std::ranges::none_of(request.results, [&](const JobResult& result) {
         return jobOf(decision(request.queue), result.lease.seq).has_value();

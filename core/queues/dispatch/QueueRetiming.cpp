@@ -2,7 +2,7 @@
 //
 // A wait that began while the clocks were ahead would end late by their error. So when the time has gone
 // back, and after each election, the leader looks through the delayed jobs and the schedules, a slice in each
-// turn. A wait that began in the future begins again now, and a schedule goes on with its next real tick.
+// batch. A wait that began in the future begins again now, and a schedule goes on with its next real tick.
 #include <algorithm>
 
 #include "core/queues/dispatch/QueueDispatcher.h"
@@ -41,7 +41,7 @@ Result<void> QueueDispatcher::retime()
         known_.retimesAgainAt = Instant::max();
         beginRetiming();
     }
-    const auto hasTime = [this] { return used_.work < queues_.limits().slice && isRoomy(); };
+    const auto hasTime = [this] { return used_.work < queues_.limits().slice && hasRoom(); };
     auto& schedules = known_.uncheckedSchedules;
     for (auto next = schedules.begin(); next != schedules.end() && hasTime(); used_.work += workPerSchedule)
         next = retimeSchedule(next->first, next->second) ? schedules.erase(next) : std::next(next);
@@ -50,7 +50,7 @@ Result<void> QueueDispatcher::retime()
     for (auto next = queues.begin(); next != queues.end() && hasTime(); used_.work += workPerQueue) {
         Decision& decision = this->decision(next->first);
         const auto prepared =
-            decision.head != nullptr && !decision.sweeps ? prepare(decision) : Result<bool>(false);
+            decision.head != nullptr && !decision.isExclusive ? prepare(decision) : Result<bool>(false);
         if (!prepared)
             return prepared.error();
         const bool isDone = decision.head == nullptr ||
@@ -64,12 +64,13 @@ bool QueueDispatcher::retimeJobs(Decision& decision, JobIndex::Place& place)
 {
     constexpr std::size_t workPerJob = 8;
     const JobIndex& index = queues_.index();
-    for (; used_.work < queues_.limits().slice && isRoomy(); used_.work += workPerJob) {
+    for (; used_.work < queues_.limits().slice && hasRoom(); used_.work += workPerJob) {
         const auto seq = index.next(*decision.tracked, JobStatus::Delayed, place);
         const auto indexed = seq ? index.job(*decision.tracked, *seq) : std::nullopt;
         if (!indexed)
             return true;
-        if (!isFromWrongClock(indexed->due, time_.stamp) || decision.isTouched(*seq) || guard_.isGoing(*seq))
+        if (!isFromWrongClock(indexed->due, time_.stamp) || decision.isTouched(*seq) ||
+            guard_.isBeingRemoved(*seq))
             continue;
         auto job = indexed->recorded
                        ? jobOf(decision, *seq)
@@ -84,10 +85,10 @@ bool QueueDispatcher::retimeJobs(Decision& decision, JobIndex::Place& place)
 
 bool QueueDispatcher::retimeSchedule(const std::string& queue, const std::string& name)
 {
-    SetSchedule order{queue, name, queues_.schedules().find(queue, name)};
-    if (!order.schedule)
+    SetSchedule operation{queue, name, queues_.schedules().find(queue, name)};
+    if (!operation.schedule)
         return true;
-    Schedule& schedule = *order.schedule;
+    Schedule& schedule = *operation.schedule;
     const auto ticks = ScheduleTicks::of(schedule);
     if (!ticks || ticks->after(time_.stamp + wrongTimeMin).value_or(UnixTime::max()) >= schedule.next)
         return true;
@@ -98,8 +99,8 @@ bool QueueDispatcher::retimeSchedule(const std::string& queue, const std::string
     if (schedule.last > time_.stamp)
         schedule.last.reset();
     used_.noteBytes += messaging::contentBytes(schedule.message);
-    decision.sweeps = true;
-    decision.orders.emplace_back(std::move(order));
+    decision.isExclusive = true;
+    decision.operations.emplace_back(std::move(operation));
     return true;
 }
 

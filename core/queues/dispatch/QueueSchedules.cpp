@@ -9,22 +9,20 @@
 
 namespace dsmsg::queues {
 
-using When = QueueDispatcher::Reply::When;
-
 namespace {
 
 /// A tick that is later than this counts as missed. An election or a restart takes less.
 constexpr Duration tickGrace = std::chrono::seconds(60);
 
-messaging::Draft draftOf(const SetSchedule& order, const Schedule& schedule, UnixTime tick)
+messaging::Draft draftOf(const SetSchedule& operation, const Schedule& schedule, UnixTime tick)
 {
     constexpr std::size_t nameBytes = 128;
     const std::string created = std::to_string(schedule.created.time_since_epoch().count());
-    const std::uint64_t origin = messaging::hashOf(created + '/' + order.queue + '/' + order.name);
+    const std::uint64_t origin = messaging::hashOf(created + '/' + operation.queue + '/' + operation.name);
     messaging::Draft draft;
     static_cast<messaging::Properties&>(draft) = schedule.message;
     draft.at = tick;
-    draft.msgId = std::string(utf8Prefix(order.name, nameBytes)) + '/' +
+    draft.msgId = std::string(utf8Prefix(operation.name, nameBytes)) + '/' +
                   std::to_string(tick.time_since_epoch() / std::chrono::seconds(1)) + '/' +
                   toHex(ServerId(origin));
     draft.sender = schedule.message.sender;
@@ -33,24 +31,25 @@ messaging::Draft draftOf(const SetSchedule& order, const Schedule& schedule, Uni
     if (schedule.skipsOverlap) {
         JobOptions& options = draft.job ? *draft.job : draft.job.emplace();
         if (options.unique.empty())
-            options.unique = "schedule:" + toHex(ServerId(messaging::hashOf(order.queue + '/' + order.name)));
+            options.unique =
+                "schedule:" + toHex(ServerId(messaging::hashOf(operation.queue + '/' + operation.name)));
     }
     return draft;
 }
 
 } // namespace
 
-std::optional<Error> QueueDispatcher::noRoomFor(const SetSchedule& order) const
+std::optional<Error> QueueDispatcher::noRoomFor(const SetSchedule& operation) const
 {
-    const auto& others = queues_.schedules().of(order.queue);
-    std::size_t bytes = order.schedule ? messaging::contentBytes(order.schedule->message) : 0;
+    const auto& others = queues_.schedules().of(operation.queue);
+    std::size_t bytes = operation.schedule ? messaging::contentBytes(operation.schedule->message) : 0;
     if (bytes > messaging::scheduleBytesMax)
         return Error{Error::Kind::Invalid, "the message of a schedule may have " +
                                                std::to_string(messaging::scheduleBytesMax) +
                                                " bytes; make it smaller"};
     for (const auto& [name, known] : others)
-        bytes += name != order.name ? known.bytes : 0;
-    const bool isNew = !others.contains(order.name);
+        bytes += name != operation.name ? known.bytes : 0;
+    const bool isNew = !others.contains(operation.name);
     const auto count = [this](const messaging::Grant& grant, std::size_t enough) {
         return messaging::countCovered(queues_.schedules().byQueue(), grant, enough,
                                        [](const auto& names) { return names.size(); });
@@ -62,7 +61,7 @@ std::optional<Error> QueueDispatcher::noRoomFor(const SetSchedule& order) const
     if (bytes <= messaging::scheduleBytesPerQueueMax &&
         (!isNew || (others.size() < messaging::schedulesPerQueueMax &&
                     queues_.schedules().count() < messaging::schedulesMax)))
-        return noMoreQueues(order.queue);
+        return whyNotCreate(operation.queue);
     return Error{Error::Kind::LimitReached, "A cluster keeps " + std::to_string(messaging::schedulesMax) +
                                                 " schedules, and a queue " +
                                                 std::to_string(messaging::schedulesPerQueueMax) + " with " +
@@ -70,13 +69,13 @@ std::optional<Error> QueueDispatcher::noRoomFor(const SetSchedule& order) const
                                                 " bytes of messages. Remove one first."};
 }
 
-Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ChangeSchedule& request)
+Result<Reply> QueueDispatcher::serve(const ChangeSchedule& request)
 {
     Decision& decision = this->decision(request.queue);
-    if (!decision.isUndisturbed() || !isRoomy())
-        return Reply{When::NextTurn};
+    if (!decision.isUndisturbed() || !hasRoom())
+        return Reply{When::NextBatch};
     const auto before = queues_.schedules().find(request.queue, request.name);
-    SetSchedule order{request.queue, request.name, std::nullopt};
+    SetSchedule operation{request.queue, request.name, std::nullopt};
     if (!request.schedule && !before)
         return Reply{When::Now, Schedules{}};
     if (request.schedule) {
@@ -103,69 +102,69 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const ChangeSchedule& requ
         schedule.next =
             goesOn ? before->next : ticks->after(std::max(time_.stamp, schedule.last.value_or(time_.stamp)));
         used_.noteBytes += messaging::contentBytes(schedule.message);
-        order.schedule = std::move(schedule);
-        if (auto why = noRoomFor(order))
+        operation.schedule = std::move(schedule);
+        if (auto why = noRoomFor(operation))
             return Reply{When::Now, std::move(*why)};
     }
     known_.stuck.erase({request.queue, request.name});
-    decision.sweeps = true;
-    decision.orders.emplace_back(order);
-    if (!order.schedule)
-        order.schedule = before;
-    return Reply{When::Applied, Schedules{{std::move(order)}}};
+    decision.isExclusive = true;
+    decision.operations.emplace_back(operation);
+    if (!operation.schedule)
+        operation.schedule = before;
+    return Reply{When::Applied, Schedules{{std::move(operation)}}};
 }
 
 bool QueueDispatcher::Decision::maySetSchedule(const std::string& name) const
 {
-    return before == nullptr && std::ranges::all_of(orders, [&](const messaging::Order& order) {
-               const auto* set = std::get_if<SetSchedule>(&order);
+    return previous == nullptr && std::ranges::all_of(operations, [&](const messaging::Order& operation) {
+               const auto* set = std::get_if<SetSchedule>(&operation);
                return set != nullptr && set->name != name;
            });
 }
 
-void QueueDispatcher::sendTicks(Turn& turn)
+void QueueDispatcher::sendTicks(DecidedBatch& decided)
 {
     for (const auto& [tick, queue, name] : queues_.schedules().ticks()) {
         if (known_.stuck.contains({queue, name}))
             continue;
-        if (!turn.nextTick)
-            turn.nextTick = tick;
-        if (tick > time_.stamp || !time_.maySend || !isRoomy())
+        if (!decided.nextTick)
+            decided.nextTick = tick;
+        if (tick > time_.stamp || !time_.maySend || !hasRoom())
             break;
-        sendTicks(turn, queue, name);
+        sendTicks(decided, queue, name);
     }
 }
 
-void QueueDispatcher::sendTicks(Turn& turn, const std::string& queue, const std::string& name)
+void QueueDispatcher::sendTicks(DecidedBatch& decided, const std::string& queue, const std::string& name)
 {
     Decision& decision = this->decision(queue);
-    SetSchedule order{queue, name, queues_.schedules().find(queue, name)};
-    if (!order.schedule || !decision.maySetSchedule(name))
+    SetSchedule operation{queue, name, queues_.schedules().find(queue, name)};
+    if (!operation.schedule || !decision.maySetSchedule(name))
         return;
-    Schedule& schedule = *order.schedule;
+    Schedule& schedule = *operation.schedule;
     const auto ticks = ScheduleTicks::of(schedule);
     if (!ticks) {
         known_.stuck.emplace(queue, name);
-        turn.warnings.push_back(
+        decided.warnings.push_back(
             "The schedule \"" + name + "\" of the queue \"" + queue +
             "\" waits for another leader, or for a restart with tzdata installed: " + ticks.error().text);
         return;
     }
     constexpr std::size_t bytesAroundMessage = 1024;
     const std::size_t bytes = messaging::contentBytes(schedule.message) + bytesAroundMessage;
-    while (schedule.next && *schedule.next <= time_.stamp && isRoomy()) {
+    while (schedule.next && *schedule.next <= time_.stamp && hasRoom()) {
         const UnixTime tick = *schedule.next;
         const bool missed = tick + tickGrace < time_.stamp;
         schedule.next = ticks->after(missed ? time_.stamp - tickGrace - Duration(1) : tick);
         if (missed && schedule.skipsMissed)
             continue;
         schedule.last = tick;
-        turn.ticks.push_back(draftOf(order, schedule, tick));
+        decided.messages.push_back(draftOf(operation, schedule, tick));
         used_.noteBytes += bytes;
     }
     used_.noteBytes += bytes;
-    decision.sweeps = true;
-    decision.orders.emplace_back(std::move(order));
+    decision.isExclusive = true;
+    decision.operations.emplace_back(std::move(operation));
 }
 
 } // namespace dsmsg::queues

@@ -10,7 +10,6 @@
 namespace dsmsg::queues {
 
 namespace outcomes = messaging::outcomes;
-using When = QueueDispatcher::Reply::When;
 
 namespace {
 
@@ -109,8 +108,8 @@ Result<std::string> QueueDispatcher::objection(const Decision& decision, const s
     return std::string(isOver ? "the job has run for its max_time" : "");
 }
 
-void QueueDispatcher::tell(Decision& decision, const Job& job, std::string_view outcome,
-                           std::string_view reason, const JobResult& result)
+void QueueDispatcher::addToHistory(Decision& decision, const Job& job, std::string_view outcome,
+                                   std::string_view reason, const JobResult& result)
 {
     if (!time_.isUpgraded || (outcome.empty() && result.progress.empty()))
         return;
@@ -139,7 +138,7 @@ JobState QueueDispatcher::release(Decision& decision, const Job& job, Job next, 
         next = released(job, JobState::Cancelled, time_.stamp, "it was cancelled while it ran");
         outcome = outcomes::cancelled;
     }
-    tell(decision, job, isLeased ? outcome : std::string_view(), next.note, result);
+    addToHistory(decision, job, isLeased ? outcome : std::string_view(), next.note, result);
     const JobState state = next.state;
     record(decision, std::move(next));
     return state;
@@ -150,7 +149,7 @@ Job QueueDispatcher::undelivered(Decision& decision, const Job& job, const JobRe
 {
     if (job.state != JobState::Leased) // a repeat, or too late
         return job;
-    decision.fails = true;
+    decision.hasFailure = true;
     if (const auto indexed = queues_.index().job(queues_.track(decision.queue()), job.seq);
         indexed && indexed->group == messaging::testGroup)
         return released(job, JobState::Cancelled, time_.stamp, std::move(reason));
@@ -185,7 +184,7 @@ SettledJob QueueDispatcher::settle(Decision& decision, const Job& job, const Job
     if (result.action == SettleAction::Done) {
         if (!isLeased || job.attempts != 1 || result.reportedBytes() > 0 || result.answer ||
             queues_.ledger().histories().has(decision.queue(), job.seq))
-            tell(decision, job, outcomes::done, {}, result);
+            addToHistory(decision, job, outcomes::done, {}, result);
         decision.released += isLeased ? 1U : 0U;
         decision.touched.insert(job.seq);
         decision.change.settled.push_back(job.seq);
@@ -204,7 +203,7 @@ SettledJob QueueDispatcher::settle(Decision& decision, const Job& job, const Job
         next.time = std::max(std::min(result.after.value_or(job.time), allowed),
                              leases_.left(decision.queue(), job, time_.now));
         const SettledJob extended{JobState::Leased, {}, time_.now + next.time, time_.stamp + next.time};
-        tell(decision, job, {}, {}, result);
+        addToHistory(decision, job, {}, {}, result);
         record(decision, std::move(next));
         return extended;
     }
@@ -238,15 +237,15 @@ QueueDispatcher::Decision& QueueDispatcher::decision(const SettleJobs& request, 
 /// The results for all endpoints do not wait for the long replay of one.
 bool QueueDispatcher::maySettle(const SettleJobs& request)
 {
-    return isRoomy() && std::ranges::none_of(request.results, [&](const JobResult& result) {
+    return hasRoom() && std::ranges::none_of(request.results, [&](const JobResult& result) {
                const Decision& decision = this->decision(request, result);
                return decision.isTouched(result.lease.seq) ||
-                      (decision.rule().isEndpoint() ? decision.change.anew || !decision.orders.empty()
-                                                    : decision.sweeps);
+                      (decision.rule().isEndpoint() ? decision.change.anew || !decision.operations.empty()
+                                                    : decision.isExclusive);
            });
 }
 
-Result<QueueDispatcher::Reply> QueueDispatcher::serve(const SettleJobs& request)
+Result<Reply> QueueDispatcher::serve(const SettleJobs& request)
 {
     const std::size_t reasonBytes = messaging::reasonBytesMax;
     std::size_t noteBytes = 0;
@@ -262,7 +261,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const SettleJobs& request)
                                std::to_string(reportedBytesMax) + " bytes; settle fewer jobs at once",
                            Code::TooLarge}};
     if (!maySettle(request) || (used_.noteBytes > 0 && used_.noteBytes + noteBytes > noteBytesMax))
-        return Reply{When::NextTurn};
+        return Reply{When::NextBatch};
     SettledJobs settled;
     for (const messaging::Draft& draft : request.send)
         settled.sent.push_back({draft.msgId, {}, false});
@@ -310,8 +309,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const SettleJobs& request)
     return takeAlong(request, changes ? When::Applied : When::Now, std::move(settled));
 }
 
-Result<QueueDispatcher::Reply> QueueDispatcher::takeAlong(const SettleJobs& request, When when,
-                                                          SettledJobs settled)
+Result<Reply> QueueDispatcher::takeAlong(const SettleJobs& request, When when, SettledJobs settled)
 {
     attendance_.note(request.queue, time_.now);
     if (request.take) {
@@ -330,7 +328,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::takeAlong(const SettleJobs& requ
 /// further loss, or before its last attempt, a job also never shares a worker with another such job.
 void QueueDispatcher::endLeases()
 {
-    while (isRoomy()) {
+    while (hasRoom()) {
         const auto ended = leases_.takeEnded(time_.now);
         if (!ended)
             return;
@@ -338,7 +336,7 @@ void QueueDispatcher::endLeases()
         const auto job = jobOf(decision, ended->second);
         if (!job || job->state != JobState::Leased || decision.isTouched(job->seq) || decision.change.anew)
             continue;
-        if (decision.sweeps) { // the queue may be forgotten
+        if (decision.isExclusive) { // the queue may be forgotten
             Job ending = *job;
             ending.time = {};
             leases_.note(decision.queue(), ending);

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Hands out jobs. A turn chooses them from the index alone, and reads all their messages at its end.
+// Hands out jobs. A batch chooses them from the index alone, and reads all their messages at its end.
 #include <algorithm>
 
 #include "core/queues/dispatch/QueueDispatcher.h"
 
 namespace dsmsg::queues {
-
-using When = QueueDispatcher::Reply::When;
 
 namespace {
 
@@ -31,7 +29,7 @@ std::optional<Duration> unlessEndless(Duration time)
     return time != Duration::max() ? std::optional(std::max(time, Duration::zero())) : std::nullopt;
 }
 
-/// The messages of one turn, which count in the budget as long as an answer has one of them.
+/// The messages of one batch, which count in the budget as long as an answer has one of them.
 struct TakenMessages
 {
     TakenMessages(std::vector<messaging::StoredMessage> read, std::shared_ptr<AnswerBudget> shared,
@@ -53,29 +51,29 @@ struct TakenMessages
 
 } // namespace
 
-Result<QueueDispatcher::Reply> QueueDispatcher::serve(const TakeJobs& request)
+Result<Reply> QueueDispatcher::serve(const TakeJobs& request)
 {
     if (request.queue == messaging::endpointPool)
         return takeFromPool(request);
-    if (auto why = noMoreQueues(request.queue))
+    if (auto why = whyNotCreate(request.queue))
         return Reply{When::Now, std::move(*why)};
     attendance_.note(request.queue, time_.now);
     Decision& decision = this->decision(request.queue);
-    if (decision.sweeps)
-        return Reply{When::NextTurn};
+    if (decision.isExclusive)
+        return Reply{When::NextBatch};
     decision.creates =
         decision.creates || decision.head == nullptr; // from now on retention spares its messages
     const auto prepared = prepare(decision);
     if (!prepared)
         return prepared.error();
-    if (!*prepared || !isRoomy())
-        return Reply{When::NextTurn};
+    if (!*prepared || !hasRoom())
+        return Reply{When::NextBatch};
     const std::uint64_t take = request.takeId.empty() ? 0 : messaging::hashOf(request.takeId);
     if (TakenJobs given = takenBefore(decision, take); !given.messages.empty())
-        return decision.before != nullptr ? Reply{When::NextTurn} : Reply{When::Now, std::move(given)};
+        return decision.previous != nullptr ? Reply{When::NextBatch} : Reply{When::Now, std::move(given)};
     if (decision.takes.contains(take) ||
-        (decision.before != nullptr && decision.before->takes.contains(take)))
-        return Reply{When::NextTurn};
+        (decision.previous != nullptr && decision.previous->takes.contains(take)))
+        return Reply{When::NextBatch};
 
     const TrackedQueue& queue = *decision.tracked;
     const std::size_t leasesMax = queues_.limits().leases;
@@ -97,7 +95,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const TakeJobs& request)
     if (used_.changes != changes) // it has found only expired or outdated jobs
         return Reply{When::Applied, {}, request};
     if (decision.head == nullptr || (allowed > 0 && !queue.isExact()))
-        return Reply{When::NextTurn};
+        return Reply{When::NextBatch};
     if (request.wait > Milliseconds::zero())
         known_.awaited[request.queue] = std::max(wake, time_.stamp + Duration(1));
     attendance_.note(request.queue, time_.now + request.wait);
@@ -105,11 +103,11 @@ Result<QueueDispatcher::Reply> QueueDispatcher::serve(const TakeJobs& request)
     return Reply{When::Later, {}, {}, standbyOf(decision, request)};
 }
 
-QueueDispatcher::Standby QueueDispatcher::standbyOf(const Decision& decision, const TakeJobs& request) const
+Standby QueueDispatcher::standbyOf(const Decision& decision, const TakeJobs& request) const
 {
     const QueueRule& rule = decision.rule();
     const std::size_t leaving =
-        decision.handedOut + (decision.before != nullptr ? decision.before->handedOut : 0);
+        decision.handedOut + (decision.previous != nullptr ? decision.previous->handedOut : 0);
     if (!time_.isUpgraded || rule.filter || rule.paused || rule.concurrency != 0 || rule.rate != 0 ||
         rule.maxTime != Duration::zero() || decision.head->number == 0 || decision.head->leases == 0 ||
         decision.tracked->count(JobStatus::Ready) > leaving || budget_->free() < AnswerBudget::bytesMax / 2)
@@ -145,7 +143,7 @@ std::size_t QueueDispatcher::allowance(const Decision& decision, UnixTime& wake)
         wake = UnixTime::max();
         return 0;
     }
-    const Decision* before = decision.before;
+    const Decision* before = decision.previous;
     const std::uint64_t unapplied = decision.handedOut + (before != nullptr ? before->handedOut : 0);
     const auto rest = [](std::uint64_t limit, std::uint64_t used) { return limit - std::min(limit, used); };
     std::uint64_t allowed = takenMax;
@@ -175,11 +173,11 @@ JobPicker* QueueDispatcher::choose(Decision& decision, const TakeJobs& request, 
             decision.pickers.emplace_back(
                 queues_.index(), *decision.tracked, suspicion, known_.rounds[decision.queue()],
                 machine_.applied().lastSeq,
-                [this, &decision](Seq seq) { return decision.isTouched(seq) || guard_.isGoing(seq); });
+                [this, &decision](Seq seq) { return decision.isTouched(seq) || guard_.isBeingRemoved(seq); });
     }
     const auto hasSuspect = [&] {
         return decision.suspectsAt.contains(request.worker) ||
-               (decision.before != nullptr && decision.before->suspectsAt.contains(request.worker)) ||
+               (decision.previous != nullptr && decision.previous->suspectsAt.contains(request.worker)) ||
                !leases_.suspectsOf(decision.queue(), request.worker).empty();
     };
     JobPicker* chosen = nullptr;
@@ -199,7 +197,7 @@ bool QueueDispatcher::cancelOutdated(Decision& decision, Seq seq)
 {
     const std::size_t before = used_.changes;
     for (Job& job : queues_.outdatedNamesakes(decision.head, seq, time_.stamp)) {
-        if (isRoomy() && !decision.isTouched(job.seq) && !guard_.isGoing(job.seq))
+        if (hasRoom() && !decision.isTouched(job.seq) && !guard_.isBeingRemoved(job.seq))
             record(decision, std::move(job));
     }
     return used_.changes != before;
@@ -212,7 +210,7 @@ TakenJobs QueueDispatcher::handOut(Decision& decision, const TakeJobs& request, 
     const std::size_t bytesBefore = used_.messageBytes;
     const std::size_t bytesMax = takenBytesMax(budget_->free() - std::min(budget_->free(), bytesBefore));
     TakenJobs taken{{}, time_.isUpgraded};
-    while (taken.messages.size() < most && used_.messageBytes - bytesBefore < bytesMax && isRoomy()) {
+    while (taken.messages.size() < most && used_.messageBytes - bytesBefore < bytesMax && hasRoom()) {
         const bool isAhead = taken.messages.size() + request.ahead >= request.max;
         JobPicker* picker = choose(decision, request, taken.messages.empty() && !isAhead);
         const auto pick = picker != nullptr ? picker->peek() : std::nullopt;

@@ -7,52 +7,52 @@ namespace dsmsg::queues {
 
 void RemovalGuard::handsOut(const JobChange& change, std::uint64_t leases)
 {
-    HandedOut turn{change.queue, leases, {}};
+    HandedOut batch{change.queue, leases, {}};
     for (const Job& job : change.jobs) {
         if (job.state == JobState::Leased)
-            turn.seqs.push_back(job.seq);
+            batch.seqs.push_back(job.seq);
     }
     for (const messaging::Reopening& job : change.reopened)
-        turn.seqs.push_back(job.seq);
-    std::ranges::sort(turn.seqs);
-    handedOut_.push_back(std::move(turn));
+        batch.seqs.push_back(job.seq);
+    std::ranges::sort(batch.seqs);
+    handedOut_.push_back(std::move(batch));
 }
 
 void RemovalGuard::takeBack(const std::string& queue, std::uint64_t leases)
 {
     std::erase_if(handedOut_,
-                  [&](const HandedOut& turn) { return turn.queue == queue && turn.leases == leases; });
+                  [&](const HandedOut& batch) { return batch.queue == queue && batch.leases == leases; });
 }
 
 bool RemovalGuard::isHandedOut(const messaging::SeqRange& range) const
 {
-    return std::ranges::any_of(handedOut_, [&](const HandedOut& turn) {
-        const auto next = std::ranges::lower_bound(turn.seqs, range.first);
-        return next != turn.seqs.end() && *next < range.end();
+    return std::ranges::any_of(handedOut_, [&](const HandedOut& batch) {
+        const auto next = std::ranges::lower_bound(batch.seqs, range.first);
+        return next != batch.seqs.end() && *next < range.end();
     });
 }
 
 void RemovalGuard::dropApplied(const JobLedger& queues)
 {
-    std::erase_if(handedOut_, [&](const HandedOut& turn) {
-        const QueueHead* queue = queues.find(turn.queue);
-        return queue != nullptr && queue->leases >= turn.leases;
+    std::erase_if(handedOut_, [&](const HandedOut& batch) {
+        const QueueHead* queue = queues.find(batch.queue);
+        return queue != nullptr && queue->leases >= batch.leases;
     });
 }
 
 void RemovalGuard::dropQueue(const std::string& queue)
 {
-    std::erase_if(handedOut_, [&](const HandedOut& turn) { return turn.queue == queue; });
+    std::erase_if(handedOut_, [&](const HandedOut& batch) { return batch.queue == queue; });
 }
 
-bool RemovalGuard::mayGo(const std::vector<messaging::SeqRange>& ranges)
+bool RemovalGuard::announceRemoval(const std::vector<messaging::SeqRange>& ranges)
 {
-    going_.clear();
+    announced_.clear();
     if (std::ranges::any_of(ranges, [&](const messaging::SeqRange& range) { return isHandedOut(range); }))
         return false;
     for (const messaging::SeqRange& range : ranges) {
         for (std::uint64_t offset = 0; offset < range.count; ++offset)
-            going_.insert(going_.end(), range.first + offset);
+            announced_.insert(announced_.end(), range.first + offset);
     }
     return true;
 }

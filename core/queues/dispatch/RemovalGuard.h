@@ -17,26 +17,26 @@ namespace dsmsg::queues {
 class RemovalGuard
 {
 public:
-    /// A turn hands out the messages that `change` leases or reopens. `leases`: the greatest number that it
+    /// A batch hands out the messages that `change` leases or reopens. `leases`: the greatest number that it
     /// gives out.
     void handsOut(const JobChange& change, std::uint64_t leases);
-    /// Forgets a turn that did not get into the log.
+    /// Forgets a batch that did not get into the log.
     void takeBack(const std::string& queue, std::uint64_t leases);
     bool isHandedOut(const messaging::SeqRange& range) const;
-    /// Forgets the turns that are applied: the queue state has their leases.
+    /// Forgets the batches that are applied: the queue state has their leases.
     void dropApplied(const JobLedger& queues);
     /// The queue was reset, and its lease numbers start again.
     void dropQueue(const std::string& queue);
 
     /// Announces the messages that retention is about to remove, replacing the previous announcement. False:
     /// one of them is handed out, and none is removed.
-    bool mayGo(const std::vector<messaging::SeqRange>& ranges);
-    bool isGoing(Seq seq) const { return going_.contains(seq); }
-    bool isAnyGoing() const { return !going_.empty(); }
-    void gone(Seq seq) { going_.erase(seq); }
+    bool announceRemoval(const std::vector<messaging::SeqRange>& ranges);
+    bool isBeingRemoved(Seq seq) const { return announced_.contains(seq); }
+    bool isRemovalAnnounced() const { return !announced_.empty(); }
+    void removed(Seq seq) { announced_.erase(seq); }
 
 private:
-    /// The messages that one turn hands out from one queue.
+    /// The messages that one batch hands out from one queue.
     struct HandedOut
     {
         std::string queue;
@@ -45,7 +45,7 @@ private:
     };
 
     std::vector<HandedOut> handedOut_;
-    std::set<Seq> going_; ///< at most a messaging::RemovalQuota
+    std::set<Seq> announced_; ///< at most a messaging::RemovalQuota
 };
 
 } // namespace dsmsg::queues

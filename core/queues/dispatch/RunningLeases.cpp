@@ -39,7 +39,7 @@ void RunningLeases::note(const std::string& queue, const Job& job)
 void RunningLeases::noteSettled(const std::string& queue, Seq seq)
 {
     const LeaseClock::Running running{find(queue), seq};
-    // Retention may remove millions between two turns, and none of them is leased.
+    // Retention may remove millions between two batches, and none of them is leased.
     if (clock_.endOf(running) || suspects_.endOf(running) ||
         (!noted_.empty() && running.queue < names_.size()))
         noted_.push_back({running});

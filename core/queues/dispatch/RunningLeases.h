@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The leases of a leader's queues, by its own clock. A lease runs from the turn after it was applied there,
+// The leases of a leader's queues, by its own clock. A lease runs from the batch after it was applied there,
 // and a new leader begins all of them afresh. So a lease may last longer than its holder was told, and never
 // shorter: the holder's time counts from before the lease was put into the log.
 #pragma once

@@ -356,7 +356,7 @@ std::vector<Seq> JobLedger::changeRows(QueueHead& queue, const JobChange& change
     };
     for (const JobNote& note : change.notes) {
         if (isOpen(queue, note.seq, job(queue, note.seq), before))
-            tell(queue, note);
+            addToHistory(queue, note);
     }
     settleAll(change.settled, queue.totals.done);
     settleAll(change.dropped, queue.totals.dropped);
@@ -385,7 +385,7 @@ std::vector<Seq> JobLedger::changeRows(QueueHead& queue, const JobChange& change
     return voided;
 }
 
-void JobLedger::tell(QueueHead& queue, const JobNote& note)
+void JobLedger::addToHistory(QueueHead& queue, const JobNote& note)
 {
     histories_.add(queue.name, note);
     if (!note.attempt || !queue.rule.isEndpoint())

@@ -45,7 +45,7 @@ struct QueueHead
     std::uint64_t number = 0; ///< of its rows; 0: it is in LegacyQueues
     QueueRule rule{};
     Seq through{};            ///< see JobChange
-    Seq reach{};              ///< no order has touched a later message
+    Seq reach{};              ///< no operation has touched a later message
     std::uint64_t leases = 0; ///< the highest lease number so far
     JobTotals totals{};
     std::vector<Starts> starts{};  ///< within the period of its rate, ascending
@@ -148,7 +148,7 @@ private:
     }
     void listFilters(QueueHead& queue);
     void unlistFilters(QueueHead& queue);
-    void tell(QueueHead& queue, const JobNote& note);
+    void addToHistory(QueueHead& queue, const JobNote& note);
     void follow(QueueHead& queue) const;
     /// Notes a change of the head.
     void touch(QueueHead& queue);

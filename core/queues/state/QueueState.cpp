@@ -61,21 +61,21 @@ void QueueState::removed(const messaging::RemovedMessage& message)
     }
 }
 
-bool QueueState::carryOut(const messaging::SetQueue& order)
+bool QueueState::carryOut(const messaging::SetQueue& operation)
 {
-    if (!order.rule) {
-        ledger_.forget(order.queue);
-        schedules_.forget(order.queue);
-        index_.drop(order.queue);
+    if (!operation.rule) {
+        ledger_.forget(operation.queue);
+        schedules_.forget(operation.queue);
+        index_.drop(operation.queue);
         return true;
     }
-    QueueHead* head = ledger_.open(order.queue, rules_.pagesJobs);
+    QueueHead* head = ledger_.open(operation.queue, rules_.pagesJobs);
     if (head == nullptr)
         return false;
-    if (head->rule.filter != order.rule->filter || head->rule.filters != order.rule->filters)
-        index_.drop(order.queue);
-    ledger_.setRule(*head, *order.rule);
-    index_.setDeadHold(track(order.queue), order.rule->deadHold);
+    if (head->rule.filter != operation.rule->filter || head->rule.filters != operation.rule->filters)
+        index_.drop(operation.queue);
+    ledger_.setRule(*head, *operation.rule);
+    index_.setDeadHold(track(operation.queue), operation.rule->deadHold);
     return true;
 }
 
@@ -90,39 +90,39 @@ void QueueState::reopen(QueueHead& head, const messaging::Reopening& job)
         index_.add(queue, std::move(indexed));
 }
 
-bool QueueState::carryOut(const JobChange& order)
+bool QueueState::carryOut(const JobChange& operation)
 {
     // The last member of a shared subscription has left since the leader decided.
-    if (order.queue.starts_with(messaging::sharePrefix) && rules_.indexesTopics &&
-        ledger_.find(order.queue) == nullptr)
+    if (operation.queue.starts_with(messaging::sharePrefix) && rules_.indexesTopics &&
+        ledger_.find(operation.queue) == nullptr)
         return false;
-    QueueHead* head = ledger_.open(order.queue, rules_.pagesJobs);
+    QueueHead* head = ledger_.open(operation.queue, rules_.pagesJobs);
     if (head == nullptr)
         return false;
-    for (const messaging::Reopening& job : order.reopened)
+    for (const messaging::Reopening& job : operation.reopened)
         reopen(*head, job);
-    voided_ = ledger_.change(*head, order, stamp_);
-    if (order.anew)
-        index_.drop(order.queue);
-    TrackedQueue& queue = track(order.queue);
+    voided_ = ledger_.change(*head, operation, stamp_);
+    if (operation.anew)
+        index_.drop(operation.queue);
+    TrackedQueue& queue = track(operation.queue);
     index_.touch(queue);
-    for (const std::vector<Seq>* seqs : {&order.settled, &order.dropped}) {
+    for (const std::vector<Seq>* seqs : {&operation.settled, &operation.dropped}) {
         for (const Seq seq : *seqs)
             index_.erase(queue, seq);
     }
-    for (const Job& job : order.jobs)
+    for (const Job& job : operation.jobs)
         index_.change(queue, job);
     return true;
 }
 
-bool QueueState::carryOut(const SetSchedule& order)
+bool QueueState::carryOut(const SetSchedule& operation)
 {
-    if (order.schedule) {
-        if (ledger_.open(order.queue, rules_.pagesJobs) == nullptr)
+    if (operation.schedule) {
+        if (ledger_.open(operation.queue, rules_.pagesJobs) == nullptr)
             return false;
-        track(order.queue);
+        track(operation.queue);
     }
-    schedules_.set(order);
+    schedules_.set(operation);
     return true;
 }
 

@@ -58,20 +58,21 @@ public:
 
     // --- applying, within a transaction ---
     void beginCommand(const messaging::CommandRules& rules, UnixTime stamp);
-    /// The open job to whose unique name the message yields; 0: it is to be stored. `orders`: of its command.
-    Seq holderOfName(const messaging::MessageView& message, std::span<const messaging::Order> orders);
+    /// The open job to whose unique name the message yields; 0: it is to be stored. `operations`: of its
+    /// command.
+    Seq holderOfName(const messaging::MessageView& message, std::span<const messaging::Order> operations);
     void added(const messaging::MessageView& message, Seq seq);
     /// After added(), for a message with the options of a job. Appends how its name has cancelled jobs.
-    void takeName(const messaging::MessageView& message, Seq seq, std::span<const messaging::Order> orders,
-                  std::vector<JobChange>& cancelled);
-    /// Call before `order` is carried out. Gives the changes to carry out after it: they cancel the jobs that
-    /// come back from a worker, and were replaced while they ran.
-    std::vector<JobChange> followNames(const JobChange& order);
+    void takeName(const messaging::MessageView& message, Seq seq,
+                  std::span<const messaging::Order> operations, std::vector<JobChange>& cancelled);
+    /// Call before `operation` is carried out. Gives the changes to carry out after it: they cancel the jobs
+    /// that come back from a worker, and were replaced while they ran.
+    std::vector<JobChange> followNames(const JobChange& operation);
     void removed(const messaging::RemovedMessage& message);
     /// These three return false if the limit of queues is reached.
-    bool carryOut(const messaging::SetQueue& order);
-    bool carryOut(const JobChange& order);
-    bool carryOut(const SetSchedule& order);
+    bool carryOut(const messaging::SetQueue& operation);
+    bool carryOut(const JobChange& operation);
+    bool carryOut(const SetSchedule& operation);
     /// The leases that the last JobChange could not give, because their jobs were no longer open.
     const std::vector<Seq>& voided() const { return voided_; }
     /// See JobLedger::takeExpiry().
@@ -110,7 +111,7 @@ private:
     /// Also takes the jobs that have ended off the list of the name.
     Namesakes namesakesOf(const messaging::MessageView& message, std::string_view unique);
     Seq holderIn(const QueueHead* queue, const Namesakes& namesakes,
-                 std::span<const messaging::Order> orders) const;
+                 std::span<const messaging::Order> operations) const;
     JobChange cancellation(std::string_view queue, const Job& job, Seq successor) const;
 
     void reopen(QueueHead& head, const messaging::Reopening& job);
@@ -137,7 +138,7 @@ private:
     bool hasLaterMark_ = false; ///< the store has the laterFieldsMark
 };
 
-/// The job of a message that no order has touched.
+/// The job of a message that no operation has touched.
 IndexedJob indexedJobOf(const auto& message, Seq seq, std::int8_t priority)
 {
     return {.seq = seq,

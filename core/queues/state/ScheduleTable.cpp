@@ -19,8 +19,8 @@ std::string ScheduleTable::keyOf(const std::string& queue, const std::string& na
 std::optional<SetSchedule> ScheduleTable::decode(std::string_view value) const
 {
     CborReader reader(value);
-    messaging::Order order = messaging::readOrder(reader);
-    if (auto* set = std::get_if<SetSchedule>(&order); set != nullptr && reader.finished())
+    messaging::Order operation = messaging::readOrder(reader);
+    if (auto* set = std::get_if<SetSchedule>(&operation); set != nullptr && reader.finished())
         return std::move(*set);
     rows_.damaged();
     return std::nullopt;
@@ -34,8 +34,8 @@ Result<void> ScheduleTable::load()
     std::string from = rows_.key(0, scheduleList);
     while (const auto row = rows_.first(from, QueueRows::listBytes)) {
         from = std::string(row->key) + '\0';
-        if (const auto order = decode(row->value))
-            note(*order);
+        if (const auto operation = decode(row->value))
+            note(*operation);
     }
     return rows_.health();
 }
@@ -50,36 +50,36 @@ const ScheduleTable::Names& ScheduleTable::of(const std::string& queue) const
 std::optional<Schedule> ScheduleTable::find(const std::string& queue, const std::string& name) const
 {
     const auto value = rows_.find(keyOf(queue, name));
-    auto order = value ? decode(*value) : std::nullopt;
-    return order ? std::move(order->schedule) : std::nullopt;
+    auto operation = value ? decode(*value) : std::nullopt;
+    return operation ? std::move(operation->schedule) : std::nullopt;
 }
 
-void ScheduleTable::note(const SetSchedule& order)
+void ScheduleTable::note(const SetSchedule& operation)
 {
-    Names& names = queues_[order.queue];
-    if (const auto before = names.extract(order.name)) {
+    Names& names = queues_[operation.queue];
+    if (const auto before = names.extract(operation.name)) {
         --count_;
         if (const auto next = before.mapped().next)
-            ticks_.erase({*next, order.queue, order.name});
+            ticks_.erase({*next, operation.queue, operation.name});
     }
-    if (order.schedule) {
+    if (operation.schedule) {
         ++count_;
-        names[order.name] = {order.schedule->next, contentBytes(order.schedule->message)};
-        if (order.schedule->next)
-            ticks_.emplace(*order.schedule->next, order.queue, order.name);
+        names[operation.name] = {operation.schedule->next, contentBytes(operation.schedule->message)};
+        if (operation.schedule->next)
+            ticks_.emplace(*operation.schedule->next, operation.queue, operation.name);
     }
     if (names.empty())
-        queues_.erase(order.queue);
+        queues_.erase(operation.queue);
 }
 
-void ScheduleTable::set(const SetSchedule& order)
+void ScheduleTable::set(const SetSchedule& operation)
 {
-    note(order);
-    if (!order.schedule)
-        return rows_.erase(keyOf(order.queue, order.name));
+    note(operation);
+    if (!operation.schedule)
+        return rows_.erase(keyOf(operation.queue, operation.name));
     CborWriter writer;
-    writeOrder(writer, order);
-    rows_.put(keyOf(order.queue, order.name), writer.buffer());
+    writeOrder(writer, operation);
+    rows_.put(keyOf(operation.queue, operation.name), writer.buffer());
 }
 
 void ScheduleTable::forget(const std::string& queue)

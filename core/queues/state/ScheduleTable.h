@@ -39,13 +39,13 @@ public:
     /// The next tick of each schedule.
     const std::set<Tick>& ticks() const { return ticks_; }
 
-    void set(const SetSchedule& order);
+    void set(const SetSchedule& operation);
     void forget(const std::string& queue);
 
 private:
     std::string keyOf(const std::string& queue, const std::string& name) const;
     std::optional<SetSchedule> decode(std::string_view value) const;
-    void note(const SetSchedule& order);
+    void note(const SetSchedule& operation);
 
     QueueRows& rows_;
     std::map<std::string, Names> queues_;

@@ -13,10 +13,10 @@ namespace {
 /// Bounds the work for one message. A name has more open jobs only after a revival.
 constexpr std::size_t namesakesMax = 100;
 
-bool isSettledBy(std::span<const messaging::Order> orders, std::string_view queue, Seq seq)
+bool isSettledBy(std::span<const messaging::Order> operations, std::string_view queue, Seq seq)
 {
-    return std::ranges::any_of(orders, [&](const messaging::Order& order) {
-        const auto* change = std::get_if<JobChange>(&order);
+    return std::ranges::any_of(operations, [&](const messaging::Order& operation) {
+        const auto* change = std::get_if<JobChange>(&operation);
         return change != nullptr && change->queue == queue && std::ranges::count(change->settled, seq) > 0;
     });
 }
@@ -65,26 +65,28 @@ QueueState::Namesakes QueueState::namesakesOf(const messaging::MessageView& mess
 /// Only a job that will still run stands for a later one. A worker may send its job's successor with the
 /// result.
 Seq QueueState::holderIn(const QueueHead* queue, const Namesakes& namesakes,
-                         std::span<const messaging::Order> orders) const
+                         std::span<const messaging::Order> operations) const
 {
     for (const auto& [seq, expires] : namesakes.jobs) {
         const auto job = liveJob(queue, seq);
-        if (job && (job->state == JobState::Leased ? !job->stopping && !isSettledBy(orders, queue->name, seq)
-                                                   : std::max(stamp_, job->at) < expires))
+        if (job &&
+            (job->state == JobState::Leased ? !job->stopping && !isSettledBy(operations, queue->name, seq)
+                                            : std::max(stamp_, job->at) < expires))
             return seq;
     }
     return {};
 }
 
-Seq QueueState::holderOfName(const messaging::MessageView& message, std::span<const messaging::Order> orders)
+Seq QueueState::holderOfName(const messaging::MessageView& message,
+                             std::span<const messaging::Order> operations)
 {
     const JobOptions options = jobOptionsIn(message);
     if (!options.yields())
         return {};
     const Namesakes namesakes = namesakesOf(message, options.unique);
-    const auto isHeld = [&](const QueueHead* queue) { return bool(holderIn(queue, namesakes, orders)); };
+    const auto isHeld = [&](const QueueHead* queue) { return bool(holderIn(queue, namesakes, operations)); };
     return std::ranges::all_of(namesakes.queues, isHeld)
-               ? holderIn(namesakes.queues.front(), namesakes, orders)
+               ? holderIn(namesakes.queues.front(), namesakes, operations)
                : Seq();
 }
 
@@ -111,7 +113,7 @@ std::vector<Job> QueueState::outdatedNamesakes(const QueueHead* queue, Seq seq, 
 }
 
 void QueueState::takeName(const messaging::MessageView& message, Seq seq,
-                          std::span<const messaging::Order> orders, std::vector<JobChange>& cancelled)
+                          std::span<const messaging::Order> operations, std::vector<JobChange>& cancelled)
 {
     const JobOptions options = jobOptionsIn(message);
     const Namesakes namesakes = options.unique.empty() ? Namesakes() : namesakesOf(message, options.unique);
@@ -124,7 +126,7 @@ void QueueState::takeName(const messaging::MessageView& message, Seq seq,
                                    messaging::Stock{ledger_.all().size(), messaging::queuesMax}.isScarce())
             continue;
         const std::string_view name = queue != nullptr ? queue->name : message.recipient;
-        if (const Seq holder = options.replace ? Seq() : holderIn(queue, namesakes, orders))
+        if (const Seq holder = options.replace ? Seq() : holderIn(queue, namesakes, operations))
             cancelled.push_back(cancellation(name, {.seq = seq, .note = {}}, holder));
         for (const JobOptionTable::Named& named : namesakes.jobs) {
             if (const auto job = liveJob(queue, named.seq);
@@ -136,11 +138,11 @@ void QueueState::takeName(const messaging::MessageView& message, Seq seq,
         carryOut(change);
 }
 
-std::vector<JobChange> QueueState::followNames(const JobChange& order)
+std::vector<JobChange> QueueState::followNames(const JobChange& operation)
 {
     std::vector<JobChange> cancelled;
-    const QueueHead* queue = options_.wasUsed() ? ledger_.find(order.queue) : nullptr;
-    for (const Job& next : std::span(order.jobs).first(queue != nullptr ? order.jobs.size() : 0)) {
+    const QueueHead* queue = options_.wasUsed() ? ledger_.find(operation.queue) : nullptr;
+    for (const Job& next : std::span(operation.jobs).first(queue != nullptr ? operation.jobs.size() : 0)) {
         const JobOptionTable::Name name = next.state == JobState::Waiting ? options_.nameOf(next.seq) : "";
         if (name.empty())
             continue;
@@ -152,7 +154,7 @@ std::vector<JobChange> QueueState::followNames(const JobChange& order)
                !(liveJob(queue, later->seq) && options_.find(later->seq).value_or(JobOptions()).replace))
             later = options_.next(name, later->seq);
         if (later)
-            cancelled.push_back(cancellation(order.queue, next, later->seq));
+            cancelled.push_back(cancellation(operation.queue, next, later->seq));
     }
     return cancelled;
 }

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Batch linger: delays the next turn of a leader's queues until most workers have asked again. Workers that
-// were answered together ask again together, a moment later. A turn that begins without them serves only the
+// Batch linger: delays the next batch of a leader's queues until most workers have asked again. Workers that
+// were answered together ask again together, a moment later. A batch that begins without them serves only the
 // few that missed the last one. From then on two groups of workers alternate, and the log takes twice as many
-// entries. Two groups are better only for turns that settle hundreds of jobs: one group is answered while the
-// log writes the entry of the other.
+// entries. Two groups are better only for batches that settle hundreds of jobs: one group is answered while
+// the log writes the entry of the other.
 #pragma once
 
 #include <cstddef>
@@ -17,9 +17,9 @@ namespace dsmsg::replica {
 class BatchLinger
 {
 public:
-    /// `answered`: the workers that the turn has answered, which may ask again. `waiting`: the requests that
-    /// already wait for the next turn.
-    void turnEnded(std::size_t answered, std::size_t waiting, std::size_t settled, Instant now)
+    /// `answered`: the workers that the batch has answered, which may ask again. `waiting`: the requests that
+    /// already wait for the next batch.
+    void batchEnded(std::size_t answered, std::size_t waiting, std::size_t settled, Instant now)
     {
         expected_ = answered + waiting;
         until_.reset();
@@ -32,7 +32,7 @@ public:
     }
     /// A worker has found no job, so the workers keep up, and a wait would only delay the next job.
     void ranDry() { until_.reset(); }
-    /// Until when the next turn waits if `here` requests have arrived; none: it may begin.
+    /// Until when the next batch waits if `here` requests have arrived; none: it may begin.
     std::optional<Instant> waitsUntil(std::size_t here, Instant now)
     {
         if (!until_ || here * 4 >= expected_ * 3)
@@ -44,8 +44,8 @@ public:
         return until_;
     }
 
-    /// Whether `here` requests are enough for a turn while the last one is still being committed.
-    bool isWorthATurn(std::size_t here) const { return here > 0 && here * 6 >= expected_; }
+    /// Whether `here` requests are enough for a batch while the last one is still being committed.
+    bool isWorthABatch(std::size_t here) const { return here > 0 && here * 6 >= expected_; }
 
 private:
     static constexpr Duration timeout{2000};
@@ -54,7 +54,7 @@ private:
 
     std::size_t expected_ = 0;
     std::optional<Instant> until_;
-    std::size_t inVain_ = 0; ///< turns left that do not linger, after a linger timed out
+    std::size_t inVain_ = 0; ///< batches left that do not linger, after a linger timed out
 };
 
 } // namespace dsmsg::replica

@@ -10,7 +10,7 @@ namespace dsmsg::replica {
 class Offering
 {
 public:
-    /// The commands for the entry with these messages.
+    /// The operations for the entry with these messages.
     virtual std::vector<messaging::Order> offer(std::span<const messaging::Message> messages) = 0;
     /// Follows each offer() at once. Null: the log has refused the entry.
     virtual void proposed(const raft::Proposed* at) = 0;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Offers: a plain job for a worker that waits is stored and leased by one entry, without a turn of the
+// Offers: a plain job for a worker that waits is stored and leased by one entry, without a batch of the
 // dispatcher. That is right only while the queue is as the dispatcher saw it when it had the worker wait:
 // empty, and without limits. So a job that is stored without an offer, and any change by an operator, ends
-// the offers until the next turn.
+// the offers until the next batch.
 #include "core/replica/queues/Queues.h"
 
 namespace dsmsg::replica {
@@ -52,12 +52,12 @@ std::vector<messaging::Order> Queues::offer(std::span<const messaging::Message> 
         else if (i == 0 || recipient != messages[i - 1].recipient)
             passing_.push_back(&outdatedBefore(recipient));
     }
-    std::vector<messaging::Order> orders;
+    std::vector<messaging::Order> operations;
     for (const auto& [queue, positions] : awaited) {
-        if (!offerTo(queue, positions, messages, orders))
+        if (!offerTo(queue, positions, messages, operations))
             passing_.push_back(&outdatedBefore(queue));
     }
-    return orders;
+    return operations;
 }
 
 std::optional<Queues::Open> Queues::takeStandby(const std::string& queue)
@@ -66,7 +66,7 @@ std::optional<Queues::Open> Queues::takeStandby(const std::string& queue)
     if (waiting == patient_.end())
         return std::nullopt;
     std::deque<Open>& takers = waiting->second;
-    const queues::QueueDispatcher::Standby& standby = takers.front().standby;
+    const queues::Standby& standby = takers.front().standby;
     const queues::QueueRequest& request = takers.front().request;
     const auto& take = std::get<queues::TakeJobs>(request);
     if (!standby.seen || standby.seen < outdatedBefore(queue) || take.isCancelled() ||
@@ -82,14 +82,14 @@ std::optional<Queues::Open> Queues::takeStandby(const std::string& queue)
 }
 
 bool Queues::offerTo(const std::string& queue, std::span<const std::size_t> positions,
-                     std::span<const messaging::Message> messages, std::vector<messaging::Order>& orders)
+                     std::span<const messaging::Message> messages, std::vector<messaging::Order>& operations)
 {
     if (!std::ranges::all_of(positions, [&](std::size_t i) { return isPlainJob(messages[i]); }))
         return false;
-    messaging::JobOffer order{queue, {}};
+    messaging::JobOffer operation{queue, {}};
     const UnixTime stamp = leadership_.stamp();
     while (auto taker = positions.empty() ? std::nullopt : takeStandby(queue)) {
-        const queues::QueueDispatcher::Standby standby = taker->standby;
+        const queues::Standby standby = taker->standby;
         Offered& offered =
             offered_.emplace_back(Offered{std::move(*taker), {}, engine_.now(), stamp + standby.lease});
         const auto& take = std::get<queues::TakeJobs>(offered.open.request);
@@ -107,13 +107,13 @@ bool Queues::offerTo(const std::string& queue, std::span<const std::size_t> posi
              positions = positions.subspan(1)) {
             lease.seq = Seq(positions.front() + 1);
             lease.ahead = offered.messages.size() + take.ahead >= take.max;
-            order.leases.push_back(lease);
+            operation.leases.push_back(lease);
             offered.messages.push_back({messages[positions.front()], lease.seq, {}, {}, {}, false});
             bytes += messaging::carriedBytes(offered.messages.back().message);
         }
     }
-    if (!order.leases.empty())
-        orders.emplace_back(std::move(order));
+    if (!operation.leases.empty())
+        operations.emplace_back(std::move(operation));
     return positions.empty();
 }
 

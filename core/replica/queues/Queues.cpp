@@ -177,10 +177,11 @@ bool Queues::mayBegin(bool sends) const
     if (asked_ || unknown_)
         return false;
     return inLog_ == 0 ||
-           (inLog_ < turnsInLogMax && !alone_ && !sends && linger_.isWorthATurn(fresh_.size()));
+           (inLog_ < turnsInLogMax && !alone_ && !sends && linger_.isWorthABatch(fresh_.size()));
 }
 
-/// Otherwise the log would refuse the whole turn, with other workers' results, and every lease would restart.
+/// Otherwise the log would refuse the whole batch, with other workers' results, and every lease would
+/// restart.
 void Queues::refuseMessagesIfFull()
 {
     const auto refusal = leadership_.lackOfRoom();
@@ -252,10 +253,10 @@ void Queues::begin(const std::shared_ptr<Round>& round, bool ticks)
     const queues::QueueTime time = queueTime(ticks);
     engine_.ports().state.ask(
         [this, round, time, before = lastTurn_](State& state) -> Result<StatePort::Then> {
-            auto turn = state.dispatcher().serve(round->requests, time, before);
-            if (!turn)
-                return turn.error();
-            round->turn = std::move(*turn);
+            auto decided = state.dispatcher().serve(round->requests, time, before);
+            if (!decided)
+                return decided.error();
+            round->decided = std::move(*decided);
             return StatePort::Then([this, round] { decided(round); });
         });
 }
@@ -266,27 +267,26 @@ void Queues::decided(const std::shared_ptr<Round>& round)
         return; // the change of leadership has answered these requests
     asked_.reset();
     holdsOffers_ = false;
-    alone_ = round->turn.sweeps || round->turn.handedOut < settings_.queueTurnLarge;
-    due_ = round->turn.due.value_or(Instant::max());
-    nextTick_ = round->turn.nextTick;
-    for (const std::string& warning : round->turn.warnings)
+    alone_ = round->decided.isExclusive || round->decided.handedOut < settings_.queueBatchLarge;
+    due_ = round->decided.due.value_or(Instant::max());
+    nextTick_ = round->decided.nextTick;
+    for (const std::string& warning : round->decided.warnings)
         engine_.ports().watcher.noticed({Severity::Warning, "schedule_stuck", warning});
     for (std::size_t i = 0; i < round->open.size(); ++i) {
-        queues::QueueDispatcher::Reply& reply = round->turn.replies[i];
+        queues::Reply& reply = round->decided.replies[i];
         Open& open = round->open[i];
-        if (reply.when == queues::QueueDispatcher::Reply::When::Now) {
+        if (reply.when == queues::When::Now) {
             answer(open, std::move(reply.answer));
-        } else if (reply.when == queues::QueueDispatcher::Reply::When::NextTurn && reply.rest) {
+        } else if (reply.when == queues::When::NextBatch && reply.rest) {
             goOn(std::move(open), std::move(*reply.rest));
             alone_ = true;
-        } else if (reply.when == queues::QueueDispatcher::Reply::When::NextTurn &&
+        } else if (reply.when == queues::When::NextBatch &&
                    open.deadline <= engine_.now() + settings_.writeTimeout / 10) {
             answer(open, queues::stillReading());
-        } else if (reply.when != queues::QueueDispatcher::Reply::When::Applied) {
+        } else if (reply.when != queues::When::Applied) {
             open.request = std::move(round->requests[i]);
             open.standby = reply.standby;
-            const bool nothingReady =
-                reply.when == queues::QueueDispatcher::Reply::When::Later && !awaitsOffers(open.request);
+            const bool nothingReady = reply.when == queues::When::Later && !awaitsOffers(open.request);
             if (nothingReady)
                 patient_[std::get<queues::TakeJobs>(open.request).queue].push_back(std::move(open));
             else
@@ -294,10 +294,10 @@ void Queues::decided(const std::shared_ptr<Round>& round)
             alone_ = alone_ || !nothingReady;
         }
     }
-    for (const std::string& queue : round->turn.news)
+    for (const std::string& queue : round->decided.news)
         fetch(queue);
     expire(engine_.now()); // answers takers that do not want to wait
-    const bool acts = !round->turn.orders.empty() || round->sends;
+    const bool acts = !round->decided.operations.empty() || round->sends;
     acts ? propose(round) : turnOver();
 }
 
@@ -310,10 +310,10 @@ void Queues::propose(const std::shared_ptr<Round>& round)
     };
     for (std::size_t i = 0; i < round->requests.size(); ++i) {
         auto* settle = std::get_if<queues::SettleJobs>(&round->requests[i]);
-        if (settle == nullptr || round->turn.replies[i].when != queues::QueueDispatcher::Reply::When::Applied)
+        if (settle == nullptr || round->decided.replies[i].when != queues::When::Applied)
             continue;
         const std::vector<queues::SentMessage>& sent =
-            std::get<queues::SettledJobs>(round->turn.replies[i].answer).sent;
+            std::get<queues::SettledJobs>(round->decided.replies[i].answer).sent;
         for (std::size_t k = 0; k < sent.size(); ++k) {
             if (sent[k].duplicate) // the request is a repeat, and only its take is new
                 continue;
@@ -321,19 +321,19 @@ void Queues::propose(const std::shared_ptr<Round>& round)
             add(settle->send[k]);
         }
     }
-    std::ranges::for_each(round->turn.ticks, add);
-    const bool acts = !messages.empty() || !round->turn.orders.empty();
-    // The dispatcher has compared the ids with the applied state. Where it could not see one, the turn is
+    std::ranges::for_each(round->decided.messages, add);
+    const bool acts = !messages.empty() || !round->decided.operations.empty();
+    // The dispatcher has compared the ids with the applied state. Where it could not see one, the batch is
     // repeated.
     const auto at = acts && !screening_.mayConflict(messages)
-                        ? leadership_.propose(messages, round->turn.orders)
+                        ? leadership_.propose(messages, round->decided.operations)
                         : std::nullopt;
     sequencing_.goOnAfter(at ? at->index : LogIndex());
     if (!acts)
         return turnOver();
     if (!at) {
-        ticksWaitUntil_ = round->turn.ticks.empty() ? ticksWaitUntil_ : engine_.now() + ticksPause;
-        tellDispatcher(&queues::QueueDispatcher::takeBackTurn);
+        ticksWaitUntil_ = round->decided.messages.empty() ? ticksWaitUntil_ : engine_.now() + ticksPause;
+        tellDispatcher(&queues::QueueDispatcher::takeBackBatch);
         while (!patient_.empty()) // the dispatcher no longer knows that they wait
             fetch(std::string(patient_.begin()->first));
         alone_ = true;
@@ -364,8 +364,8 @@ void Queues::settled(const std::shared_ptr<Round>& round, const Result<const mes
     std::size_t sent = 0;
     std::size_t jobs = 0;
     for (std::size_t i = 0; i < round->open.size(); ++i) {
-        queues::QueueDispatcher::Reply& reply = round->turn.replies[i];
-        if (reply.when != queues::QueueDispatcher::Reply::When::Applied)
+        queues::Reply& reply = round->decided.replies[i];
+        if (reply.when != queues::When::Applied)
             continue;
         if (!entry) {
             answer(round->open[i], entry.error());
@@ -398,15 +398,15 @@ void Queues::settled(const std::shared_ptr<Round>& round, const Result<const mes
     }
     if (round->epoch != epoch_ || unknown_)
         return;
-    linger_.turnEnded(round->open.size(), fresh_.size(), jobs, engine_.now());
-    if (round->turn.ranDry || !offered_.empty())
+    linger_.batchEnded(round->open.size(), fresh_.size(), jobs, engine_.now());
+    if (round->decided.ranDry || !offered_.empty())
         linger_.ranDry();
     // More takers may find messages now, so the next waiting takers of these queues are retried.
     for (const queues::QueueRequest& request : round->requests) {
         if (const auto* take = std::get_if<queues::TakeJobs>(&request))
             fetch(take->queue);
     }
-    due_ = std::min(due_, engine_.now() + untilLeasesRun); // if no turn comes before
+    due_ = std::min(due_, engine_.now() + untilLeasesRun); // if no batch comes before
     turnOver();
 }
 
@@ -521,7 +521,7 @@ void Queues::leadershipLost()
 
 void Queues::stop(const std::string& why)
 {
-    ++epoch_; // the state may still answer for a turn whose requests are refused here
+    ++epoch_; // the state may still answer for a batch whose requests are refused here
     refuseAll(why);
 }
 

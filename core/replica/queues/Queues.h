@@ -2,7 +2,7 @@
 //
 // The leader's side of queues: gathers the clients' requests, has the dispatcher decide on them together
 // (QueueDispatcher.h), puts the result into the log, and answers when it is applied. One entry is in flight
-// at a time, so that a thousand workers cost no more entries than one. Two are in flight while turns are
+// at a time, so that a thousand workers cost no more entries than one. Two are in flight while batches are
 // large, or the dispatcher would be idle while the first is committed.
 #pragma once
 
@@ -35,11 +35,11 @@ public:
         std::function<void(LogIndex)> goOnAfter; ///< see Writes::goOnAfter()
     };
 
-    Queues(Engine& engine, Leadership& leadership, Orders& orders, const Screening& screening,
+    Queues(Engine& engine, Leadership& leadership, Orders& operations, const Screening& screening,
            Timekeeper& time, const Settings& settings, Sequencing sequencing)
         : engine_(engine)
         , leadership_(leadership)
-        , orders_(orders)
+        , orders_(operations)
         , screening_(screening)
         , time_(time)
         , settings_(settings)
@@ -87,7 +87,7 @@ public:
     void stop(const std::string& why) override;
 
 private:
-    static constexpr Milliseconds untilLeasesRun{10}; ///< the dispatcher begins them in the turn after
+    static constexpr Milliseconds untilLeasesRun{10}; ///< the dispatcher begins them in the batch after
     static constexpr Duration showTimeout = std::chrono::seconds(3);
     using Told = std::function<void(queues::QueueAnswer&&)>;
     struct Open
@@ -98,7 +98,7 @@ private:
         Instant deadline; ///< the request times out then
         std::size_t sent; ///< bytes of its messages
         messaging::TokenPtr principal;
-        queues::QueueDispatcher::Standby standby{};
+        queues::Standby standby{};
     };
     /// A take whose leases are in the entry of their messages.
     struct Offered
@@ -109,12 +109,12 @@ private:
         UnixTime expires;
         LogIndex index{}; ///< 0: it is not proposed yet
     };
-    /// The requests of one turn of the dispatcher.
+    /// The requests of one batch of the dispatcher.
     struct Round
     {
         std::vector<queues::QueueRequest> requests;
         std::vector<Open> open; ///< their entries, with the requests moved out
-        queues::QueueDispatcher::Turn turn;
+        queues::DecidedBatch decided;
         bool sends = false;
         std::uint64_t epoch = 0;
     };
@@ -143,7 +143,7 @@ private:
     // --- QueueOffers.cpp ---
     /// `positions`: of all messages to that queue. False: some are left.
     bool offerTo(const std::string& queue, std::span<const std::size_t> positions,
-                 std::span<const messaging::Message> messages, std::vector<messaging::Order>& orders);
+                 std::span<const messaging::Message> messages, std::vector<messaging::Order>& operations);
     /// Takes the first waiting taker out, if it can get an offer.
     std::optional<Open> takeStandby(const std::string& queue);
     void answerOffers(const messaging::AppliedEntry& entry);
@@ -165,7 +165,7 @@ private:
     Timekeeper& time_;
     const Settings& settings_;
     const Sequencing sequencing_;
-    std::deque<Open> fresh_;                          ///< for the next turn
+    std::deque<Open> fresh_;                          ///< for the next batch
     std::map<std::string, std::deque<Open>> patient_; ///< takers of queues that had nothing for them
     std::size_t open_ = 0;                            ///< requests without an answer
     std::map<std::string, std::size_t> openBy_;       ///< of those, by the name of their token
@@ -176,17 +176,17 @@ private:
     bool holdsOffers_ = false; ///< for a request that awaitsOffers()
     BatchLinger linger_;
     JobWaits waits_;
-    bool tend_ = false;                ///< a turn is due without a request
+    bool tend_ = false;                ///< a batch is due without a request
     std::uint64_t stepsBack_ = 0;      ///< of the time, as last seen
-    std::shared_ptr<Round> asked_;     ///< the turn that the dispatcher is deciding
-    std::size_t inLog_ = 0;            ///< turns that are not applied yet
+    std::shared_ptr<Round> asked_;     ///< the batch that the dispatcher is deciding
+    std::size_t inLog_ = 0;            ///< batches that are not applied yet
     LogIndex lastTurn_;                ///< the entry of the last one
-    bool alone_ = true;                ///< the next turn waits until none is in the log
+    bool alone_ = true;                ///< the next batch waits until none is in the log
     bool hasQueues_ = false;           ///< without queues no upkeep is needed
     std::optional<UnixTime> nextTick_; ///< of a schedule
     Instant ticksWaitUntil_;           ///< the log has refused their messages
     Instant quietUntil_;               ///< about expired jobs
-    LogIndex unknown_;                 ///< a turn with an unknown outcome, until it is applied
+    LogIndex unknown_;                 ///< a batch with an unknown outcome, until it is applied
     std::uint64_t epoch_ = 0;          ///< of leaderships; answers to earlier ones are void
     Instant due_ = Instant::max();
 };

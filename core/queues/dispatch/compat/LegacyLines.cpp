@@ -23,13 +23,13 @@ Result<void> QueueDispatcher::moveLegacyQueues()
         Decision& decision = this->decision(*name++);
         used_.work += 1 + legacy->jobs.size();
         if (legacy->lines.empty()) { // any command moves the queue
-            decision.creates = !decision.sweeps;
+            decision.creates = !decision.isExclusive;
             continue;
         }
         const auto prepared = prepare(decision);
         if (!prepared)
             return prepared.error();
-        if (*prepared && !decision.sweeps && decision.before == nullptr)
+        if (*prepared && !decision.isExclusive && decision.previous == nullptr)
             dissolveLines(decision);
     }
     return {};
@@ -41,7 +41,7 @@ void QueueDispatcher::dissolveLines(Decision& decision)
     std::map<std::uint64_t, Seq> lines;
     Seq& reached = known_.dissolved[decision.queue()];
     bool complete = false;
-    for (std::size_t left = queues_.limits().slice; left > 0 && isRoomy(); --left) {
+    for (std::size_t left = queues_.limits().slice; left > 0 && hasRoom(); --left) {
         const auto next = queues_.index().jobAfter(*decision.tracked, reached);
         complete = !next || next->seq > decision.head->through;
         if (complete)
@@ -62,7 +62,7 @@ void QueueDispatcher::dissolveLines(Decision& decision)
     for (const auto& [key, from] : lines)
         decision.change.lines.push_back({key, from});
     used_.changes += lines.size();
-    decision.sweeps = !lines.empty();
+    decision.isExclusive = !lines.empty();
 }
 
 } // namespace dsmsg::queues

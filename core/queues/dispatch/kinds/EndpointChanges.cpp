@@ -6,7 +6,6 @@
 namespace dsmsg::queues {
 
 using messaging::Endpoint;
-using When = QueueDispatcher::Reply::When;
 
 namespace {
 
@@ -113,13 +112,13 @@ Result<QueueRule> QueueDispatcher::ruleOfEndpoint(const Decision& decision, cons
 
 /// The filters tell which messages behind the position are jobs. So each open job gets a record, and the
 /// position moves to the end, before they change.
-Result<std::optional<QueueDispatcher::Reply>>
-QueueDispatcher::pinJobs(Decision& decision, const QueueRule& rule, ChangeQueue request)
+Result<std::optional<Reply>> QueueDispatcher::pinJobs(Decision& decision, const QueueRule& rule,
+                                                      ChangeQueue request)
 {
     constexpr std::size_t bytesPerWork = 1024;
     if (const auto prepared = prepare(decision); !prepared)
         return prepared.error();
-    decision.sweeps = true;
+    decision.isExclusive = true;
     while (decision.tracked->current && hasTime()) {
         const auto job = queues_.index().jobAfter(*decision.tracked, request.sweep.through);
         if (!job)
@@ -143,10 +142,10 @@ QueueDispatcher::pinJobs(Decision& decision, const QueueRule& rule, ChangeQueue 
         }
     }
     return std::optional(
-        Reply{decision.change.empty() ? When::NextTurn : When::Applied, {}, std::move(request)});
+        Reply{decision.change.empty() ? When::NextBatch : When::Applied, {}, std::move(request)});
 }
 
-Result<QueueDispatcher::Reply> QueueDispatcher::changeEndpoint(Decision& decision, const ChangeQueue& request)
+Result<Reply> QueueDispatcher::changeEndpoint(Decision& decision, const ChangeQueue& request)
 {
     if (request.applied)
         return hastenRetries(decision, request);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The endpoints that may have a job for a deliverer, in the order of their turns, and those that may have one
-// later. An endpoint at rest is in neither, and so costs a take nothing.
+// The endpoints that may have a job for a deliverer, in the order of their batches, and those that may have
+// one later. An endpoint at rest is in neither, and so costs a take nothing.
 #pragma once
 
 #include <map>
@@ -16,7 +16,7 @@ namespace dsmsg::queues {
 class EndpointLine
 {
 public:
-    /// The queue has its turn at `at`, unless it has an earlier one.
+    /// The queue has its batch at `at`, unless it has an earlier one.
     void add(const std::string& queue, UnixTime at)
     {
         const auto [known, isNew] = times_.try_emplace(queue, at);

@@ -1,19 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Sends the events of an endpoint again, the oldest first, in as many turns as they need.
+// Sends the events of an endpoint again, the oldest first, in as many batches as they need.
 #include "core/queues/dispatch/QueueDispatcher.h"
 
 namespace dsmsg::queues {
 
-using When = QueueDispatcher::Reply::When;
-
-Result<QueueDispatcher::Reply> QueueDispatcher::replay(Decision& decision, ReviveJobs request)
+Result<Reply> QueueDispatcher::replay(Decision& decision, ReviveJobs request)
 {
     const auto prepared = prepare(decision);
     if (!prepared)
         return prepared.error();
     if (!*prepared)
-        return Reply{When::NextTurn, {}, std::move(request)};
+        return Reply{When::NextBatch, {}, std::move(request)};
     Sweep& sweep = request.sweep;
     if (!sweep.end)
         sweep.end = decision.head->reach;
@@ -23,10 +21,10 @@ Result<QueueDispatcher::Reply> QueueDispatcher::replay(Decision& decision, Reviv
         return read.error();
     if (sweep.through >= sweep.end)
         return Reply{decision.change.empty() ? When::Now : When::Applied, JobCount{sweep.jobs}};
-    return Reply{decision.change.empty() ? When::NextTurn : When::Applied, {}, std::move(request)};
+    return Reply{decision.change.empty() ? When::NextBatch : When::Applied, {}, std::move(request)};
 }
 
-Result<QueueDispatcher::Reply> QueueDispatcher::hastenRetries(Decision& decision, ChangeQueue request)
+Result<Reply> QueueDispatcher::hastenRetries(Decision& decision, ChangeQueue request)
 {
     auto reply = replay(
         decision,
@@ -77,11 +75,11 @@ Result<void> QueueDispatcher::replayMessages(Decision& decision, ReviveJobs& req
     if (!page)
         return page.error();
     for (const messaging::StoredMessage& stored : page->messages) {
-        if (!isRoomy())
+        if (!hasRoom())
             return {};
         sweep.through = stored.seq;
         if (stored.seq > sweep.end || stored.message.group == messaging::testGroup ||
-            guard_.isGoing(stored.seq))
+            guard_.isBeingRemoved(stored.seq))
             continue;
         if (const auto open = queues_.index().job(*decision.tracked, stored.seq)) {
             replayIfFailed(decision, *open, request);

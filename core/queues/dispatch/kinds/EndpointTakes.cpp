@@ -7,8 +7,6 @@
 
 namespace dsmsg::queues {
 
-using When = QueueDispatcher::Reply::When;
-
 namespace {
 
 constexpr std::size_t endpointsPerTake = 2000;
@@ -43,7 +41,7 @@ void QueueDispatcher::lineUpEndpoints()
     }
 }
 
-Result<QueueDispatcher::Reply> QueueDispatcher::takeFromPool(const TakeJobs& request)
+Result<Reply> QueueDispatcher::takeFromPool(const TakeJobs& request)
 {
     TakeJobs each = request;
     each.takeId.clear();
@@ -53,7 +51,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::takeFromPool(const TakeJobs& req
     const std::size_t bytesMax = used_.messageBytes + pooledBytesMax;
     for (std::size_t left = endpointsPerTake;
          left > 0 && line.nextTurn() <= time_.stamp && taken.messages.size() < request.max &&
-         used_.messageBytes < bytesMax && isRoomy() && used_.work < 2 * queues_.limits().slice;
+         used_.messageBytes < bytesMax && hasRoom() && used_.work < 2 * queues_.limits().slice;
          --left) {
         const QueueHead* head = queues_.ledger().find(line.pop());
         if (head == nullptr || !head->rule.isEndpoint())
@@ -70,7 +68,7 @@ Result<QueueDispatcher::Reply> QueueDispatcher::takeFromPool(const TakeJobs& req
     attendance_.note(request.queue, time_.now + (taken.messages.empty() ? request.wait : Milliseconds()));
     if (!taken.messages.empty())
         return Reply{When::Applied, std::move(taken)};
-    return Reply{line.nextTurn() <= time_.stamp ? When::NextTurn : When::Later};
+    return Reply{line.nextTurn() <= time_.stamp ? When::NextBatch : When::Later};
 }
 
 Result<UnixTime> QueueDispatcher::takeFromEndpoint(const QueueHead& head, const TakeJobs& request,
@@ -89,7 +87,8 @@ Result<UnixTime> QueueDispatcher::takeFromEndpoint(const QueueHead& head, const 
     if (isThrottled && !queues_.index().next(queue, tests, Seq()))
         return head.health.throttledUntil;
     Decision& decision = this->decision(head.name);
-    if (decision.sweeps || decision.fails || (decision.before != nullptr && decision.before->fails))
+    if (decision.isExclusive || decision.hasFailure ||
+        (decision.previous != nullptr && decision.previous->hasFailure))
         return time_.stamp;
     const auto prepared = prepare(decision);
     if (!prepared)
@@ -125,18 +124,18 @@ std::string QueueDispatcher::whyDisable(const QueueHead& head) const
 }
 
 /// One entry pauses the endpoint and stores the message about it.
-void QueueDispatcher::disableEndpoints(Turn& turn)
+void QueueDispatcher::disableEndpoints(DecidedBatch& decided)
 {
     for (auto name = known_.disabling.begin();
-         name != known_.disabling.end() && time_.maySend && isRoomy();) {
+         name != known_.disabling.end() && time_.maySend && hasRoom();) {
         Decision& decision = this->decision(*name);
-        if (decision.sweeps || decision.before != nullptr) {
+        if (decision.isExclusive || decision.previous != nullptr) {
             ++name;
             continue;
         }
         if (std::string why = decision.head != nullptr ? whyDisable(*decision.head) : std::string();
             !why.empty()) {
-            turn.ticks.push_back(noticeOfDisabled(messaging::endpointNameOf(*name), why, time_.stamp));
+            decided.messages.push_back(noticeOfDisabled(messaging::endpointNameOf(*name), why, time_.stamp));
             QueueRule rule = decision.rule();
             rule.paused = true;
             rule.disabled = std::move(why);
@@ -145,7 +144,7 @@ void QueueDispatcher::disableEndpoints(Turn& turn)
         name = known_.disabling.erase(name);
     }
     if (!known_.disabling.empty())
-        turn.nextTick = std::min(turn.nextTick.value_or(time_.stamp), time_.stamp);
+        decided.nextTick = std::min(decided.nextTick.value_or(time_.stamp), time_.stamp);
 }
 
 } // namespace dsmsg::queues

@@ -47,18 +47,18 @@ bool LegacyQueues::isOpen(std::string_view recipient, Seq seq, std::string_view 
     return line != queue->lines.end() && line->second <= seq;
 }
 
-void LegacyQueues::set(const messaging::SetQueue& order)
+void LegacyQueues::set(const messaging::SetQueue& operation)
 {
-    if (!order.rule && find(order.queue) == nullptr)
+    if (!operation.rule && find(operation.queue) == nullptr)
         return;
-    LegacyQueue& queue = queues_[order.queue];
-    changed_.insert({order.queue});
-    if (order.rule) {
-        queue.rule = *order.rule;
+    LegacyQueue& queue = queues_[operation.queue];
+    changed_.insert({operation.queue});
+    if (operation.rule) {
+        queue.rule = *operation.rule;
         return;
     }
-    clear(order.queue, queue);
-    queues_.erase(order.queue);
+    clear(operation.queue, queue);
+    queues_.erase(operation.queue);
 }
 
 void LegacyQueues::change(const JobChange& change)

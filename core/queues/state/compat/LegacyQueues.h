@@ -44,7 +44,7 @@ public:
     /// Loads all parts but those of bridges. Corrupt: they are not what takeChanges() gave.
     Result<void> load(const std::vector<messaging::StatePart>& parts);
 
-    void set(const messaging::SetQueue& order);
+    void set(const messaging::SetQueue& operation);
     void change(const JobChange& change);
     void removed(const std::string& recipient, Seq seq);
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A turn of the queue dispatcher may begin while the previous turn is still in the log. The result is the
+// A batch of the queue dispatcher may begin while the previous batch is still in the log. The result is the
 // same as if they ran one after the other.
 #include "tests/replica/Office.h"
 #include "tests/support/Suite.h"
@@ -9,14 +9,13 @@ namespace dsmsg::replica {
 
 using namespace testing;
 
-class TestQueueTurns : public QObject
+class TestQueueBatches : public QObject
 {
     Q_OBJECT
 
 private:
-    /// A turn whose commands are not applied yet.
-    QueueDispatcher::Turn decide(Office& office, const std::vector<QueueRequest>& requests,
-                                 LogIndex before = {})
+    /// A batch whose operations are not applied yet.
+    DecidedBatch decide(Office& office, const std::vector<QueueRequest>& requests, LogIndex before = {})
     {
         return office.state().dispatcher().serve(requests, office.time(), before).value();
     }
@@ -28,9 +27,9 @@ private:
         request.takeId = id;
         return request;
     }
-    static Seqs takenIn(const QueueDispatcher::Turn& turn)
+    static Seqs takenIn(const DecidedBatch& decided)
     {
-        const auto* taken = std::get_if<TakenJobs>(&turn.replies.at(0).answer);
+        const auto* taken = std::get_if<TakenJobs>(&decided.replies.at(0).answer);
         return taken != nullptr ? seqs(taken->messages) : Seqs();
     }
 
@@ -45,8 +44,8 @@ private Q_SLOTS:
         const auto second = decide(office, {take(2)}, next);
         QCOMPARE(takenIn(first), (Seqs{1, 2}));
         QCOMPARE(takenIn(second), (Seqs{4, 5})); // 3 waits for 2
-        office.commit({}, first.orders);
-        office.commit({}, second.orders);
+        office.commit({}, first.operations);
+        office.commit({}, second.operations);
 
         std::set<std::uint64_t> leases;
         for (const HeldLease& held : office.summary("q").leases)
@@ -67,8 +66,8 @@ private Q_SLOTS:
         const auto second = decide(office, {take(2)}, next);
         QCOMPARE(takenIn(first), Seqs{1});
         QCOMPARE(takenIn(second), (Seqs{3, 5}));
-        office.commit({}, first.orders);
-        office.commit({}, second.orders);
+        office.commit({}, first.operations);
+        office.commit({}, second.operations);
         office.anotherLeads();
         office.settle("q", {Seq(1), 1}, SettleAction::Done);
         const auto next2 = office.take("q", 9);
@@ -86,19 +85,18 @@ private Q_SLOTS:
         const LogIndex next = office.state().machine().applied().index.next();
         const SettleJobs done{"q", {{held[0].lease, SettleAction::Done, {}, {}}}, {}, {}};
         const auto first = decide(office, {done, take(1, "again")});
-        using When = QueueDispatcher::Reply::When;
         for (const QueueRequest& request :
              std::vector<QueueRequest>{done, take(1, "again"), ReviveJobs{"q", {}}, PurgeQueue{"q"},
                                        Office::setting("q", {.lease = 5s})}) {
             const auto second = decide(office, {request}, next);
-            QCOMPARE(second.replies[0].when, When::NextTurn);
-            QVERIFY(second.orders.empty());
+            QCOMPARE(second.replies[0].when, When::NextBatch);
+            QVERIFY(second.operations.empty());
         }
-        office.commit({}, first.orders);
+        office.commit({}, first.operations);
         QCOMPARE(decide(office, {done}, next).replies[0].when, When::Now);
     }
 
-    void limitsCountTheTurnThatIsNotApplied()
+    void limitsCountTheBatchThatIsNotApplied()
     {
         for (const ChangeQueue& limit :
              {Office::setting("q", {.concurrency = 3}), Office::setting("q", {.rate = 3})}) {
@@ -111,8 +109,8 @@ private Q_SLOTS:
         }
     }
 
-    /// Retention removes nothing that a turn is handing out.
-    void retentionWaitsForBothTurns()
+    /// Retention removes nothing that a batch is handing out.
+    void retentionWaitsForBothBatches()
     {
         Office office;
         for (int i = 0; i < 3; ++i)
@@ -120,17 +118,17 @@ private Q_SLOTS:
         const LogIndex next = office.state().machine().applied().index.next();
         const auto first = decide(office, {take(1)});
         const auto second = decide(office, {take(1)}, next);
-        const auto mayGo = [&](std::uint64_t seq) {
-            return office.state().dispatcher().mayGo({messaging::SeqRange{Seq(seq), 1}});
+        const auto announceRemoval = [&](std::uint64_t seq) {
+            return office.state().dispatcher().announceRemoval({messaging::SeqRange{Seq(seq), 1}});
         };
-        QVERIFY(!mayGo(1) && !mayGo(2) && mayGo(3));
-        office.commit({}, first.orders);
-        QVERIFY(mayGo(1) && !mayGo(2)); // the queue state covers 1 now
-        office.commit({}, second.orders);
-        QVERIFY(mayGo(2));
+        QVERIFY(!announceRemoval(1) && !announceRemoval(2) && announceRemoval(3));
+        office.commit({}, first.operations);
+        QVERIFY(announceRemoval(1) && !announceRemoval(2)); // the queue state covers 1 now
+        office.commit({}, second.operations);
+        QVERIFY(announceRemoval(2));
     }
 
-    void aRefusedTurnLeavesTheTurnBeforeItGuarded()
+    void aRefusedBatchLeavesTheBatchBeforeItGuarded()
     {
         Office office;
         office.sendMany("q", 2);
@@ -138,24 +136,24 @@ private Q_SLOTS:
         QCOMPARE(takenIn(decide(office, {take(1)})), Seqs{1});
         QCOMPARE(takenIn(decide(office, {take(1)}, next)), Seqs{2});
         QueueDispatcher& dispatcher = office.state().dispatcher();
-        dispatcher.takeBackTurn();
-        QVERIFY(!dispatcher.mayGo({messaging::SeqRange{Seq(1), 1}}));
-        QVERIFY(dispatcher.mayGo({messaging::SeqRange{Seq(2), 1}}));
+        dispatcher.takeBackBatch();
+        QVERIFY(!dispatcher.announceRemoval({messaging::SeqRange{Seq(1), 1}}));
+        QVERIFY(dispatcher.announceRemoval({messaging::SeqRange{Seq(2), 1}}));
     }
 
-    void aRefusedTurnLeavesARemovalGuarded()
+    void aRefusedBatchLeavesARemovalGuarded()
     {
         Office office;
         office.sendMany("q", 2);
         QueueDispatcher& dispatcher = office.state().dispatcher();
-        QVERIFY(dispatcher.mayGo({messaging::SeqRange{Seq(1), 1}}));
+        QVERIFY(dispatcher.announceRemoval({messaging::SeqRange{Seq(1), 1}}));
         QCOMPARE(takenIn(decide(office, {take(1)})), Seqs{2});
-        dispatcher.takeBackTurn();
+        dispatcher.takeBackBatch();
         QCOMPARE(takenIn(decide(office, {take(2)})), Seqs{2});
     }
 };
 
 } // namespace dsmsg::replica
 
-DSMSG_SUITE(dsmsg::replica::TestQueueTurns)
-#include "tst_queue_turns.moc"
+DSMSG_SUITE(dsmsg::replica::TestQueueBatches)
+#include "tst_queue_batches.moc"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The log refuses a turn of the queues after the dispatcher has decided it. The fixture is a single voter
+// The log refuses a batch of the queues after the dispatcher has decided it. The fixture is a single voter
 // with a real state, which works when the test says so.
 #include <deque>
 
@@ -72,7 +72,7 @@ private:
 
 } // namespace
 
-class TestRefusedTurn : public QObject
+class TestRefusedBatch : public QObject
 {
     Q_OBJECT
 
@@ -84,7 +84,7 @@ private Q_SLOTS:
             node.replica().submit({{1, {{}, id, "s", "q", "{}", {}}}});
         node.work();
         QCOMPARE(node.take(1), Seqs{1});
-        QVERIFY(node.state().dispatcher().mayGo({messaging::SeqRange{Seq(2), 1}}));
+        QVERIFY(node.state().dispatcher().announceRemoval({messaging::SeqRange{Seq(2), 1}}));
 
         std::optional<SettleJobs::Answer> settled;
         const JobResult done{{Seq(1), 1}, SettleAction::Done, {}, {}};
@@ -119,5 +119,5 @@ private Q_SLOTS:
 
 } // namespace dsmsg::replica
 
-DSMSG_SUITE(dsmsg::replica::TestRefusedTurn)
-#include "tst_refused_turn.moc"
+DSMSG_SUITE(dsmsg::replica::TestRefusedBatch)
+#include "tst_refused_batch.moc"
