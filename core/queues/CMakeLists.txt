@@ -1,17 +1,22 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 dsmsg_layer(queues WITHOUT_MOC
-  SOURCES DecidedBatch.h JobTypes.h QueueQueries.h QueueRequests.h
-          dispatch/Attendance.h dispatch/JobLookup.cpp dispatch/JobPicker.cpp dispatch/JobPicker.h dispatch/JobTerms.h
-          dispatch/LeaseClock.cpp dispatch/LeaseClock.h dispatch/QueueChanges.cpp dispatch/QueueDispatcher.cpp dispatch/QueueDispatcher.h
-          dispatch/QueueFollowUps.cpp dispatch/QueueInspector.cpp dispatch/QueueInspector.h dispatch/QueueRetiming.cpp
-          dispatch/QueueSchedules.cpp dispatch/QueueSettlements.cpp dispatch/QueueTakes.cpp dispatch/RemovalGuard.cpp
-          dispatch/RemovalGuard.h dispatch/RunningLeases.cpp dispatch/RunningLeases.h dispatch/ScheduleTicks.h dispatch/StateView.h
-          dispatch/compat/LegacyLines.cpp
-          dispatch/kinds/EndpointChanges.cpp dispatch/kinds/EndpointLine.h dispatch/kinds/EndpointReplays.cpp
-          dispatch/kinds/EndpointTakes.cpp
+  SOURCES DecidedBatch.h JobTypes.h QueueQueries.h QueueRequests.h QueueRights.cpp QueueRights.h QueueTraits.h
+          dispatch/Attendance.h dispatch/Changes.cpp dispatch/Changes.h dispatch/Decision.cpp dispatch/Decision.h dispatch/FollowUps.cpp
+          dispatch/FollowUps.h dispatch/JobLookup.cpp dispatch/JobPicker.cpp dispatch/JobPicker.h dispatch/JobTerms.h
+          dispatch/LeaseClock.cpp dispatch/LeaseClock.h dispatch/OpenBatch.cpp dispatch/OpenBatch.h dispatch/QueueDispatcher.cpp
+          dispatch/QueueDispatcher.h dispatch/QueueInspector.cpp dispatch/QueueInspector.h dispatch/QueueKind.h dispatch/RemovalGuard.cpp
+          dispatch/RemovalGuard.h dispatch/Replays.cpp dispatch/Replays.h dispatch/Retiming.cpp dispatch/Retiming.h
+          dispatch/RunningLeases.cpp dispatch/RunningLeases.h dispatch/ScheduleTicks.h dispatch/Scheduler.cpp dispatch/Scheduler.h
+          dispatch/Settlements.cpp dispatch/Settlements.h dispatch/StateView.h dispatch/Sweeps.cpp dispatch/Sweeps.h dispatch/Takes.cpp
+          dispatch/Takes.h dispatch/Transitions.h dispatch/Wakeups.cpp dispatch/Wakeups.h
+          dispatch/compat/LegacyLines.cpp dispatch/compat/LegacyLines.h
+          dispatch/kinds/EndpointChanges.cpp dispatch/kinds/EndpointChanges.h dispatch/kinds/EndpointKind.cpp dispatch/kinds/EndpointKind.h
+          dispatch/kinds/EndpointLine.h dispatch/kinds/EndpointPool.cpp dispatch/kinds/EndpointPool.h dispatch/kinds/Listing.cpp
+          dispatch/kinds/Listing.h dispatch/kinds/PlainKind.cpp dispatch/kinds/PlainKind.h dispatch/kinds/QueueKinds.h
+          dispatch/kinds/ShareKind.h
           state/DoneTimes.cpp state/DoneTimes.h state/JobHistories.cpp state/JobHistories.h state/JobIndex.cpp state/JobIndex.h
           state/JobIndexLists.cpp state/JobIndexQueues.cpp state/JobLedger.cpp state/JobLedger.h state/JobOptionTable.cpp
-          state/JobOptionTable.h state/QueueLimits.h state/QueueRows.cpp state/QueueRows.h state/QueueState.cpp state/QueueState.h
-          state/QueueUpkeep.cpp state/ScheduleTable.cpp state/ScheduleTable.h state/UniqueJobs.cpp
+          state/JobOptionTable.h state/QueueHead.cpp state/QueueHead.h state/QueueLimits.h state/QueueRows.cpp state/QueueRows.h
+          state/QueueState.cpp state/QueueState.h state/QueueUpkeep.cpp state/ScheduleTable.cpp state/ScheduleTable.h state/UniqueJobs.cpp
           state/compat/LegacyQueues.cpp state/compat/LegacyQueues.h
   DEPENDS dsmsg_base dsmsg_messaging)

@@ -9,15 +9,11 @@
 
 #include "core/messaging/FromLeader.h"
 #include "core/queues/JobTypes.h"
-#include "core/queues/state/JobLedger.h"
+#include "core/queues/state/QueueHead.h"
 
 namespace dsmsg::queues {
 
 inline constexpr Need needOfEndpoints{Release::V1_1, "an endpoint"};
-inline bool concernsEndpoints(std::string_view queue)
-{
-    return queue == messaging::endpointPool || queue.starts_with(messaging::endpointPrefix);
-}
 
 struct HeldLease
 {

@@ -30,6 +30,9 @@ struct Lease
     Seq seq;
     std::uint64_t number = 0;
     std::string endpoint{}; ///< the name of its endpoint, if it was taken from the pool
+
+    /// The queue of a lease that was taken from a pool.
+    std::string pooledQueue() const { return messaging::queueOfEndpoint(endpoint); }
     bool operator==(const Lease&) const = default;
 };
 

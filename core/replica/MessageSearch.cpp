@@ -4,6 +4,7 @@
 #include <set>
 
 #include "core/messaging/sessions/Steps.h"
+#include "core/queues/QueueRights.h"
 #include "core/replica/State.h"
 
 namespace dsmsg::replica {
@@ -24,18 +25,6 @@ std::vector<messaging::IdHash> hashesInAllSpaces(const std::string& id, const me
     for (const auto& [space, bare] : queues::spacesNamedIn(id))
         hashes.push_back(messaging::hashMessageId(bare, space));
     return hashes;
-}
-
-/// The rights that GET /queue/{name}/job asks for.
-bool mayFollowJobs(const messaging::Token& token, const queues::QueueHead& queue)
-{
-    using messaging::Act;
-    const std::string_view endpoint = messaging::endpointNameOf(queue.name);
-    const bool mayAsk = !endpoint.empty()
-                            ? token.may(Act::Endpoint, endpoint)
-                            : token.may(Act::Consume, queue.name) ||
-                                  (token.may(Act::Send, queue.name) && token.may(Act::Read, queue.name));
-    return mayAsk && queues::whyNotReadJobs(token, queue.rule).empty();
 }
 
 /// None: the message is no job of this queue, or the index has not reached it yet.

@@ -2,7 +2,7 @@
 //
 // An endpoint is a receiver of webhooks. It is stored as a queue whose rule has an Endpoint and several
 // filters. Its own name is a filter, too, so that a message can be sent to it alone. Deliverers take the jobs
-// of all endpoints from one pool (queues/dispatch/kinds/EndpointTakes.cpp).
+// of all endpoints from one pool (queues/dispatch/kinds/EndpointPool.h).
 #pragma once
 
 #include "core/messaging/jobs/JobHistory.h"

@@ -65,6 +65,8 @@ struct QueueRule
     {
         return !paused && (before.paused || endpoint != before.endpoint);
     }
+    /// An upper bound of the fields that can make a rule large.
+    std::size_t variableBytes() const { return endpoint.size() + filters.size() * filterBytesMax; }
     std::vector<TopicFilter> allFilters() const;
     /// The place in allFilters() of the first one that matches; none: none does.
     std::optional<std::size_t> firstMatch(std::string_view recipient) const;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Finds a job by the name that a person has for it, and the jobs of an endpoint's last attempts.
+// Finds a job by the name that a person has for it, and the jobs of a queue's last attempts.
 #include <QByteArray>
 
 #include "core/queues/dispatch/QueueInspector.h"
@@ -37,7 +37,7 @@ messaging::Headers QueueInspector::readingsOf(const ShowJob& request) const
         return readings;
     for (auto& named : spacesNamedIn(id))
         readings.push_back(std::move(named));
-    if (concernsEndpoints(request.queue)) {
+    if (traitsOf(request.queue).isPooled()) { // its receivers see the ids of the common space, too
         for (std::string text : {id, percentDecoded(id)})
             readings.emplace_back(std::string(), std::move(text));
     }

@@ -3,6 +3,9 @@
 
 #include <algorithm>
 
+#include "core/queues/QueueRights.h"
+#include "core/queues/dispatch/kinds/Listing.h"
+
 namespace dsmsg::queues {
 
 namespace {
@@ -24,31 +27,6 @@ std::pair<std::int64_t, std::int64_t> rankOf(const TrackedQueue& queue, ShowQueu
         break;
     }
     return {};
-}
-
-/// No name of an endpoint contains endpointPrefix. So a `search` that has it is a prefix, and any other is a
-/// part of the name.
-bool isEndpointFound(std::string_view queue, std::string_view search)
-{
-    const std::string_view name = messaging::endpointNameOf(queue);
-    return !name.empty() &&
-           (search.starts_with(messaging::endpointPrefix) ? queue.starts_with(search)
-                                                          : name.find(search) != std::string_view::npos);
-}
-
-/// The age of a failing endpoint's jobs tells little, because they are delayed.
-void putAilingEndpointsFirst(std::vector<const TrackedQueue*>& queues, const JobLedger& ledger)
-{
-    const auto isDisabled = [&](const TrackedQueue* queue) {
-        return !ledger.find(queue->name)->rule.disabled.empty();
-    };
-    const auto isAiling = [&](const TrackedQueue* queue) {
-        const QueueHead* head = ledger.find(queue->name);
-        return head != nullptr && (!head->rule.disabled.empty() || head->health.failures > 0 ||
-                                   queue->count(JobStatus::Dead) > 0);
-    };
-    std::stable_partition(queues.begin(), std::stable_partition(queues.begin(), queues.end(), isAiling),
-                          isDisabled);
 }
 
 /// A message needs an id to travel between nodes.
@@ -82,40 +60,13 @@ void addTo(QueueReport& report, const TrackedQueue& queue, const QueueHead* head
 
 } // namespace
 
-std::string whyNotReadJobs(const messaging::Token& token, const QueueRule& rule)
-{
-    const std::vector<messaging::TopicFilter> filters = rule.allFilters();
-    std::string why;
-    // The first filter of an endpoint is its own name.
-    for (std::size_t i = rule.filters.empty() ? 0 : 1; i < filters.size() && why.empty(); ++i)
-        why = token.whyNotReadAll(filters[i]);
-    return why;
-}
-
-Error noSuchEndpoint(std::string_view queue)
-{
-    return {Error::Kind::NotFound, "there is no endpoint of the name \"" +
-                                       std::string(messaging::endpointNameOf(queue)) +
-                                       "\"; see dsmsg endpoint list"};
-}
-
-std::optional<Error> filterDenial(const JobLedger& ledger, const std::string& queue,
-                                  const messaging::TokenPtr& principal)
-{
-    const QueueHead* head = ledger.find(queue);
-    if (head == nullptr && queue.starts_with(messaging::endpointPrefix))
-        return noSuchEndpoint(queue);
-    std::string why = head != nullptr && principal ? whyNotReadJobs(*principal, head->rule) : "";
-    return why.empty() ? std::nullopt : std::optional(Error{Error::Kind::Forbidden, std::move(why)});
-}
-
 std::uint32_t attemptsOfDone(const QueueHead& queue, Seq seq, const messaging::JobHistory& history)
 {
     if (!history.attempts.empty())
         return history.attempts.back().outcome == messaging::outcomes::done
                    ? std::max(history.attempts.back().number, 1U)
                    : 0;
-    return !queue.rule.isEndpoint() && queue.historiesAfter &&
+    return !queue.traits().listsAttempts && queue.historiesAfter &&
                    seq > std::max(*queue.historiesAfter, queue.beganAfter)
                ? 1
                : 0;
@@ -151,11 +102,10 @@ UnixTime QueueInspector::expiryOf(const std::string& queue, const Job& job) cons
 
 Duration QueueInspector::idle(const TrackedQueue& queue) const
 {
-    return queue.count(JobStatus::Leased) > 0
-               ? Duration::zero()
-               : attendance_.idle(concernsEndpoints(queue.name) ? std::string(messaging::endpointPool)
-                                                                : queue.name,
-                                  time_.now);
+    if (queue.count(JobStatus::Leased) > 0)
+        return Duration::zero();
+    const std::string_view pool = traitsOf(queue.name).pool;
+    return attendance_.idle(pool.empty() ? queue.name : std::string(pool), time_.now);
 }
 
 /// An election must not hide an idle queue for another `least`. Workers find a new leader within seconds.
@@ -229,8 +179,8 @@ Result<QueueInspector::Shown<ShowQueues>> QueueInspector::answer(const ShowQueue
 {
     if (!request.queue)
         return list(request);
-    if (request.queue == messaging::endpointPool)
-        return Shown<ShowQueues>{sumOfEndpoints()};
+    if (isPool(*request.queue))
+        return Shown<ShowQueues>{sumOfPool(*request.queue)};
     const auto denial = filterDenial(queues_.ledger(), *request.queue, request.principal);
     if (denial && denial->kind == Error::Kind::NotFound)
         return Shown<ShowQueues>{*denial};
@@ -244,15 +194,15 @@ Result<QueueInspector::Shown<ShowQueues>> QueueInspector::answer(const ShowQueue
     });
 }
 
-QueueReport QueueInspector::sumOfEndpoints()
+QueueReport QueueInspector::sumOfPool(const std::string& pool)
 {
     QueueReport report{{}, 0, 0, false, time_.stamp, machine_.applied().index};
     for (const auto& [name, head] : queues_.ledger().all()) {
-        if (head.rule.isEndpoint() && !head.rule.paused)
+        if (head.traits().pool == pool && !head.rule.paused)
             addTo(report, queues_.track(name), &head);
     }
     QueueSummary& sum = report.queues.emplace_back();
-    sum.queue = messaging::endpointPool;
+    sum.queue = pool;
     sum.ready = report.ready;
     sum.leased = report.leased;
     sum.delayed = report.delayed;
@@ -263,29 +213,23 @@ QueueReport QueueInspector::sumOfEndpoints()
     return report;
 }
 
-/// The queue of a hook is listed before its first worker, unless an inbox, an endpoint or another queue takes
+/// The queue of a hook is listed before its first worker, unless an inbox or another queue takes
 /// the events. It is not put into the ledger, because retention would then keep the events of a hook that
 /// only streams read.
 Result<std::vector<const std::string*>> QueueInspector::listed(const ShowQueues& request)
 {
-    const auto isAsked = [&request](const std::string& name) {
-        const messaging::TokenPtr& principal = request.principal;
-        if (request.onlyEndpoints)
-            return isEndpointFound(name, request.search) &&
-                   (!principal || principal->may(messaging::Act::Endpoint, messaging::endpointNameOf(name)));
-        return name.find(request.search) != std::string::npos && (!principal || principal->mayList(name));
-    };
     std::vector<const std::string*> names;
     for (const auto& [name, head] : queues_.ledger().all()) {
-        if (isAsked(name))
+        if (isAskedFor(request, name))
             names.push_back(&name);
     }
     for (const auto& [hook, token] : machine_.access()->hooks()) {
         const std::string& name = token->grants.front().names;
         const auto place =
             std::ranges::partition_point(names, [&](const std::string* other) { return *other < name; });
-        bool isLeftOut = !isAsked(name) || concernsEndpoints(name) || name == messaging::everybody ||
-                         (place != names.end() && **place == name);
+        bool isLeftOut = !isAskedFor(request, name) ||
+                         traitsOf(name).origin == QueueTraits::Origin::Request ||
+                         name == messaging::everybody || (place != names.end() && **place == name);
         queues_.ledger().forEachFiltered(name, [&](const QueueHead&) { isLeftOut = true; });
         if (isLeftOut)
             continue;
@@ -322,15 +266,13 @@ Result<QueueInspector::Shown<ShowQueues>> QueueInspector::list(const ShowQueues&
     }
     std::ranges::stable_sort(found, {},
                              [&](const TrackedQueue* queue) { return rankOf(*queue, request.sort); });
-    if (request.sort == ShowQueues::Sort::Worst &&
-        (request.onlyEndpoints || request.search.starts_with(messaging::endpointPrefix)))
-        putAilingEndpointsFirst(found, queues_.ledger());
+    putFailingFirst(request, found, queues_.ledger());
     std::size_t next = request.offset;
     for (; next < found.size() && report.queues.size() < request.limit; ++next) {
         auto one = summary(*found[next], request.detail);
         if (!one)
             return one.error();
-        if (request.onlyBusy && !one->rule.isEndpoint())
+        if (request.onlyBusy && !traitsOf(one->queue, one->rule).listsAttempts)
             one->failedAttempts = failedAttempts(*found[next]);
         report.queues.push_back(std::move(*one));
     }

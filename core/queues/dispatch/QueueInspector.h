@@ -67,7 +67,7 @@ private:
     /// The names that a list may show, in their order.
     Result<std::vector<const std::string*>> listed(const ShowQueues& request);
     std::uint64_t failedAttempts(const TrackedQueue& queue) const;
-    QueueReport sumOfEndpoints();
+    QueueReport sumOfPool(const std::string& pool);
     Duration idle(const TrackedQueue& queue) const;
     bool lacksWorkers(const TrackedQueue& queue, Duration least) const;
     Result<QueueSummary> summary(const TrackedQueue& queue, std::size_t detail);
@@ -96,13 +96,6 @@ private:
     QueueTime time_{};
     std::size_t budget_ = 0;
 };
-
-/// Why the token may not read all that the filters of the rule match; empty: it may.
-std::string whyNotReadJobs(const messaging::Token& token, const QueueRule& rule);
-Error noSuchEndpoint(std::string_view queue);
-/// Why the principal may not use this queue: whyNotReadJobs() or noSuchEndpoint().
-std::optional<Error> filterDenial(const JobLedger& ledger, const std::string& queue,
-                                  const messaging::TokenPtr& principal);
 
 /// The error of a request that needs jobs which the index has not reached yet.
 Error stillReading();

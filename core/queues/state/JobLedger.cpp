@@ -1,14 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A head is [name, through, reach, leases, rule, done, retried, dead, dropped, [at, count, ...]], and goes
-// on with [told after, began after, expired] since release 1.1. The health of an endpoint follows the array.
-// A queue has two lists: its jobs by seq, and its marks, 64 seqs in a row. DoneTimes adds two more, and an
-// endpoint one of its last attempts.
+// A queue has two lists: its jobs by seq, and its marks, 64 seqs in a row. DoneTimes adds two more, and
+// QueueTraits::listsAttempts one of the last attempts.
 #include "core/queues/state/JobLedger.h"
 
 #include <algorithm>
-
-#include "core/messaging/MessageCodec.h"
 
 namespace dsmsg::queues {
 
@@ -18,57 +14,6 @@ constexpr char recordList = 'j';
 constexpr char markList = 'm';
 constexpr char attemptList = 'a';
 constexpr std::uint64_t marksPerRow = 64;
-constexpr std::uint64_t ledgerHeadFields = 10;
-constexpr std::uint64_t laterHeadFields = 13;
-
-void writeQueueHead(CborWriter& writer, const QueueHead& queue)
-{
-    writer.array(queue.historiesAfter ? laterHeadFields : ledgerHeadFields);
-    writer.text(queue.name);
-    for (const std::uint64_t number : {queue.through.value, queue.reach.value, queue.leases})
-        writer.unsignedInteger(number);
-    writeRecord(writer, queue.rule);
-    const JobTotals& totals = queue.totals;
-    for (const std::uint64_t number : {totals.done, totals.retried, totals.dead, totals.dropped})
-        writer.unsignedInteger(number);
-    writer.array(2 * queue.starts.size());
-    for (const Starts& starts : queue.starts) {
-        writer.integer(starts.at.time_since_epoch().count());
-        writer.unsignedInteger(starts.count);
-    }
-    if (!queue.historiesAfter)
-        return;
-    for (const std::uint64_t number : {queue.historiesAfter->value, queue.beganAfter.value, totals.expired})
-        writer.unsignedInteger(number);
-    if (queue.rule.isEndpoint())
-        writeRecord(writer, queue.health);
-}
-
-QueueHead readQueueHead(CborReader& reader, std::uint64_t rows)
-{
-    const std::uint64_t fields = reader.array();
-    if (fields != ledgerHeadFields && fields != laterHeadFields)
-        reader.fail();
-    QueueHead queue{std::string(reader.text()), rows};
-    for (std::uint64_t* number : {&queue.through.value, &queue.reach.value, &queue.leases})
-        *number = reader.unsignedInteger();
-    queue.rule = messaging::readRecord<QueueRule>(reader);
-    JobTotals& totals = queue.totals;
-    for (std::uint64_t* number : {&totals.done, &totals.retried, &totals.dead, &totals.dropped})
-        *number = reader.unsignedInteger();
-    for (std::uint64_t left = reader.array(); left > 1 && reader.ok(); left -= 2) {
-        const UnixTime at(messaging::readDuration(reader, messaging::timeMax));
-        queue.starts.push_back({at, reader.unsignedInteger()});
-    }
-    if (fields == laterHeadFields) {
-        for (std::uint64_t* number :
-             {&queue.historiesAfter.emplace().value, &queue.beganAfter.value, &totals.expired})
-            *number = reader.unsignedInteger();
-        if (queue.rule.isEndpoint())
-            messaging::readRecord(reader, queue.health);
-    }
-    return queue;
-}
 
 /// Starts within a 32nd of the period share an item, and count as the last of them. So the rate is never
 /// exceeded, and at most that share of it is lost.
@@ -236,7 +181,7 @@ void JobLedger::touch(QueueHead& queue)
 void JobLedger::countExpiry(QueueHead& queue)
 {
     ++queue.totals.expired;
-    if (!queue.name.starts_with(messaging::sharePrefix)) // for MQTT an expiry is the usual end
+    if (queue.traits().warnsOfExpiry)
         expiredIn_ = queue.name;
 }
 
@@ -303,7 +248,7 @@ std::vector<Seq> JobLedger::change(QueueHead& queue, const JobChange& change, Un
     if (change.anew)
         beginAnew(queue, change);
     else if (keepsHistories_ && queue.rule.filter && change.jobs.empty() && change.settled.empty() &&
-             change.dropped.empty() && !(queue.rule.isEndpoint() && queue.reach))
+             change.dropped.empty() && !(queue.traits().keepsJobsOnNewFilter && queue.reach))
         queue.beganAfter =
             std::max(queue.beganAfter, change.through); // a new filter skips the stored messages
     std::vector<Seq> voided = changeRows(queue, change, stamp);
@@ -388,7 +333,7 @@ std::vector<Seq> JobLedger::changeRows(QueueHead& queue, const JobChange& change
 void JobLedger::addToHistory(QueueHead& queue, const JobNote& note)
 {
     histories_.add(queue.name, note);
-    if (!note.attempt || !queue.rule.isEndpoint())
+    if (!note.attempt || !queue.traits().listsAttempts)
         return;
     queue.health.note(*note.attempt);
     std::string row;

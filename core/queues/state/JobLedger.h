@@ -14,59 +14,11 @@
 #include "core/messaging/topics/FilterTree.h"
 #include "core/queues/state/DoneTimes.h"
 #include "core/queues/state/JobHistories.h"
+#include "core/queues/state/QueueHead.h"
 #include "core/queues/state/QueueRows.h"
 #include "core/queues/state/compat/LegacyQueues.h"
 
 namespace dsmsg::queues {
-
-/// Counted since the queue was created, or was moved out of LegacyQueues.
-struct JobTotals
-{
-    std::uint64_t done = 0;
-    std::uint64_t retried = 0; ///< failed attempts after which the job came back
-    std::uint64_t dead = 0;    ///< times that a job died
-    std::uint64_t dropped = 0; ///< cancelled, purged or removed
-    std::uint64_t expired =
-        0; ///< of those, the jobs that their ttl or a removal has ended while they were open
-
-    bool operator==(const JobTotals&) const = default;
-};
-
-/// Leases that began at about the same time, the last of them at `at`.
-struct Starts
-{
-    UnixTime at;
-    std::uint64_t count = 0;
-};
-
-struct QueueHead
-{
-    std::string name;
-    std::uint64_t number = 0; ///< of its rows; 0: it is in LegacyQueues
-    QueueRule rule{};
-    Seq through{};            ///< see JobChange
-    Seq reach{};              ///< no operation has touched a later message
-    std::uint64_t leases = 0; ///< the highest lease number so far
-    JobTotals totals{};
-    std::vector<Starts> starts{};  ///< within the period of its rate, ascending
-    std::uint64_t keepChanges = 0; ///< of `rule.keepDone`, since this node has loaded the queue
-    /// A later job that is settled without a history was done at its first attempt. Earlier ones were purged,
-    /// or had their attempts under release 1.0. None: no later release has changed the queue.
-    std::optional<Seq> historiesAfter{};
-    Seq beganAfter{}; ///< the messages up to here match its filter, but were never its jobs
-    messaging::EndpointHealth health{};
-
-    /// A query for the messages to its name, or for those that match its filter.
-    messaging::PageQuery messages() const
-    {
-        messaging::PageQuery query;
-        if (rule.filter)
-            query.filters = rule.allFilters();
-        else
-            query.recipient = name;
-        return query;
-    }
-};
 
 class JobLedger
 {
@@ -108,8 +60,7 @@ public:
     bool isOpen(const QueueHead& queue, Seq seq, std::string_view key) const;
     const DoneTimes& doneTimes() const { return doneTimes_; }
     const JobHistories& histories() const { return histories_; }
-    /// The job and the end of an endpoint's attempt, by its EndpointHealth::attempts; none: it is no longer
-    /// listed.
+    /// The job and the end of an attempt, by its number in QueueHead::health. None: it is no longer listed.
     std::optional<std::pair<Seq, UnixTime>> listedAttempt(const QueueHead& queue, std::uint64_t number) const;
     const LegacyQueues& legacy() const { return legacy_; }
     /// Null: the queue has no lines.

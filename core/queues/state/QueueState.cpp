@@ -92,8 +92,8 @@ void QueueState::reopen(QueueHead& head, const messaging::Reopening& job)
 
 bool QueueState::carryOut(const JobChange& operation)
 {
-    // The last member of a shared subscription has left since the leader decided.
-    if (operation.queue.starts_with(messaging::sharePrefix) && rules_.indexesTopics &&
+    // The last subscriber of the queue has left since the leader decided.
+    if (traitsOf(operation.queue).origin == QueueTraits::Origin::Subscription && rules_.indexesTopics &&
         ledger_.find(operation.queue) == nullptr)
         return false;
     QueueHead* head = ledger_.open(operation.queue, rules_.pagesJobs);
@@ -137,14 +137,14 @@ Result<void> QueueState::write()
             return set;
     }
     index_.putHeads();
-    if (auto written = shared_.write(); !written)
+    if (auto written = replicated_.write(); !written)
         return written;
     return local_.write();
 }
 
 void QueueState::committed()
 {
-    shared_.committed();
+    replicated_.committed();
     local_.committed();
 }
 

@@ -30,7 +30,7 @@ public:
     explicit QueueState(messaging::Store& store, const QueueLimits& limits = {})
         : store_(store)
         , limits_(limits)
-        , shared_(store, messaging::sharedSpace, limits.pages)
+        , replicated_(store, messaging::sharedSpace, limits.pages)
         , local_(store, messaging::localSpace, limits.pages)
     {
     }
@@ -40,7 +40,7 @@ public:
     /// `parts`: all that the store has.
     Result<void> load(const std::vector<messaging::StatePart>& parts);
     /// The first failed read. What was read since is wrong.
-    Result<void> health() const { return shared_.health() ? local_.health() : shared_.health(); }
+    Result<void> health() const { return replicated_.health() ? local_.health() : replicated_.health(); }
 
     const QueueLimits& limits() const { return limits_; }
     const JobLedger& ledger() const { return ledger_; }
@@ -49,8 +49,8 @@ public:
     JobIndex& index() { return index_; }
     const JobIndex& index() const { return index_; }
     /// The replicated rows. Those of the number 0 belong to no queue.
-    QueueRows& rows() { return shared_; }
-    const QueueRows& rows() const { return shared_; }
+    QueueRows& rows() { return replicated_; }
+    const QueueRows& rows() const { return replicated_; }
 
     /// Unique names had no effect on a queue that did not exist yet. So before the job `seq` is first handed
     /// out, this gives the cancelled records of the jobs of its name that are not to run, perhaps its own.
@@ -80,7 +80,7 @@ public:
     Result<void> write();
     void committed();
     /// Whether the unwritten changes are many.
-    bool isOverdue() const { return shared_.isOverdue() || local_.isOverdue(); }
+    bool isOverdue() const { return replicated_.isOverdue() || local_.isOverdue(); }
     /// While the store lacks entries that are applied here, only the transaction that adds them may write.
     void holdWrites(bool holds) { holdsWrites_ = holds; }
 
@@ -124,11 +124,11 @@ private:
 
     messaging::Store& store_;
     const QueueLimits limits_;
-    QueueRows shared_;
+    QueueRows replicated_;
     QueueRows local_;
-    JobLedger ledger_{shared_};
-    ScheduleTable schedules_{shared_};
-    JobOptionTable options_{shared_};
+    JobLedger ledger_{replicated_};
+    ScheduleTable schedules_{replicated_};
+    JobOptionTable options_{replicated_};
     JobIndex index_{local_};
     std::vector<Seq> voided_;
     messaging::CommandRules rules_{false, false, false,

@@ -136,7 +136,7 @@ Result<bool> QueueState::upkeep(messaging::MessageReader& reader, UnixTime now, 
             return advanced.error();
         release(std::string(queue->name));
     }
-    shared_.tidy(budget);
+    replicated_.tidy(budget);
     local_.tidy(budget);
     if (auto written = writeIfOverdue(); !written)
         return written.error();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-//
-// Creates and changes endpoints, and says which requests of queues apply to them.
-#include "core/queues/dispatch/QueueDispatcher.h"
+#include "core/queues/dispatch/kinds/EndpointChanges.h"
+
+#include "core/queues/QueueRights.h"
 
 namespace dsmsg::queues {
 
@@ -29,68 +29,22 @@ void rotateSecret(const Endpoint& before, Endpoint& after, std::optional<Duratio
     }
 }
 
-/// A deliverer that has met nodes of release 1.0 has left an ordinary queue of that name, which can be
-/// forgotten.
-std::optional<Error> poolDenial(const QueueRequest& request)
-{
-    const auto* settle = std::get_if<SettleJobs>(&request);
-    const auto* purge = std::get_if<PurgeQueue>(&request);
-    if (std::holds_alternative<TakeJobs>(request) || (settle != nullptr && settle->send.empty()) ||
-        (purge != nullptr && purge->what == PurgeQueue::What::Queue))
-        return std::nullopt;
-    return Error{
-        Error::Kind::Refused,
-        "this name stands for all endpoints, and only hands out and settles their jobs; name one endpoint"};
-}
-
 } // namespace
 
-std::optional<Error> QueueDispatcher::endpointDenial(const QueueRequest& request) const
-{
-    const std::string& queue = queueOf(request);
-    if (queue == messaging::endpointPool)
-        return poolDenial(request);
-    const auto* change = std::get_if<ChangeQueue>(&request);
-    const auto* settle = std::get_if<SettleJobs>(&request);
-    const QueueHead* head = queues_.ledger().find(queue);
-    if (head == nullptr)
-        return change != nullptr && change->endpoint && !change->endpoint->firstSecret.empty()
-                   ? std::nullopt
-                   : std::optional(noSuchEndpoint(queue));
-    if (std::holds_alternative<TakeJobs>(request) || std::holds_alternative<ChangeSchedule>(request) ||
-        (settle != nullptr && !settle->isTest()) || (change != nullptr && change->setsFilter()))
-        return Error{Error::Kind::Refused, "this queue belongs to an endpoint; see dsmsg endpoint --help"};
-    if (settle != nullptr && head->rule.paused)
-        return Error{Error::Kind::Refused, "the endpoint is paused or disabled; resume it first"};
-    // A token that has lost a right can still narrow its endpoint, or remove it.
-    return change != nullptr || std::holds_alternative<PurgeQueue>(request)
-               ? std::nullopt
-               : filterDenial(queues_.ledger(), queue, principal_);
-}
-
-/// A token that has only expired keeps its endpoints, because a portal gives its customers short-lived ones.
-std::string QueueDispatcher::whyNotOwn(const std::string& owner, const QueueRule& rule) const
-{
-    if (owner.empty())
-        return {};
-    const messaging::TokenPtr token = machine_.access()->named(owner);
-    return token ? whyNotReadJobs(*token, rule) : "its token \"" + owner + "\" is revoked";
-}
-
-Result<QueueRule> QueueDispatcher::ruleOfEndpoint(const Decision& decision, const ChangeQueue& request) const
+Result<QueueRule> EndpointChanges::ruleOfEndpoint(const Decision& decision, const ChangeQueue& request) const
 {
     const EndpointChange change = request.endpoint.value_or(EndpointChange());
     const bool creates = !change.firstSecret.empty();
     const QueueRule& known = decision.rule();
     const Endpoint before = known.isEndpoint()
                                 ? Endpoint::decoded(known.endpoint)
-                                : Endpoint{.secret = change.firstSecret, .created = time_.stamp};
+                                : Endpoint{.secret = change.firstSecret, .created = batch_.time().stamp};
     QueueRule rule = request.rule.appliedTo(creates ? messaging::usualEndpointRule(request.queue) : known);
     Endpoint endpoint = change.settings.appliedTo(before);
     if (std::string flaw = messaging::flawOf(endpoint, rule); !flaw.empty())
         return Error{Error::Kind::Invalid, std::move(flaw)};
-    const bool isLimited = principal_ && !principal_->administers();
-    if (std::string why = isLimited ? whyNotReadJobs(*principal_, rule) : ""; !why.empty())
+    const bool isLimited = batch_.principal() && !batch_.principal()->administers();
+    if (std::string why = isLimited ? whyNotReadJobs(*batch_.principal(), rule) : ""; !why.empty())
         return Error{Error::Kind::Forbidden, std::move(why)};
     if (isLimited && rule.backoff != known.backoff &&
         std::ranges::any_of(rule.backoff, [](Duration pause) { return pause < std::chrono::seconds(1); }))
@@ -98,11 +52,12 @@ Result<QueueRule> QueueDispatcher::ruleOfEndpoint(const Decision& decision, cons
     if (!rule.paused)
         rule.disabled.clear();
     if (!creates)
-        rotateSecret(before, endpoint, change.overlap, time_.stamp);
+        rotateSecret(before, endpoint, change.overlap, batch_.time().stamp);
     const bool redirects = endpoint.url != before.url || rule.filters != known.filters;
     const bool resumes = known.paused && !rule.paused;
-    if ((redirects && isLimited) || ((redirects || resumes) && !whyNotOwn(endpoint.owner, rule).empty()))
-        endpoint.owner = isLimited ? principal_->name : std::string();
+    if ((redirects && isLimited) ||
+        ((redirects || resumes) && !whyNotOwn(*batch_.machine().access(), endpoint.owner, rule).empty()))
+        endpoint.owner = isLimited ? batch_.principal()->name : std::string();
     rule.endpoint = endpoint.encoded();
     if (creates && decision.head != nullptr && rule != known) // else the first answer was lost
         return Error{Error::Kind::Refused,
@@ -112,27 +67,27 @@ Result<QueueRule> QueueDispatcher::ruleOfEndpoint(const Decision& decision, cons
 
 /// The filters tell which messages behind the position are jobs. So each open job gets a record, and the
 /// position moves to the end, before they change.
-Result<std::optional<Reply>> QueueDispatcher::pinJobs(Decision& decision, const QueueRule& rule,
+Result<std::optional<Reply>> EndpointChanges::pinJobs(Decision& decision, const QueueRule& rule,
                                                       ChangeQueue request)
 {
     constexpr std::size_t bytesPerWork = 1024;
-    if (const auto prepared = prepare(decision); !prepared)
+    if (const auto prepared = batch_.prepare(decision); !prepared)
         return prepared.error();
     decision.isExclusive = true;
-    while (decision.tracked->current && hasTime()) {
-        const auto job = queues_.index().jobAfter(*decision.tracked, request.sweep.through);
+    while (decision.tracked->current && batch_.hasTime()) {
+        const auto job = batch_.index().jobAfter(*decision.tracked, request.sweep.through);
         if (!job)
             return std::optional<Reply>();
         request.sweep.through = job->seq;
-        used_.work += 2 + job->bytes / bytesPerWork;
-        const auto read = reader_.bySeqs({&job->seq, 1});
+        batch_.used().work += 2 + job->bytes / bytesPerWork;
+        const auto read = batch_.reader().bySeqs({&job->seq, 1});
         if (!read)
             return read.error();
         if (read->empty() || rule.firstMatch(read->front().message.recipient)) {
             if (!job->recorded)
-                record(decision, {.seq = job->seq, .at = job->due, .note = {}});
+                batch_.record(decision, {.seq = job->seq, .at = job->due, .note = {}});
         } else if (request.endpoint && request.endpoint->dropsUnmatched) {
-            drop(decision, job->seq);
+            batch_.drop(decision, job->seq);
         } else {
             return std::optional(Reply{
                 When::Now,
@@ -141,11 +96,10 @@ Result<std::optional<Reply>> QueueDispatcher::pinJobs(Decision& decision, const 
                     "the endpoint has waiting or dead events that the new filters do not match; have them delivered first, or give them up with drop_unmatched (--drop-unmatched)"}});
         }
     }
-    return std::optional(
-        Reply{decision.change.empty() ? When::NextBatch : When::Applied, {}, std::move(request)});
+    return std::optional(decision.unfinished(std::move(request)));
 }
 
-Result<Reply> QueueDispatcher::changeEndpoint(Decision& decision, const ChangeQueue& request)
+Result<Reply> EndpointChanges::serve(Decision& decision, const ChangeQueue& request)
 {
     if (request.applied)
         return hastenRetries(decision, request);
@@ -161,13 +115,29 @@ Result<Reply> QueueDispatcher::changeEndpoint(Decision& decision, const ChangeQu
             return std::move(*reply);
     }
     if (refilters || (decision.head == nullptr && !request.fromFirst))
-        decision.change.through = machine_.applied().lastSeq;
-    setRule(decision, *rule);
+        decision.change.through = batch_.machine().applied().lastSeq;
+    batch_.setRule(decision, *rule);
     const bool resumes = request.rule.gives(request.rule.values.paused) && !rule->paused;
     if (decision.head == nullptr || !(resumes || rule->startsAfresh(decision.rule())))
         return Reply{When::Applied, *rule};
-    return Reply{
-        When::Applied, {}, ChangeQueue{.queue = request.queue, .principal = principal_, .applied = true}};
+    return Reply{When::Applied,
+                 {},
+                 ChangeQueue{.queue = request.queue, .principal = batch_.principal(), .applied = true}};
+}
+
+Result<Reply> EndpointChanges::hastenRetries(Decision& decision, ChangeQueue request)
+{
+    auto reply = replays_.serve(
+        decision,
+        {.queue = request.queue, .seqs = {}, .sweep = request.sweep, .which = ReviveJobs::Which::Retrying});
+    if (!reply)
+        return reply;
+    reply->answer = decision.rule();
+    if (std::optional<QueueRequest>& rest = reply->rest) {
+        request.sweep = std::get<ReviveJobs>(*rest).sweep;
+        rest = std::move(request);
+    }
+    return reply;
 }
 
 } // namespace dsmsg::queues

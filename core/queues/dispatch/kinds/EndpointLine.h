@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The endpoints that may have a job for a deliverer, in the order of their batches, and those that may have
-// one later. An endpoint at rest is in neither, and so costs a take nothing.
+// The endpoints that may have a job for a deliverer, now or later, by the time at which a take looks at them.
+// An endpoint at rest is not in the line, and so costs a take nothing.
 #pragma once
 
 #include <map>
@@ -16,27 +16,27 @@ namespace dsmsg::queues {
 class EndpointLine
 {
 public:
-    /// The queue has its batch at `at`, unless it has an earlier one.
+    /// The queue is due at `at`, unless it is due earlier already.
     void add(const std::string& queue, UnixTime at)
     {
         const auto [known, isNew] = times_.try_emplace(queue, at);
         if (!isNew && known->second <= at)
             return;
-        turns_.erase({std::exchange(known->second, at), queue});
-        turns_.emplace(at, queue);
+        byTime_.erase({std::exchange(known->second, at), queue});
+        byTime_.emplace(at, queue);
     }
-    UnixTime nextTurn() const { return turns_.empty() ? UnixTime::max() : turns_.begin()->first; }
-    /// Takes out the queue of nextTurn(), which there must be.
+    UnixTime nextDue() const { return byTime_.empty() ? UnixTime::max() : byTime_.begin()->first; }
+    /// Takes out the queue of nextDue(), which there must be.
     std::string pop()
     {
-        std::string queue = std::move(turns_.extract(turns_.begin()).value().second);
+        std::string queue = std::move(byTime_.extract(byTime_.begin()).value().second);
         times_.erase(queue);
         return queue;
     }
 
 private:
-    std::map<std::string, UnixTime, std::less<>> times_;
-    std::set<std::pair<UnixTime, std::string>> turns_;
+    std::map<std::string, UnixTime, std::less<>> times_; ///< when each queue is due
+    std::set<std::pair<UnixTime, std::string>> byTime_;  ///< always the same pairs as `times_`
 };
 
 } // namespace dsmsg::queues

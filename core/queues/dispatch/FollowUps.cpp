@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-//
-// The ids of the messages that a worker sends together with its results.
-#include <algorithm>
+#include "core/queues/dispatch/FollowUps.h"
 
-#include "core/queues/dispatch/QueueDispatcher.h"
+#include <algorithm>
 
 namespace dsmsg::queues {
 
@@ -19,42 +17,42 @@ bool isOutputId(std::string_view id)
 
 } // namespace
 
-Result<std::optional<Error>> QueueDispatcher::idConflict(const SettleJobs& request)
+Result<std::optional<Error>> FollowUps::idConflict(const SettleJobs& request)
 {
-    if (request.send.empty() || machine_.access()->open())
+    if (request.send.empty() || batch_.machine().access()->open())
         return std::optional<Error>();
     std::map<messaging::IdHash, std::string> sentTo;
     for (const messaging::Draft& draft : request.send) {
         const messaging::IdHash id = messaging::hashMessageId(draft.msgId, draft.idSpace);
-        const auto known = machine_.findId(id);
+        const auto known = batch_.machine().findId(id);
         if (!known)
             return known.error();
-        const auto first = *known ? reader_.bySeq(**known) : std::optional<messaging::StoredMessage>();
+        const auto first =
+            *known ? batch_.reader().bySeq(**known) : std::optional<messaging::StoredMessage>();
         if (!first)
             return first.error();
         const auto marks = *first ? (*first)->marks() : std::nullopt;
-        const auto inBatch = used_.sentTo.find(id);
+        const auto inBatch = batch_.used().sentTo.find(id);
         if ((marks && marks->recipient != messaging::recipientMark(draft.recipient)) ||
-            (inBatch != used_.sentTo.end() && inBatch->second != draft.recipient) ||
+            (inBatch != batch_.used().sentTo.end() && inBatch->second != draft.recipient) ||
             sentTo.try_emplace(id, draft.recipient).first->second != draft.recipient)
             return std::optional(
                 Error{Error::Kind::Refused, messaging::idBelongsToAnother(draft.msgId) +
                                                 ". Nothing was settled and nothing was sent"});
     }
-    used_.sentTo.merge(sentTo);
+    batch_.used().sentTo.merge(sentTo);
     return std::optional<Error>();
 }
 
-Result<std::optional<Error>> QueueDispatcher::staleOutput(const SettleJobs& request,
-                                                          std::vector<SentMessage>& sent)
+Result<std::optional<Error>> FollowUps::staleOutput(const SettleJobs& request, std::vector<SentMessage>& sent)
 {
     const auto isRerun = [&](const JobResult& result) {
-        return queues_.ledger().histories().wasReopened(request.queue, result.lease.seq) &&
-               jobOf(decision(request.queue), result.lease.seq);
+        return batch_.ledger().histories().wasReopened(request.queue, result.lease.seq) &&
+               batch_.jobOf(batch_.decision(request.queue), result.lease.seq);
     };
     const auto rerun = sent.empty() ? request.results.end() : std::ranges::find_if(request.results, isRerun);
     if (request.results.empty() ||
-        (machine_.applied().forgetting.forgotten == 0 && rerun == request.results.end()))
+        (batch_.machine().applied().forgetting.forgotten == 0 && rerun == request.results.end()))
         return std::optional<Error>();
     const auto seqOf = [](const JobResult& result) { return result.lease.seq; };
     const Seq newestJob = seqOf(std::ranges::max(request.results, {}, seqOf));
@@ -63,7 +61,7 @@ Result<std::optional<Error>> QueueDispatcher::staleOutput(const SettleJobs& requ
         const messaging::Draft& draft = request.send[i];
         if (!isOutputId(draft.msgId))
             continue;
-        const auto known = machine_.findId(messaging::hashMessageId(draft.msgId, draft.idSpace));
+        const auto known = batch_.machine().findId(messaging::hashMessageId(draft.msgId, draft.idSpace));
         if (!known)
             return known.error();
         if (*known && rerun != request.results.end()) {
@@ -79,7 +77,7 @@ Result<std::optional<Error>> QueueDispatcher::staleOutput(const SettleJobs& requ
                 "out:" + toHex(messaging::hashMessageId(draft.msgId, std::to_string(oldestJob.value)));
             continue;
         }
-        const auto first = reader_.bySeq(**known);
+        const auto first = batch_.reader().bySeq(**known);
         if (!first)
             return first.error();
         if (const auto marks = *first ? (*first)->marks() : std::nullopt;
@@ -92,34 +90,26 @@ Result<std::optional<Error>> QueueDispatcher::staleOutput(const SettleJobs& requ
     return std::optional<Error>();
 }
 
-Result<Reply> QueueDispatcher::refuseOrRepeat(const SettleJobs& request,
-                                              const std::vector<std::string>& objections)
+Result<std::vector<SentMessage>> FollowUps::sentBefore(const SettleJobs& request)
 {
     const bool isDone = std::ranges::none_of(request.results, [&](const JobResult& result) {
-        return jobOf(decision(request.queue), result.lease.seq).has_value();
+        return batch_.jobOf(batch_.decision(request.queue), result.lease.seq).has_value();
     });
-    SettledJobs settled;
+    std::vector<SentMessage> sent;
     for (const messaging::Draft& draft : request.send) {
-        const auto known = machine_.findId(messaging::hashMessageId(draft.msgId, draft.idSpace));
+        const auto known = batch_.machine().findId(messaging::hashMessageId(draft.msgId, draft.idSpace));
         if (!known)
             return known.error();
         if (const std::optional<Seq> seq = *known)
-            settled.sent.push_back({draft.msgId, *seq, true});
+            sent.push_back({draft.msgId, *seq, true});
         else if (draft.job && draft.job->yields() && isDone) { // it has left no id if it has yielded
-            const JobOptionTable& options = queues_.options();
+            const JobOptionTable& options = batch_.state().options();
             const auto holder =
                 options.next(options.nameOf(draft.job->unique, draft.recipient, draft.idSpace));
-            settled.sent.push_back({draft.msgId, holder ? holder->seq : Seq(), true, true});
+            sent.push_back({draft.msgId, holder ? holder->seq : Seq(), true, true});
         }
     }
-    if (settled.sent.size() == request.send.size()) {
-        settled.results.resize(request.results.size());
-        return takeAlong(request, When::Now, std::move(settled));
-    }
-    settled.sent.clear();
-    for (const std::string& lost : objections)
-        settled.results.push_back({std::nullopt, lost, {}, {}});
-    return Reply{When::Now, std::move(settled)};
+    return sent;
 }
 
 } // namespace dsmsg::queues

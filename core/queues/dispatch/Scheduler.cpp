@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-//
-// Sets schedules, and sends their messages. Only the leader computes ticks, because the nodes may have
-// different tables of time zones.
+#include "core/queues/dispatch/Scheduler.h"
+
 #include "core/base/Utf8Prefix.h"
 #include "core/messaging/Allowance.h"
-#include "core/queues/dispatch/QueueDispatcher.h"
 #include "core/queues/dispatch/ScheduleTicks.h"
 
 namespace dsmsg::queues {
@@ -39,9 +37,9 @@ messaging::Draft draftOf(const SetSchedule& operation, const Schedule& schedule,
 
 } // namespace
 
-std::optional<Error> QueueDispatcher::noRoomFor(const SetSchedule& operation) const
+std::optional<Error> Scheduler::noRoomFor(const SetSchedule& operation) const
 {
-    const auto& others = queues_.schedules().of(operation.queue);
+    const auto& others = batch_.state().schedules().of(operation.queue);
     std::size_t bytes = operation.schedule ? messaging::contentBytes(operation.schedule->message) : 0;
     if (bytes > messaging::scheduleBytesMax)
         return Error{Error::Kind::Invalid, "the message of a schedule may have " +
@@ -51,17 +49,18 @@ std::optional<Error> QueueDispatcher::noRoomFor(const SetSchedule& operation) co
         bytes += name != operation.name ? known.bytes : 0;
     const bool isNew = !others.contains(operation.name);
     const auto count = [this](const messaging::Grant& grant, std::size_t enough) {
-        return messaging::countCovered(queues_.schedules().byQueue(), grant, enough,
+        return messaging::countCovered(batch_.state().schedules().byQueue(), grant, enough,
                                        [](const auto& names) { return names.size(); });
     };
     const messaging::NamedThings schedules{
-        "schedules", {queues_.schedules().count(), messaging::schedulesMax}, count, 0, false};
-    if (auto why = isNew && principal_ ? messaging::beyondAllowance(*principal_, schedules) : std::nullopt)
+        "schedules", {batch_.state().schedules().count(), messaging::schedulesMax}, count, 0, false};
+    if (auto why = isNew && batch_.principal() ? messaging::beyondAllowance(*batch_.principal(), schedules)
+                                               : std::nullopt)
         return why;
     if (bytes <= messaging::scheduleBytesPerQueueMax &&
         (!isNew || (others.size() < messaging::schedulesPerQueueMax &&
-                    queues_.schedules().count() < messaging::schedulesMax)))
-        return whyNotCreate(operation.queue);
+                    batch_.state().schedules().count() < messaging::schedulesMax)))
+        return batch_.whyNotCreate(operation.queue);
     return Error{Error::Kind::LimitReached, "A cluster keeps " + std::to_string(messaging::schedulesMax) +
                                                 " schedules, and a queue " +
                                                 std::to_string(messaging::schedulesPerQueueMax) + " with " +
@@ -69,17 +68,17 @@ std::optional<Error> QueueDispatcher::noRoomFor(const SetSchedule& operation) co
                                                 " bytes of messages. Remove one first."};
 }
 
-Result<Reply> QueueDispatcher::serve(const ChangeSchedule& request)
+Result<Reply> Scheduler::serve(const ChangeSchedule& request)
 {
-    Decision& decision = this->decision(request.queue);
-    if (!decision.isUndisturbed() || !hasRoom())
+    Decision& decision = batch_.decision(request.queue);
+    if (!decision.isUndisturbed() || !batch_.hasRoom())
         return Reply{When::NextBatch};
-    const auto before = queues_.schedules().find(request.queue, request.name);
+    const auto before = batch_.state().schedules().find(request.queue, request.name);
     SetSchedule operation{request.queue, request.name, std::nullopt};
     if (!request.schedule && !before)
         return Reply{When::Now, Schedules{}};
     if (request.schedule) {
-        if (!queues_.ledger().takes(request.queue, request.schedule->message.recipient))
+        if (!batch_.ledger().takes(request.queue, request.schedule->message.recipient))
             return Reply{
                 When::Now,
                 Error{
@@ -88,25 +87,26 @@ Result<Reply> QueueDispatcher::serve(const ChangeSchedule& request)
                         ? "the message of the schedule needs a recipient that the filter of the queue matches"
                         : "the queue has no filter, so it gets only messages to its name; leave recipient out"}};
         Schedule schedule = request.schedule->settings;
-        schedule.created = time_.stamp;
+        schedule.created = batch_.time().stamp;
         const auto ticks = ScheduleTicks::of(schedule);
         if (!ticks)
             return Reply{When::Now, ticks.error()};
         schedule.message = messageOf(messaging::Draft(request.schedule->message), {}, {});
         schedule.message.msgId = "schedule"; // each tick gets its own
-        if (before && before->last && !isFromWrongClock(*before->last, time_.stamp))
+        if (before && before->last && !isFromWrongClock(*before->last, batch_.time().stamp))
             schedule.last = before->last;
         // A program that sets its schedules at each start must neither lose a tick nor get it twice.
         const bool goesOn = before && before->cron == schedule.cron &&
                             before->timezone == schedule.timezone && before->every == schedule.every;
         schedule.next =
-            goesOn ? before->next : ticks->after(std::max(time_.stamp, schedule.last.value_or(time_.stamp)));
-        used_.noteBytes += messaging::contentBytes(schedule.message);
+            goesOn ? before->next
+                   : ticks->after(std::max(batch_.time().stamp, schedule.last.value_or(batch_.time().stamp)));
+        batch_.used().noteBytes += messaging::contentBytes(schedule.message);
         operation.schedule = std::move(schedule);
         if (auto why = noRoomFor(operation))
             return Reply{When::Now, std::move(*why)};
     }
-    known_.stuck.erase({request.queue, request.name});
+    stuck_.erase({request.queue, request.name});
     decision.isExclusive = true;
     decision.operations.emplace_back(operation);
     if (!operation.schedule)
@@ -114,37 +114,29 @@ Result<Reply> QueueDispatcher::serve(const ChangeSchedule& request)
     return Reply{When::Applied, Schedules{{std::move(operation)}}};
 }
 
-bool QueueDispatcher::Decision::maySetSchedule(const std::string& name) const
+void Scheduler::sendTicks(DecidedBatch& decided)
 {
-    return previous == nullptr && std::ranges::all_of(operations, [&](const messaging::Order& operation) {
-               const auto* set = std::get_if<SetSchedule>(&operation);
-               return set != nullptr && set->name != name;
-           });
-}
-
-void QueueDispatcher::sendTicks(DecidedBatch& decided)
-{
-    for (const auto& [tick, queue, name] : queues_.schedules().ticks()) {
-        if (known_.stuck.contains({queue, name}))
+    for (const auto& [tick, queue, name] : batch_.state().schedules().ticks()) {
+        if (stuck_.contains({queue, name}))
             continue;
         if (!decided.nextTick)
             decided.nextTick = tick;
-        if (tick > time_.stamp || !time_.maySend || !hasRoom())
+        if (tick > batch_.time().stamp || !batch_.time().maySend || !batch_.hasRoom())
             break;
         sendTicks(decided, queue, name);
     }
 }
 
-void QueueDispatcher::sendTicks(DecidedBatch& decided, const std::string& queue, const std::string& name)
+void Scheduler::sendTicks(DecidedBatch& decided, const std::string& queue, const std::string& name)
 {
-    Decision& decision = this->decision(queue);
-    SetSchedule operation{queue, name, queues_.schedules().find(queue, name)};
+    Decision& decision = batch_.decision(queue);
+    SetSchedule operation{queue, name, batch_.state().schedules().find(queue, name)};
     if (!operation.schedule || !decision.maySetSchedule(name))
         return;
     Schedule& schedule = *operation.schedule;
     const auto ticks = ScheduleTicks::of(schedule);
     if (!ticks) {
-        known_.stuck.emplace(queue, name);
+        stuck_.emplace(queue, name);
         decided.warnings.push_back(
             "The schedule \"" + name + "\" of the queue \"" + queue +
             "\" waits for another leader, or for a restart with tzdata installed: " + ticks.error().text);
@@ -152,17 +144,17 @@ void QueueDispatcher::sendTicks(DecidedBatch& decided, const std::string& queue,
     }
     constexpr std::size_t bytesAroundMessage = 1024;
     const std::size_t bytes = messaging::contentBytes(schedule.message) + bytesAroundMessage;
-    while (schedule.next && *schedule.next <= time_.stamp && hasRoom()) {
+    while (schedule.next && *schedule.next <= batch_.time().stamp && batch_.hasRoom()) {
         const UnixTime tick = *schedule.next;
-        const bool missed = tick + tickGrace < time_.stamp;
-        schedule.next = ticks->after(missed ? time_.stamp - tickGrace - Duration(1) : tick);
+        const bool missed = tick + tickGrace < batch_.time().stamp;
+        schedule.next = ticks->after(missed ? batch_.time().stamp - tickGrace - Duration(1) : tick);
         if (missed && schedule.skipsMissed)
             continue;
         schedule.last = tick;
         decided.messages.push_back(draftOf(operation, schedule, tick));
-        used_.noteBytes += bytes;
+        batch_.used().noteBytes += bytes;
     }
-    used_.noteBytes += bytes;
+    batch_.used().noteBytes += bytes;
     decision.isExclusive = true;
     decision.operations.emplace_back(std::move(operation));
 }

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-//
-// Settles jobs: by a worker's action, or by the end of a lease.
+#include "core/queues/dispatch/Settlements.h"
+
 #include <algorithm>
 
 #include "core/base/Utf8Prefix.h"
-#include "core/messaging/records/Forms.h"
-#include "core/queues/dispatch/QueueDispatcher.h"
+#include "core/queues/dispatch/Transitions.h"
 
 namespace dsmsg::queues {
 
@@ -29,34 +28,6 @@ std::string shortened(std::string_view reason, std::size_t bytesMax)
     return std::string(beginning).append(gap).append(end);
 }
 
-/// The job after its lease, waiting until `at` or dead since then.
-Job released(const Job& job, JobState state, UnixTime at, std::string reason)
-{
-    return {job.seq, state, job.attempts, job.lease, job.key, 0, {}, at, std::move(reason)};
-}
-
-Job waiting(const Job& job, UnixTime now, Duration pause, std::string reason)
-{
-    Job next = released(job, JobState::Waiting, now + pause, std::move(reason));
-    next.time = pause;
-    return next;
-}
-
-Job failed(const Job& job, const JobTerms& terms, UnixTime now, std::optional<Duration> after,
-           std::string reason)
-{
-    if (terms.isLast(job.attempts))
-        return released(job, JobState::Dead, now, std::move(reason));
-    return waiting(job, now, after.value_or(terms.pauseAfter(job.attempts)), std::move(reason));
-}
-
-/// The pause after a failed attempt. A receiver can only lengthen it.
-Duration pauseFor(const JobResult& result, const JobTerms& terms, std::uint32_t attempt)
-{
-    return std::max(result.after.value_or(terms.pauseAfter(attempt)),
-                    result.answer ? result.answer->retryAfter : Duration::zero());
-}
-
 std::size_t storedBytes(const JobResult& result)
 {
     return std::min(result.reason.size(), messaging::reasonBytesMax) + result.reportedBytes() +
@@ -71,17 +42,17 @@ bool staysDead(const Job& job, const JobResult& result)
 
 } // namespace
 
-Result<std::string> QueueDispatcher::objection(const Decision& decision, const std::optional<Job>& job,
-                                               const JobResult& result, bool sends)
+Result<std::string> Settlements::objection(const Decision& decision, const std::optional<Job>& job,
+                                           const JobResult& result, bool sends)
 {
     if (!job) {
-        if (decision.head == nullptr && concernsEndpoints(decision.queue()))
-            return std::string("its endpoint has been removed");
-        const auto message = reader_.bySeqs({&result.lease.seq, 1});
+        if (const QueueTraits& traits = traitsOf(decision.queue());
+            decision.head == nullptr && traits.origin == QueueTraits::Origin::Request)
+            return "its " + std::string(traits.noun) + " has been removed";
+        const auto message = batch_.reader().bySeqs({&result.lease.seq, 1});
         if (!message)
             return message.error();
-        if (!message->empty() &&
-            !queues_.ledger().takes(decision.queue(), message->front().message.recipient))
+        if (!message->empty() && !batch_.ledger().takes(decision.queue(), message->front().message.recipient))
             return std::string("the lease belongs to another queue: settle it there");
         // A second "done" is a repeat, or another worker has done the job.
         return std::string(result.action == SettleAction::Done && !sends ? ""
@@ -104,148 +75,113 @@ Result<std::string> QueueDispatcher::objection(const Decision& decision, const s
         return std::string("the job is cancelled; stop working on it");
     if (job->state != JobState::Leased)
         return std::string("the lease has ended");
-    const bool isOver = termsOf(decision, job->seq).timeAllowed(job->at, time_.stamp) <= Duration::zero();
+    const bool isOver =
+        batch_.termsOf(decision, job->seq).timeAllowed(job->at, batch_.time().stamp) <= Duration::zero();
     return std::string(isOver ? "the job has run for its max_time" : "");
 }
 
-void QueueDispatcher::addToHistory(Decision& decision, const Job& job, std::string_view outcome,
-                                   std::string_view reason, const JobResult& result)
+void Settlements::addToHistory(Decision& decision, const Job& job, std::string_view outcome,
+                               std::string_view reason, const JobResult& result)
 {
-    if (!time_.isUpgraded || (outcome.empty() && result.progress.empty()))
+    if (!batch_.time().isUpgraded || (outcome.empty() && result.progress.empty()))
         return;
     JobNote& note = decision.change.notes.emplace_back(JobNote{job.seq, {}, result.progress, result.result});
-    used_.noteBytes += result.reportedBytes();
+    batch_.used().noteBytes += result.reportedBytes();
     if (outcome.empty())
         return;
     Attempt& attempt = note.attempt.emplace(Attempt{job.attempts, job.note, job.at});
     if (job.state != JobState::Leased) { // the result is late, and the history knows its lease
-        const auto history = queues_.ledger().histories().find(decision.queue(), job.seq).attempts;
+        const auto history = batch_.ledger().histories().find(decision.queue(), job.seq).attempts;
         attempt = history.empty() ? Attempt{job.attempts, {}, job.at} : history.back();
     }
-    attempt.ended = time_.stamp;
+    attempt.ended = batch_.time().stamp;
     attempt.outcome = outcome;
     attempt.answer = result.answer.value_or(messaging::HttpAnswer());
     attempt.reason = shortened(reason, messaging::attemptReasonBytesMax);
-    used_.noteBytes += attempt.worker.size() + attempt.reason.size() + attempt.answer.body.size();
+    batch_.used().noteBytes += attempt.worker.size() + attempt.reason.size() + attempt.answer.body.size();
 }
 
-JobState QueueDispatcher::release(Decision& decision, const Job& job, Job next, std::string_view outcome,
-                                  const JobResult& result)
+JobState Settlements::release(Decision& decision, const Job& job, Job next, std::string_view outcome,
+                              const JobResult& result)
 {
     const bool isLeased = job.state == JobState::Leased;
     decision.released += isLeased ? 1U : 0U;
     if (job.stopping) {
-        next = released(job, JobState::Cancelled, time_.stamp, "it was cancelled while it ran");
+        next = released(job, JobState::Cancelled, batch_.time().stamp, "it was cancelled while it ran");
         outcome = outcomes::cancelled;
     }
     addToHistory(decision, job, isLeased ? outcome : std::string_view(), next.note, result);
     const JobState state = next.state;
-    record(decision, std::move(next));
+    batch_.record(decision, std::move(next));
     return state;
 }
 
-Job QueueDispatcher::undelivered(Decision& decision, const Job& job, const JobResult& result,
-                                 std::string reason)
-{
-    if (job.state != JobState::Leased) // a repeat, or too late
-        return job;
-    decision.hasFailure = true;
-    if (const auto indexed = queues_.index().job(queues_.track(decision.queue()), job.seq);
-        indexed && indexed->group == messaging::testGroup)
-        return released(job, JobState::Cancelled, time_.stamp, std::move(reason));
-    messaging::EndpointHealth health = decision.head->health;
-    health.note({.ended = time_.stamp, .answer = result.answer.value_or(messaging::HttpAnswer())});
-    if (!health.whyDisable(decision.rule(), time_.certain)
-             .empty()) { // it keeps its place until the endpoint is resumed
-        Job kept = waiting(job, time_.stamp, {}, std::move(reason));
-        kept.attempts = 0;
-        return kept;
-    }
-    if (result.action == SettleAction::Dead)
-        return released(job, JobState::Dead, time_.stamp, std::move(reason));
-    // A jitter of up to a fifth, so that the events of one outage do not all come back at once.
-    constexpr std::uint64_t steps = 200;
-    const JobTerms terms = termsOf(decision, job.seq);
-    const Duration pause = pauseFor(result, terms, job.attempts);
-    const auto thousandths =
-        static_cast<std::int64_t>(messaging::hashOf(decision.queue() + std::to_string(job.lease)) % steps);
-    return failed(
-        job, terms, time_.stamp,
-        std::min<Duration>(pause + pause * thousandths / 1000, Duration(messaging::forms::leaseMost)),
-        std::move(reason));
-}
-
-SettledJob QueueDispatcher::settle(Decision& decision, const Job& job, const JobResult& result,
-                                   std::size_t reasonBytes)
+SettledJob Settlements::settle(QueueKind& kind, Decision& decision, const Job& job, const JobResult& result,
+                               std::size_t reasonBytes)
 {
     if (staysDead(job, result))
         return {JobState::Dead, {}, {}, {}};
     const bool isLeased = job.state == JobState::Leased;
     if (result.action == SettleAction::Done) {
         if (!isLeased || job.attempts != 1 || result.reportedBytes() > 0 || result.answer ||
-            queues_.ledger().histories().has(decision.queue(), job.seq))
+            batch_.ledger().histories().has(decision.queue(), job.seq))
             addToHistory(decision, job, outcomes::done, {}, result);
         decision.released += isLeased ? 1U : 0U;
         decision.touched.insert(job.seq);
         decision.change.settled.push_back(job.seq);
-        ++used_.changes;
+        ++batch_.used().changes;
         return {};
     }
     if (result.action == SettleAction::Check) {
-        const Duration left = leases_.left(decision.queue(), job, time_.now);
-        return {JobState::Leased, {}, time_.now + left, time_.stamp + left};
+        const Duration left = batch_.leases().left(decision.queue(), job, batch_.time().now);
+        return {JobState::Leased, {}, batch_.time().now + left, batch_.time().stamp + left};
     }
-    const JobTerms terms = termsOf(decision, job.seq);
-    const Duration allowed = terms.timeAllowed(job.at, time_.stamp);
+    const Duration allowed = batch_.termsOf(decision, job.seq).timeAllowed(job.at, batch_.time().stamp);
     if (result.action == SettleAction::Extend) {
         Job next = job;
         next.ahead = false;
         next.time = std::max(std::min(result.after.value_or(job.time), allowed),
-                             leases_.left(decision.queue(), job, time_.now));
-        const SettledJob extended{JobState::Leased, {}, time_.now + next.time, time_.stamp + next.time};
+                             batch_.leases().left(decision.queue(), job, batch_.time().now));
+        const SettledJob extended{
+            JobState::Leased, {}, batch_.time().now + next.time, batch_.time().stamp + next.time};
         addToHistory(decision, job, {}, {}, result);
-        record(decision, std::move(next));
+        batch_.record(decision, std::move(next));
         return extended;
     }
     std::string reason = shortened(result.reason, reasonBytes);
     std::string_view outcome = allowed <= Duration::zero() ? outcomes::timedOut : outcomes::failed;
     Job next;
     if (result.action == SettleAction::Return) {
-        next = waiting(job, time_.stamp, result.after.value_or(Duration::zero()), std::move(reason));
+        next = waiting(job, batch_.time().stamp, result.after.value_or(Duration::zero()), std::move(reason));
         next.attempts -= isLeased ? 1 : 0;
         next.suspicion = job.suspicion;
-        // A job that is given back without a word had not begun.
+        // A job that is given back without a reason or a delay had not begun.
         outcome =
             next.time > Duration::zero() || !next.note.empty() ? outcomes::postponed : std::string_view();
-    } else if (decision.rule().isEndpoint()) {
-        next = undelivered(decision, job, result, std::move(reason));
-    } else if (result.action == SettleAction::Retry) {
-        next = failed(job, terms, time_.stamp, pauseFor(result, terms, job.attempts), std::move(reason));
     } else {
-        next = released(job, JobState::Dead, time_.stamp, std::move(reason));
+        next = kind.afterFailure(decision, job, result, std::move(reason));
     }
     return {release(decision, job, std::move(next), outcome, result), {}, {}, {}};
 }
 
-QueueDispatcher::Decision& QueueDispatcher::decision(const SettleJobs& request, const JobResult& result)
+Decision& Settlements::decisionOf(const SettleJobs& request, const JobResult& result)
 {
-    return request.queue == messaging::endpointPool
-               ? decision(messaging::queueOfEndpoint(result.lease.endpoint))
-               : decision(request.queue);
+    return isPool(request.queue) ? batch_.decision(result.lease.pooledQueue())
+                                 : batch_.decision(request.queue);
 }
 
-/// The results for all endpoints do not wait for the long replay of one.
-bool QueueDispatcher::maySettle(const SettleJobs& request)
+/// A request to a pool has results for many queues, so it does not wait for the long replay of one.
+bool Settlements::maySettle(const SettleJobs& request)
 {
-    return hasRoom() && std::ranges::none_of(request.results, [&](const JobResult& result) {
-               const Decision& decision = this->decision(request, result);
+    return batch_.hasRoom() && std::ranges::none_of(request.results, [&](const JobResult& result) {
+               const Decision& decision = decisionOf(request, result);
                return decision.isTouched(result.lease.seq) ||
-                      (decision.rule().isEndpoint() ? decision.change.anew || !decision.operations.empty()
+                      (decision.traits().isPooled() ? decision.change.anew || !decision.operations.empty()
                                                     : decision.isExclusive);
            });
 }
 
-Result<Reply> QueueDispatcher::serve(const SettleJobs& request)
+Result<Reply> Settlements::serve(const SettleJobs& request, QueueKind& kind)
 {
     const std::size_t reasonBytes = messaging::reasonBytesMax;
     std::size_t noteBytes = 0;
@@ -260,14 +196,15 @@ Result<Reply> QueueDispatcher::serve(const SettleJobs& request)
                            "the results and the progress in one request may have " +
                                std::to_string(reportedBytesMax) + " bytes; settle fewer jobs at once",
                            Code::TooLarge}};
-    if (!maySettle(request) || (used_.noteBytes > 0 && used_.noteBytes + noteBytes > noteBytesMax))
+    if (!maySettle(request) ||
+        (batch_.used().noteBytes > 0 && batch_.used().noteBytes + noteBytes > OpenBatch::noteBytesMax))
         return Reply{When::NextBatch};
     SettledJobs settled;
     for (const messaging::Draft& draft : request.send)
         settled.sent.push_back({draft.msgId, {}, false});
-    auto conflict = staleOutput(request, settled.sent);
+    auto conflict = followUps_.staleOutput(request, settled.sent);
     if (conflict && !*conflict)
-        conflict = idConflict(request);
+        conflict = followUps_.idConflict(request);
     if (!conflict)
         return conflict.error();
     if (std::optional<Error>& error = *conflict)
@@ -277,8 +214,8 @@ Result<Reply> QueueDispatcher::serve(const SettleJobs& request)
     std::vector<std::string> objections;
     std::set<std::pair<const Decision*, Seq>> changed;
     for (const JobResult& result : request.results) {
-        const Decision& decision = this->decision(request, result);
-        const std::optional<Job>& job = jobs.emplace_back(jobOf(decision, result.lease.seq));
+        const Decision& decision = decisionOf(request, result);
+        const std::optional<Job>& job = jobs.emplace_back(batch_.jobOf(decision, result.lease.seq));
         auto why = objection(decision, job, result, !request.send.empty());
         if (!why)
             return why.error();
@@ -288,32 +225,52 @@ Result<Reply> QueueDispatcher::serve(const SettleJobs& request)
     }
     // With `send` the request is atomic.
     if (!request.send.empty() && !std::ranges::all_of(objections, &std::string::empty))
-        return refuseOrRepeat(request, objections);
+        return refuseOrRepeat(request, kind, objections);
 
-    const std::size_t before = used_.changes;
+    const std::size_t before = batch_.used().changes;
     // The history repeats a part of each reason, and the name of the worker.
-    const std::size_t share =
-        noteBytes > noteBytesMax ? (noteBytesMax - reported) * 2 / 3 / jobs.size() : reasonBytes;
+    const std::size_t bytesPerReason = noteBytes > OpenBatch::noteBytesMax
+                                           ? (OpenBatch::noteBytesMax - reported) * 2 / 3 / jobs.size()
+                                           : reasonBytes;
     for (std::size_t i = 0; i < jobs.size(); ++i) {
         const std::optional<Job>& job = jobs[i];
         settled.results.push_back(
             job && objections[i].empty()
-                ? settle(decision(request, request.results[i]), *job, request.results[i], share)
+                ? settle(kind, decisionOf(request, request.results[i]), *job, request.results[i],
+                         bytesPerReason)
                 : SettledJob{std::nullopt,
                              objections[i],
                              {},
                              {},
                              job && (job->stopping || job->state == JobState::Cancelled)});
     }
-    const bool changes = used_.changes != before || !request.send.empty();
-    return takeAlong(request, changes ? When::Applied : When::Now, std::move(settled));
+    const bool changes = batch_.used().changes != before || !request.send.empty();
+    return takeAlong(request, kind, changes ? When::Applied : When::Now, std::move(settled));
 }
 
-Result<Reply> QueueDispatcher::takeAlong(const SettleJobs& request, When when, SettledJobs settled)
+Result<Reply> Settlements::refuseOrRepeat(const SettleJobs& request, QueueKind& kind,
+                                          const std::vector<std::string>& objections)
 {
-    attendance_.note(request.queue, time_.now);
+    auto sent = followUps_.sentBefore(request);
+    if (!sent)
+        return sent.error();
+    SettledJobs settled{{}, std::move(*sent)};
+    if (settled.sent.size() == request.send.size()) {
+        settled.results.resize(request.results.size());
+        return takeAlong(request, kind, When::Now, std::move(settled));
+    }
+    settled.sent.clear();
+    for (const std::string& lost : objections)
+        settled.results.push_back({std::nullopt, lost, {}, {}});
+    return Reply{When::Now, std::move(settled)};
+}
+
+Result<Reply> Settlements::takeAlong(const SettleJobs& request, QueueKind& kind, When when,
+                                     SettledJobs settled)
+{
+    attendance_.note(request.queue, batch_.time().now);
     if (request.take) {
-        auto next = serve(*request.take);
+        auto next = kind.take(*request.take);
         if (!next)
             return next.error();
         if (auto* taken = std::get_if<TakenJobs>(&next->answer)) {
@@ -325,32 +282,33 @@ Result<Reply> QueueDispatcher::takeAlong(const SettleJobs& request, When when, S
 }
 
 /// It is unknown which of a dead worker's jobs killed it, so each is handed out alone next time. After a
-/// further loss, or before its last attempt, a job also never shares a worker with another such job.
-void QueueDispatcher::endLeases()
+/// further loss, or before its last attempt, a job also never goes to a worker that has another such job.
+void Settlements::endLeases()
 {
-    while (hasRoom()) {
-        const auto ended = leases_.takeEnded(time_.now);
+    while (batch_.hasRoom()) {
+        const auto ended = batch_.leases().takeEnded(batch_.time().now);
         if (!ended)
             return;
-        Decision& decision = this->decision(ended->first);
-        const auto job = jobOf(decision, ended->second);
+        Decision& decision = batch_.decision(ended->first);
+        const auto job = batch_.jobOf(decision, ended->second);
         if (!job || job->state != JobState::Leased || decision.isTouched(job->seq) || decision.change.anew)
             continue;
         if (decision.isExclusive) { // the queue may be forgotten
             Job ending = *job;
             ending.time = {};
-            leases_.note(decision.queue(), ending);
+            batch_.leases().note(decision.queue(), ending);
             continue;
         }
-        const JobTerms terms = termsOf(decision, job->seq);
-        const bool isOver = terms.timeAllowed(job->at, time_.stamp) <= Duration::zero();
-        Job next = failed(*job, terms, time_.stamp, std::nullopt, isOver ? ranTooLong : leaseEnded);
-        const bool isEndpoint = decision.rule().isEndpoint(); // its receiver is not to blame
-        if (job->ahead || (isEndpoint && !isOver)) {
-            next = waiting(*job, time_.stamp, {}, leaseEnded);
+        const JobTerms terms = batch_.termsOf(decision, job->seq);
+        const bool isOver = terms.timeAllowed(job->at, batch_.time().stamp) <= Duration::zero();
+        Job next = failed(*job, terms, batch_.time().stamp, std::nullopt, isOver ? ranTooLong : leaseEnded);
+        // The workers of a pool run no code of the job, so the job cannot have killed them.
+        const bool isBlameless = decision.traits().isPooled();
+        if (job->ahead || (isBlameless && !isOver)) {
+            next = waiting(*job, batch_.time().stamp, {}, leaseEnded);
             --next.attempts;
         }
-        if (next.state == JobState::Waiting && !isEndpoint)
+        if (next.state == JobState::Waiting && !isBlameless)
             next.suspicion =
                 next.attempts > 1 || terms.isLast(next.attempts + 1) ? Suspicion::Apart : Suspicion::Alone;
         release(decision, *job, std::move(next), isOver ? outcomes::timedOut : outcomes::leaseEnded, {});

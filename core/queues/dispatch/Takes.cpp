@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-//
-// Hands out jobs. A batch chooses them from the index alone, and reads all their messages at its end.
-#include <algorithm>
+#include "core/queues/dispatch/Takes.h"
 
-#include "core/queues/dispatch/QueueDispatcher.h"
+#include <algorithm>
 
 namespace dsmsg::queues {
 
@@ -13,15 +11,6 @@ namespace {
 std::size_t takenBytesMax(std::size_t freeBytes)
 {
     return std::clamp(freeBytes / 16, std::size_t{16} << 10, std::size_t{4} << 20);
-}
-
-/// A new or failing endpoint gets one request at a time, so that hanging receivers hold few of a deliverer's
-/// connections.
-bool isOnTrial(const QueueHead* head)
-{
-    constexpr std::uint64_t failuresMax = 2;
-    return head != nullptr && head->rule.isEndpoint() &&
-           (head->health.lastSuccess == UnixTime() || head->health.failures > failuresMax);
 }
 
 std::optional<Duration> unlessEndless(Duration time)
@@ -51,22 +40,20 @@ struct TakenMessages
 
 } // namespace
 
-Result<Reply> QueueDispatcher::serve(const TakeJobs& request)
+Result<Reply> Takes::serve(const TakeJobs& request, std::uint64_t parts)
 {
-    if (request.queue == messaging::endpointPool)
-        return takeFromPool(request);
-    if (auto why = whyNotCreate(request.queue))
+    if (auto why = batch_.whyNotCreate(request.queue))
         return Reply{When::Now, std::move(*why)};
-    attendance_.note(request.queue, time_.now);
-    Decision& decision = this->decision(request.queue);
+    attendance_.note(request.queue, batch_.time().now);
+    Decision& decision = batch_.decision(request.queue);
     if (decision.isExclusive)
         return Reply{When::NextBatch};
-    decision.creates =
-        decision.creates || decision.head == nullptr; // from now on retention spares its messages
-    const auto prepared = prepare(decision);
+    // Even an empty take creates the queue, so that retention spares its messages from now on.
+    decision.creates = decision.creates || decision.head == nullptr;
+    const auto prepared = batch_.prepare(decision);
     if (!prepared)
         return prepared.error();
-    if (!*prepared || !hasRoom())
+    if (!*prepared || !batch_.hasRoom())
         return Reply{When::NextBatch};
     const std::uint64_t take = request.takeId.empty() ? 0 : messaging::hashOf(request.takeId);
     if (TakenJobs given = takenBefore(decision, take); !given.messages.empty())
@@ -76,87 +63,87 @@ Result<Reply> QueueDispatcher::serve(const TakeJobs& request)
         return Reply{When::NextBatch};
 
     const TrackedQueue& queue = *decision.tracked;
-    const std::size_t leasesMax = queues_.limits().leases;
-    if (leases_.count() >= leasesMax && queue.count(JobStatus::Leased) >= leasesMax / 1000)
+    const std::size_t leasesMax = batch_.state().limits().leases;
+    if (batch_.leases().count() >= leasesMax && queue.count(JobStatus::Leased) >= leasesMax / 1000)
         return Reply{When::Now,
                      Error{Error::Kind::LimitReached,
                            "Workers hold " + std::to_string(leasesMax) +
                                " leases, and get no more. Settle jobs before you take further ones."}};
     UnixTime wake = queue.nextDue.value_or(UnixTime::max());
-    std::size_t allowed = std::min<std::size_t>(request.max, allowance(decision, wake));
-    // The members of a shared subscription get equal parts of a burst.
-    if (const std::uint64_t members =
-            request.queue.starts_with(messaging::sharePrefix) ? machine_.subscribersOf(request.queue) : 0)
-        allowed = std::min(allowed,
-                           (std::max<std::size_t>(queue.count(JobStatus::Ready), 1) + members - 1) / members);
-    const std::size_t changes = used_.changes;
+    std::size_t allowed =
+        std::min<std::size_t>(request.max, allowance(decision, decision.rule().concurrency, wake));
+    if (parts != 0)
+        allowed =
+            std::min(allowed, (std::max<std::size_t>(queue.count(JobStatus::Ready), 1) + parts - 1) / parts);
+    const std::size_t changes = batch_.used().changes;
     if (TakenJobs taken = handOut(decision, request, allowed); !taken.messages.empty())
         return Reply{When::Applied, std::move(taken)};
-    if (used_.changes != changes) // it has found only expired or outdated jobs
+    if (batch_.used().changes != changes) // it has found only expired or outdated jobs
         return Reply{When::Applied, {}, request};
     if (decision.head == nullptr || (allowed > 0 && !queue.isExact()))
         return Reply{When::NextBatch};
     if (request.wait > Milliseconds::zero())
-        known_.awaited[request.queue] = std::max(wake, time_.stamp + Duration(1));
-    attendance_.note(request.queue, time_.now + request.wait);
-    used_.ranDry = true;
+        wakeups_.await(request.queue, std::max(wake, batch_.time().stamp + Duration(1)));
+    attendance_.note(request.queue, batch_.time().now + request.wait);
+    batch_.used().ranDry = true;
     return Reply{When::Later, {}, {}, standbyOf(decision, request)};
 }
 
-Standby QueueDispatcher::standbyOf(const Decision& decision, const TakeJobs& request) const
+Standby Takes::standbyOf(const Decision& decision, const TakeJobs& request) const
 {
     const QueueRule& rule = decision.rule();
     const std::size_t leaving =
         decision.handedOut + (decision.previous != nullptr ? decision.previous->handedOut : 0);
-    if (!time_.isUpgraded || rule.filter || rule.paused || rule.concurrency != 0 || rule.rate != 0 ||
+    if (!batch_.time().isUpgraded || rule.filter || rule.paused || rule.concurrency != 0 || rule.rate != 0 ||
         rule.maxTime != Duration::zero() || decision.head->number == 0 || decision.head->leases == 0 ||
         decision.tracked->count(JobStatus::Ready) > leaving || budget_->free() < AnswerBudget::bytesMax / 2)
         return {};
-    return {machine_.applied().index, request.lease.value_or(rule.lease), decision.head->leases,
+    return {batch_.machine().applied().index, request.lease.value_or(rule.lease), decision.head->leases,
             rule.attempts != 1};
 }
 
-TakenJobs QueueDispatcher::takenBefore(const Decision& decision, std::uint64_t take) const
+TakenJobs Takes::takenBefore(const Decision& decision, std::uint64_t take) const
 {
-    TakenJobs taken{{}, time_.isUpgraded};
+    TakenJobs taken{{}, batch_.time().isUpgraded};
     if (take == 0)
         return taken;
-    for (const Seq seq : leases_.takenBy(decision.queue(), take)) {
-        const auto job = jobOf(decision, seq);
+    for (const Seq seq : batch_.leases().takenBy(decision.queue(), take)) {
+        const auto job = batch_.jobOf(decision, seq);
         if (!job || job->state != JobState::Leased || job->take != take)
             continue;
-        const Duration left = leases_.left(decision.queue(), *job, time_.now);
-        taken.messages.push_back({nullptr,
-                                  {seq, job->lease},
-                                  job->attempts,
-                                  time_.now + left,
-                                  time_.stamp + left,
-                                  unlessEndless(termsOf(decision, seq).timeAllowed(job->at, time_.stamp))});
+        const Duration left = batch_.leases().left(decision.queue(), *job, batch_.time().now);
+        taken.messages.push_back(
+            {nullptr,
+             {seq, job->lease},
+             job->attempts,
+             batch_.time().now + left,
+             batch_.time().stamp + left,
+             unlessEndless(batch_.termsOf(decision, seq).timeAllowed(job->at, batch_.time().stamp))});
     }
     return taken;
 }
 
-std::size_t QueueDispatcher::allowance(const Decision& decision, UnixTime& wake) const
+std::size_t Takes::allowance(const Decision& decision, std::uint32_t concurrency, UnixTime& wake) const
 {
     const QueueRule& rule = decision.rule();
     if (rule.paused) {
         wake = UnixTime::max();
         return 0;
     }
-    const Decision* before = decision.previous;
-    const std::uint64_t unapplied = decision.handedOut + (before != nullptr ? before->handedOut : 0);
+    const Decision* previous = decision.previous;
+    const std::uint64_t unapplied = decision.handedOut + (previous != nullptr ? previous->handedOut : 0);
     const auto rest = [](std::uint64_t limit, std::uint64_t used) { return limit - std::min(limit, used); };
     std::uint64_t allowed = takenMax;
-    if (rule.concurrency != 0) {
-        const std::uint64_t released = decision.released + (before != nullptr ? before->released : 0);
-        allowed = rest((isOnTrial(decision.head) ? 1 : rule.concurrency) + released,
-                       decision.tracked->count(JobStatus::Leased) + unapplied);
+    if (concurrency != 0) {
+        const std::uint64_t released = decision.released + (previous != nullptr ? previous->released : 0);
+        allowed = rest(concurrency + released, decision.tracked->count(JobStatus::Leased) + unapplied);
     }
     if (rule.rate == 0)
         return allowed;
     std::uint64_t started = unapplied;
     for (const Starts& starts : decision.head->starts) {
-        if (starts.at + rule.ratePeriod <= time_.stamp || isFromWrongClock(starts.at, time_.stamp))
+        if (starts.at + rule.ratePeriod <= batch_.time().stamp ||
+            isFromWrongClock(starts.at, batch_.time().stamp))
             continue;
         started += starts.count;
         wake = std::min(wake, starts.at + rule.ratePeriod);
@@ -166,19 +153,20 @@ std::size_t QueueDispatcher::allowance(const Decision& decision, UnixTime& wake)
 
 /// The picker whose job comes next; null: there is none for this worker. `alone`: it has no job in this take
 /// yet.
-JobPicker* QueueDispatcher::choose(Decision& decision, const TakeJobs& request, bool alone)
+JobPicker* Takes::choose(Decision& decision, const TakeJobs& request, bool alone)
 {
     if (decision.pickers.empty()) {
         for (const Suspicion suspicion : {Suspicion::None, Suspicion::Alone, Suspicion::Apart})
             decision.pickers.emplace_back(
-                queues_.index(), *decision.tracked, suspicion, known_.rounds[decision.queue()],
-                machine_.applied().lastSeq,
-                [this, &decision](Seq seq) { return decision.isTouched(seq) || guard_.isBeingRemoved(seq); });
+                batch_.index(), *decision.tracked, suspicion, rounds_[decision.queue()],
+                batch_.machine().applied().lastSeq, [this, &decision](Seq seq) {
+                    return decision.isTouched(seq) || batch_.guard().isBeingRemoved(seq);
+                });
     }
     const auto hasSuspect = [&] {
         return decision.suspectsAt.contains(request.worker) ||
                (decision.previous != nullptr && decision.previous->suspectsAt.contains(request.worker)) ||
-               !leases_.suspectsOf(decision.queue(), request.worker).empty();
+               !batch_.leases().suspectsOf(decision.queue(), request.worker).empty();
     };
     JobPicker* chosen = nullptr;
     int priority = -messaging::priorityMax;
@@ -193,60 +181,61 @@ JobPicker* QueueDispatcher::choose(Decision& decision, const TakeJobs& request, 
     return chosen;
 }
 
-bool QueueDispatcher::cancelOutdated(Decision& decision, Seq seq)
+bool Takes::cancelOutdated(Decision& decision, Seq seq)
 {
-    const std::size_t before = used_.changes;
-    for (Job& job : queues_.outdatedNamesakes(decision.head, seq, time_.stamp)) {
-        if (hasRoom() && !decision.isTouched(job.seq) && !guard_.isBeingRemoved(job.seq))
-            record(decision, std::move(job));
+    const std::size_t before = batch_.used().changes;
+    for (Job& job : batch_.state().outdatedNamesakes(decision.head, seq, batch_.time().stamp)) {
+        if (batch_.hasRoom() && !decision.isTouched(job.seq) && !batch_.guard().isBeingRemoved(job.seq))
+            batch_.record(decision, std::move(job));
     }
-    return used_.changes != before;
+    return batch_.used().changes != before;
 }
 
-TakenJobs QueueDispatcher::handOut(Decision& decision, const TakeJobs& request, std::size_t most)
+TakenJobs Takes::handOut(Decision& decision, const TakeJobs& request, std::size_t most)
 {
     const Duration asked = request.lease.value_or(decision.rule().lease);
     const std::uint64_t take = request.takeId.empty() ? 0 : messaging::hashOf(request.takeId);
-    const std::size_t bytesBefore = used_.messageBytes;
+    const std::size_t bytesBefore = batch_.used().messageBytes;
     const std::size_t bytesMax = takenBytesMax(budget_->free() - std::min(budget_->free(), bytesBefore));
-    TakenJobs taken{{}, time_.isUpgraded};
-    while (taken.messages.size() < most && used_.messageBytes - bytesBefore < bytesMax && hasRoom()) {
+    TakenJobs taken{{}, batch_.time().isUpgraded};
+    while (taken.messages.size() < most && batch_.used().messageBytes - bytesBefore < bytesMax &&
+           batch_.hasRoom()) {
         const bool isAhead = taken.messages.size() + request.ahead >= request.max;
         JobPicker* picker = choose(decision, request, taken.messages.empty() && !isAhead);
         const auto pick = picker != nullptr ? picker->peek() : std::nullopt;
-        const auto next = pick ? queues_.index().job(*decision.tracked, pick->seq) : std::nullopt;
+        const auto next = pick ? batch_.index().job(*decision.tracked, pick->seq) : std::nullopt;
         if (!next)
             break;
-        const auto before = next->recorded ? jobOf(decision, next->seq) : std::nullopt;
+        const auto before = next->recorded ? batch_.jobOf(decision, next->seq) : std::nullopt;
         const std::uint32_t attempt = (before ? before->attempts : 0) + 1;
-        if (time_.isUpgraded && next->expires && *next->expires <= time_.certain) {
-            // The picker skips a job with a record, and its group keeps its turn.
-            record(decision, {.seq = next->seq,
-                              .state = JobState::Cancelled,
-                              .attempts = attempt - 1,
-                              .at = time_.stamp,
-                              .note = "its ttl ended before a worker took it",
-                              .expired = true});
+        if (batch_.time().isUpgraded && next->expires && *next->expires <= batch_.time().certain) {
+            // The picker skips a job with a record, and its group keeps its place in the round.
+            batch_.record(decision, {.seq = next->seq,
+                                     .state = JobState::Cancelled,
+                                     .attempts = attempt - 1,
+                                     .at = batch_.time().stamp,
+                                     .note = "its ttl ended before a worker took it",
+                                     .expired = true});
             continue;
         }
         if (!before && cancelOutdated(decision, next->seq))
             continue;
-        const JobTerms terms = termsOf(decision, next->seq);
+        const JobTerms terms = batch_.termsOf(decision, next->seq);
         if (isAhead && terms.isLast(attempt))
             break;
         picker->pop();
-        const Duration allowed = terms.timeAllowed(time_.stamp, time_.stamp);
+        const Duration allowed = terms.timeAllowed(batch_.time().stamp, batch_.time().stamp);
         const Duration lease = std::min(asked, allowed);
-        record(decision,
-               {next->seq, JobState::Leased, attempt, ++decision.leases, 0, take, lease, time_.stamp,
-                request.worker, next->suspicion, before ? next->due : UnixTime(), false, isAhead});
+        batch_.record(decision, {next->seq, JobState::Leased, attempt, ++decision.leases, 0, take, lease,
+                                 batch_.time().stamp, request.worker, next->suspicion,
+                                 before ? next->due : UnixTime(), false, isAhead});
         ++decision.handedOut;
-        used_.messageBytes += next->bytes;
+        batch_.used().messageBytes += next->bytes;
         taken.messages.push_back({nullptr,
                                   {next->seq, decision.leases},
                                   attempt,
-                                  time_.now + lease,
-                                  time_.stamp + lease,
+                                  batch_.time().now + lease,
+                                  batch_.time().stamp + lease,
                                   unlessEndless(allowed)});
         if (next->suspicion == Suspicion::Apart)
             decision.suspectsAt.insert(request.worker);
@@ -258,7 +247,7 @@ TakenJobs QueueDispatcher::handOut(Decision& decision, const TakeJobs& request, 
     return taken;
 }
 
-Result<void> QueueDispatcher::readMessages(std::vector<Reply>& replies)
+Result<void> Takes::readMessages(std::vector<Reply>& replies)
 {
     std::vector<Seq> seqs;
     for (Reply& reply : replies) {
@@ -271,10 +260,11 @@ Result<void> QueueDispatcher::readMessages(std::vector<Reply>& replies)
         return {};
     std::ranges::sort(seqs);
     seqs.erase(std::ranges::unique(seqs).begin(), seqs.end());
-    auto read = reader_.bySeqs(seqs);
+    auto read = batch_.reader().bySeqs(seqs);
     if (!read)
         return read.error();
-    const auto owner = std::make_shared<const TakenMessages>(std::move(*read), budget_, used_.messageBytes);
+    const auto owner =
+        std::make_shared<const TakenMessages>(std::move(*read), budget_, batch_.used().messageBytes);
     const std::vector<messaging::StoredMessage>& all = owner->messages;
     for (Reply& reply : replies) {
         TakenJobs* taken = takenIn(reply.answer);

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/queues/QueueRights.h"
+
+namespace dsmsg::queues {
+
+bool isOwnQueue(const messaging::Token& token, std::string_view queue)
+{
+    const std::string_view endpoint = messaging::endpointNameOf(queue);
+    return endpoint.empty() ? token.may(messaging::Act::Consume, queue)
+                            : token.may(messaging::Act::Endpoint, endpoint);
+}
+
+bool mayFollowJobs(const messaging::Token& token, const QueueHead& queue)
+{
+    using messaging::Act;
+    const std::string_view endpoint = messaging::endpointNameOf(queue.name);
+    const bool mayAsk = !endpoint.empty()
+                            ? token.may(Act::Endpoint, endpoint)
+                            : token.may(Act::Consume, queue.name) ||
+                                  (token.may(Act::Send, queue.name) && token.may(Act::Read, queue.name));
+    return mayAsk && whyNotReadJobs(token, queue.rule).empty();
+}
+
+std::string whyNotReadJobs(const messaging::Token& token, const QueueRule& rule)
+{
+    const std::vector<messaging::TopicFilter> filters = rule.allFilters();
+    std::string why;
+    // The first filter of an endpoint is its own name.
+    for (std::size_t i = rule.filters.empty() ? 0 : 1; i < filters.size() && why.empty(); ++i)
+        why = token.whyNotReadAll(filters[i]);
+    return why;
+}
+
+/// A token that has only expired keeps its endpoints, because a portal gives its customers short-lived ones.
+std::string whyNotOwn(const messaging::Access& access, const std::string& owner, const QueueRule& rule)
+{
+    if (owner.empty())
+        return {};
+    const messaging::TokenPtr token = access.named(owner);
+    return token ? whyNotReadJobs(*token, rule) : "its token \"" + owner + "\" is revoked";
+}
+
+Error noSuchEndpoint(std::string_view queue)
+{
+    return {Error::Kind::NotFound, "there is no endpoint of the name \"" +
+                                       std::string(messaging::endpointNameOf(queue)) +
+                                       "\"; see dsmsg endpoint list"};
+}
+
+std::optional<Error> filterDenial(const JobLedger& ledger, const std::string& queue,
+                                  const messaging::TokenPtr& principal)
+{
+    const QueueHead* head = ledger.find(queue);
+    if (head == nullptr && queue.starts_with(messaging::endpointPrefix))
+        return noSuchEndpoint(queue);
+    std::string why = head != nullptr && principal ? whyNotReadJobs(*principal, head->rule) : "";
+    return why.empty() ? std::nullopt : std::optional(Error{Error::Kind::Forbidden, std::move(why)});
+}
+
+} // namespace dsmsg::queues

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/queues/dispatch/Changes.h"
+
+namespace dsmsg::queues {
+
+namespace {
+
+std::optional<Error> cannotChange(JobStatus status)
+{
+    if (status == JobStatus::Leased)
+        return Error{
+            Error::Kind::Refused,
+            "a worker has this job now; try again when it has settled it, or cancel it as a running job"};
+    if (status == JobStatus::Done || status == JobStatus::Cancelled)
+        return Error{Error::Kind::Refused, std::string("this job is ") +
+                                               (status == JobStatus::Done ? "done" : "cancelled") +
+                                               "; to run it again, ask for a rerun"};
+    return std::nullopt;
+}
+
+} // namespace
+
+Result<Reply> Changes::serve(const ChangeQueue& request, QueueKind& kind)
+{
+    if (auto why = batch_.whyNotCreate(request.queue))
+        return Reply{When::Now, std::move(*why)};
+    Decision& decision = batch_.decision(request.queue);
+    if (!decision.isUndisturbed() || !batch_.hasRoom())
+        return Reply{When::NextBatch};
+    const QueueRule rule = request.rule.appliedTo(decision.rule());
+    if (rule.filter && rule.keepDone && !batch_.time().isUpgraded)
+        return Reply{
+            When::Now,
+            Error{Error::Kind::Refused,
+                  "keep_done with a filter needs release 1.1 on every node. Upgrade the others first.",
+                  Code::NeedsUpgrade}};
+    if (rule.keepDone && rule.allFilters() != decision.rule().allFilters() && batch_.principal() &&
+        !batch_.principal()->administers())
+        return Reply{
+            When::Now,
+            Error{
+                Error::Kind::Forbidden,
+                "the queue has keep_done, so its filter decides which messages are removed; that needs the right administer"}};
+    return kind.changeRule(decision, request);
+}
+
+std::optional<Error> Changes::change(Decision& decision, const ChangeJob& request, JobReport report)
+{
+    if (request.action == ChangeJob::Action::Stop && report.status == JobStatus::Leased) {
+        report.job.stopping = true;
+        report.job.time =
+            std::max(batch_.leases().left(decision.queue(), report.job, batch_.time().now), Duration::zero());
+        batch_.record(decision, std::move(report.job));
+        return std::nullopt;
+    }
+    const bool cancels = request.cancels();
+    const bool reopens = request.action == ChangeJob::Action::Rerun && report.status > JobStatus::Dead;
+    if (auto why = reopens ? std::nullopt : cannotChange(report.status))
+        return why;
+    Job job = std::move(report.job);
+    job.seq = report.message->seq;
+    job.at = std::max(request.at.value_or(batch_.time().stamp + request.delay.value_or(Duration::zero())),
+                      batch_.time().stamp);
+    job.time = request.at ? Duration::zero() : messaging::noteworthyWait(job.at - batch_.time().stamp);
+    const messaging::Message& message = report.message->message;
+    if (!cancels && message.ttl && message.receiveTs + *message.ttl <= job.at)
+        return Error{
+            Error::Kind::Refused,
+            "the ttl of this job ends before that time, so no worker would get it; choose an earlier time, or send it again"};
+    job.lease = 0; // a late result from its last worker does not undo this
+    if (reopens) {
+        batch_.reopen(decision, *report.message, job.at);
+    } else if (!cancels && report.status == JobStatus::Dead) {
+        batch_.revive(decision, job, job.at);
+    } else {
+        job.state = cancels ? JobState::Cancelled : JobState::Waiting;
+        batch_.record(decision, std::move(job));
+    }
+    return std::nullopt;
+}
+
+Result<Reply> Changes::serve(const ChangeJob& request)
+{
+    if (auto why = batch_.whyNotCreate(request.queue))
+        return Reply{When::Now, std::move(*why)};
+    Decision& decision = batch_.decision(request.queue);
+    // The inspector may move the index on, which a picker of this batch would not survive.
+    if (decision.tracked != nullptr || decision.isExclusive || !batch_.hasRoom())
+        return Reply{When::NextBatch};
+    auto shown = inspector_.show(ShowJob{request.queue, request.job, batch_.principal()}, batch_.time());
+    if (!shown)
+        return shown.error();
+    auto* report = std::get_if<JobReport>(&shown->answer);
+    if (report == nullptr)
+        return shown->final ? Reply{When::Now, std::get<Error>(shown->answer)} : Reply{When::NextBatch};
+    const bool cancels = request.cancels();
+    const bool reruns = request.action == ChangeJob::Action::Rerun;
+    const bool hastens =
+        report->status == JobStatus::Delayed && report->job.lease != 0 && decision.traits().rerunEndsBackoff;
+    if (request.applied || (cancels && (report->status == JobStatus::Cancelled || report->job.stopping)) ||
+        (reruns && report->status < JobStatus::Dead && !hastens))
+        return Reply{When::Now, std::move(*report)};
+    const Seq seq = report->message->seq;
+    const bool revives = reruns || (!cancels && report->status == JobStatus::Dead);
+    if (decision.isTouched(seq) || (revives && !decision.isUndisturbed()) ||
+        (reruns && batch_.guard().isBeingRemoved(seq)))
+        return Reply{When::NextBatch};
+    if (auto why = change(decision, request, std::move(*report)))
+        return Reply{When::Now, std::move(*why)};
+    ChangeJob rest = request;
+    rest.applied = true;
+    return Reply{When::Applied, {}, std::move(rest)};
+}
+
+} // namespace dsmsg::queues

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Checks the ids of the messages that a worker sends together with its results.
+#pragma once
+
+#include "core/queues/dispatch/OpenBatch.h"
+
+namespace dsmsg::queues {
+
+class FollowUps
+{
+public:
+    explicit FollowUps(OpenBatch& batch)
+        : batch_(batch)
+    {
+    }
+
+    /// Refuses the request if the cluster has tokens, and an id in `send` belongs to a message for another
+    /// recipient.
+    Result<std::optional<Error>> idConflict(const SettleJobs& request);
+    /// A job that reuses the forgotten id of an earlier job derives the id of that one's output. This gives
+    /// the output another id in `sent`. Refuses the request if it is not clear to which of its jobs the
+    /// output belongs.
+    Result<std::optional<Error>> staleOutput(const SettleJobs& request, std::vector<SentMessage>& sent);
+    /// The messages in `send` that are stored already. If all are, the request is a repeat.
+    Result<std::vector<SentMessage>> sentBefore(const SettleJobs& request);
+
+private:
+    OpenBatch& batch_;
+};
+
+} // namespace dsmsg::queues

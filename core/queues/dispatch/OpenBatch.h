@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The batch that is being decided: its decision on each queue, what it has used of one log entry, and the
+// decisions of the batch before it that is not applied yet. The classes that serve requests read the applied
+// state through it, and write only into it.
+#pragma once
+
+#include <map>
+
+#include "core/base/AnswerBudget.h"
+#include "core/queues/dispatch/Decision.h"
+#include "core/queues/dispatch/JobTerms.h"
+#include "core/queues/dispatch/RemovalGuard.h"
+#include "core/queues/dispatch/RunningLeases.h"
+#include "core/queues/dispatch/StateView.h"
+#include "core/queues/state/QueueState.h"
+
+namespace dsmsg::queues {
+
+class OpenBatch
+{
+public:
+    static constexpr std::size_t noteBytesMax = std::size_t{512} * 1024; ///< of one entry
+
+    /// What the batch has used so far. hasRoom() and hasTime() bound it, and finish() resets it.
+    struct Used
+    {
+        std::size_t changes = 0;      ///< jobs that its entry changes
+        std::size_t noteBytes = 0;    ///< texts in its entry: reasons, results, names of workers, schedules
+        std::size_t messageBytes = 0; ///< messages in its answers
+        std::size_t work = 0;         ///< time of the apply thread, in the unit of QueueLimits::slice
+        bool ranDry = false;          ///< a take has found no job
+        /// The recipient of each id that its requests send. Filled only if the cluster has tokens.
+        std::map<messaging::IdHash, std::string> sentTo;
+    };
+
+    /// One object serves all batches of a leadership. All arguments outlive it.
+    OpenBatch(const StateView& machine, QueueState& queues, messaging::MessageReader& reader,
+              const AnswerBudget& budget, RunningLeases& leases, RemovalGuard& guard);
+
+    /// `previous`: the entry of the batch before. Those of all earlier batches are applied.
+    void begin(const QueueTime& time, LogIndex previous);
+    void beginRequest(const QueueRequest& request) { principal_ = principalOf(request); }
+    /// Starts the timers of inherited leases in the queues that no request has prepared.
+    Result<void> adoptLeases();
+    bool hasLeasesToAdopt() const { return !unadopted_.empty(); }
+    /// Moves the operations into `decided`, and remembers the decisions for the next batch.
+    void finish(DecidedBatch& decided);
+    /// Lets retention have the jobs of the last finished batch again, because the log has refused it.
+    void takeBack();
+
+    const QueueTime& time() const { return time_; }
+    const messaging::TokenPtr& principal() const { return principal_; }
+    const StateView& machine() const { return machine_; }
+    QueueState& state() { return queues_; }
+    const JobLedger& ledger() const { return queues_.ledger(); }
+    const JobIndex& index() const { return queues_.index(); }
+    messaging::MessageReader& reader() { return reader_; }
+    RunningLeases& leases() { return leases_; }
+    const RemovalGuard& guard() const { return guard_; }
+    /// The applied record of a job; none: no operation has touched the job, or it is done.
+    std::optional<Job> jobOf(const Decision& decision, Seq seq) const;
+    JobTerms termsOf(const Decision& decision, Seq seq) const
+    {
+        return {decision.rule(), queues_.options().find(seq)};
+    }
+
+    Used& used() { return used_; }
+    /// Whether the entry and the answers can take another job. If not, requests wait for the next batch.
+    bool hasRoom() const;
+    /// Whether this batch can take another step of a long task.
+    bool hasTime() const { return used_.work < queues_.limits().slice && hasRoom(); }
+    /// Why the principal cannot create the queue; none: it exists, or can be created.
+    std::optional<Error> whyNotCreate(const std::string& queue) const;
+
+    /// The reference is valid until finish().
+    Decision& decision(const std::string& queue);
+    /// Advances the index of the queue by one step, and adopts its leases. False: the index still lacks some
+    /// jobs that operations have touched, so nothing can be handed out.
+    Result<bool> prepare(Decision& decision);
+    /// Gives a job its next state.
+    void record(Decision& decision, Job job);
+    /// Settles a job without its being done.
+    void drop(Decision& decision, Seq seq);
+    /// Makes an open job wait until `at`, with all its attempts.
+    void revive(Decision& decision, Job job, UnixTime at);
+    /// As revive(), for a job that is done or cancelled.
+    void reopen(Decision& decision, const messaging::StoredMessage& stored, UnixTime at);
+    /// Without a rule, the queue is forgotten.
+    void setRule(Decision& decision, std::optional<QueueRule> rule);
+
+private:
+    void movePosition(Decision& decision);
+
+    const StateView& machine_;
+    QueueState& queues_;
+    messaging::MessageReader& reader_;
+    const AnswerBudget& budget_;
+    RunningLeases& leases_;
+    RemovalGuard& guard_;
+    /// The one time of all decisions in a batch. Between batches it is that of the last one.
+    QueueTime time_{};
+    /// The token of the request that is being served. Null: its client has none.
+    messaging::TokenPtr principal_;
+    Used used_;
+    /// The decisions of this batch, by queue. Empty between batches.
+    std::map<std::string, Decision> decisions_;
+    /// The decisions of the last batch that had operations. begin() drops them once its entry is applied, so
+    /// the applied state never counts them a second time.
+    std::map<std::string, Decision> previous_;
+    /// The queues that may have leases from before this object, which `leases_` does not time yet. Only
+    /// prepare() takes a queue out, and every take calls it first.
+    std::set<std::string> unadopted_;
+};
+
+} // namespace dsmsg::queues

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/queues/dispatch/Retiming.h"
+
+#include <algorithm>
+
+#include "core/queues/dispatch/ScheduleTicks.h"
+
+namespace dsmsg::queues {
+
+namespace {
+
+/// The wait of a job that has never been touched. A message does not say whether its sender named a delay or
+/// a time. But its stamp has microseconds, so a time lies whole milliseconds after it only by rare chance.
+Duration delayOf(const IndexedJob& job)
+{
+    const Duration wait = job.due - job.received;
+    return wait % Milliseconds(1) == Duration::zero() ? messaging::noteworthyWait(wait) : Duration::zero();
+}
+
+} // namespace
+
+void Retiming::begin(Instant again)
+{
+    nextPass_ = again;
+    // All queues: a job that was due by the wrong time is delayed only after prepare().
+    for (const auto& [name, head] : batch_.ledger().all())
+        uncheckedQueues_[name].clear();
+    for (const auto& [tick, queue, name] : batch_.state().schedules().ticks()) {
+        if (tick > batch_.time().stamp + wrongTimeMin)
+            uncheckedSchedules_.emplace(queue, name);
+    }
+}
+
+Result<void> Retiming::advance()
+{
+    constexpr std::size_t workPerSchedule = 64;
+    constexpr std::size_t workPerQueue = 8;
+    if (batch_.time().now >= nextPass_)
+        begin(Instant::max());
+    auto& schedules = uncheckedSchedules_;
+    for (auto next = schedules.begin(); next != schedules.end() && batch_.hasTime();
+         batch_.used().work += workPerSchedule)
+        next = retimeSchedule(next->first, next->second) ? schedules.erase(next) : std::next(next);
+
+    auto& queues = uncheckedQueues_;
+    for (auto next = queues.begin(); next != queues.end() && batch_.hasTime();
+         batch_.used().work += workPerQueue) {
+        Decision& decision = batch_.decision(next->first);
+        const auto prepared = decision.head != nullptr && !decision.isExclusive ? batch_.prepare(decision)
+                                                                                : Result<bool>(false);
+        if (!prepared)
+            return prepared.error();
+        const bool isDone = decision.head == nullptr ||
+                            (*prepared && decision.tracked->current && retimeJobs(decision, next->second));
+        next = isDone ? queues.erase(next) : std::next(next);
+    }
+    return {};
+}
+
+bool Retiming::retimeJobs(Decision& decision, JobIndex::Place& place)
+{
+    constexpr std::size_t workPerJob = 8;
+    const JobIndex& index = batch_.index();
+    for (; batch_.hasTime(); batch_.used().work += workPerJob) {
+        const auto seq = index.next(*decision.tracked, JobStatus::Delayed, place);
+        const auto indexed = seq ? index.job(*decision.tracked, *seq) : std::nullopt;
+        if (!indexed)
+            return true;
+        if (!isFromWrongClock(indexed->due, batch_.time().stamp) || decision.isTouched(*seq) ||
+            batch_.guard().isBeingRemoved(*seq))
+            continue;
+        auto job = indexed->recorded
+                       ? batch_.jobOf(decision, *seq)
+                       : Job{.seq = *seq, .time = delayOf(*indexed), .at = indexed->due, .note = {}};
+        if (!job || job->time == Duration::zero() ||
+            !isFromWrongClock(job->at - job->time, batch_.time().stamp))
+            continue;
+        job->at = batch_.time().stamp + job->time;
+        batch_.record(decision, std::move(*job));
+    }
+    return false;
+}
+
+bool Retiming::retimeSchedule(const std::string& queue, const std::string& name)
+{
+    SetSchedule operation{queue, name, batch_.state().schedules().find(queue, name)};
+    if (!operation.schedule)
+        return true;
+    Schedule& schedule = *operation.schedule;
+    const auto ticks = ScheduleTicks::of(schedule);
+    if (!ticks || ticks->after(batch_.time().stamp + wrongTimeMin).value_or(UnixTime::max()) >= schedule.next)
+        return true;
+    Decision& decision = batch_.decision(queue);
+    if (!decision.maySetSchedule(name))
+        return false;
+    schedule.next = ticks->after(batch_.time().stamp);
+    if (schedule.last > batch_.time().stamp)
+        schedule.last.reset();
+    batch_.used().noteBytes += messaging::contentBytes(schedule.message);
+    decision.isExclusive = true;
+    decision.operations.emplace_back(std::move(operation));
+    return true;
+}
+
+} // namespace dsmsg::queues

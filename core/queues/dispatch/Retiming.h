@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// A wait that began while the clocks were ahead would end late by their error. So when the time has gone
+// back, and after each election, the leader looks through the delayed jobs and the schedules, a slice in each
+// batch. A wait that began in the future begins again now, and a schedule goes on with its next real tick.
+#pragma once
+
+#include "core/queues/dispatch/OpenBatch.h"
+
+namespace dsmsg::queues {
+
+class Retiming
+{
+public:
+    explicit Retiming(OpenBatch& batch)
+        : batch_(batch)
+    {
+    }
+
+    /// Begins a pass now, and another one at `again`.
+    void begin(Instant again);
+    /// Goes on with the pass while the batch has time.
+    Result<void> advance();
+    bool isIdle() const { return uncheckedQueues_.empty() && uncheckedSchedules_.empty(); }
+    Instant nextPass() const { return nextPass_; }
+
+private:
+    /// True: all jobs of the queue are checked.
+    bool retimeJobs(Decision& decision, JobIndex::Place& place);
+    /// False: the schedule has an unapplied change, so a later batch must check it.
+    bool retimeSchedule(const std::string& queue, const std::string& name);
+
+    OpenBatch& batch_;
+    /// When a second pass looks at the entries that were not applied at the first. The maximum: none is
+    /// needed.
+    Instant nextPass_ = Instant::max();
+    /// What the pass has still to check: queues with the place reached among their delayed jobs, and
+    /// schedules by queue and name. begin() fills both, and the dispatcher asks for batches until both are
+    /// empty.
+    std::map<std::string, JobIndex::Place> uncheckedQueues_;
+    std::set<std::pair<std::string, std::string>> uncheckedSchedules_;
+};
+
+} // namespace dsmsg::queues

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Settles jobs: by a worker's action, or by the end of a lease.
+#pragma once
+
+#include "core/queues/dispatch/Attendance.h"
+#include "core/queues/dispatch/FollowUps.h"
+#include "core/queues/dispatch/QueueKind.h"
+
+namespace dsmsg::queues {
+
+class Settlements
+{
+public:
+    Settlements(OpenBatch& batch, Attendance& attendance)
+        : batch_(batch)
+        , attendance_(attendance)
+    {
+    }
+
+    Result<Reply> serve(const SettleJobs& request, QueueKind& kind);
+    /// Takes back the jobs whose leases have run out.
+    void endLeases();
+
+private:
+    /// The decision on the queue that has the job.
+    Decision& decisionOf(const SettleJobs& request, const JobResult& result);
+    /// Whether this batch has room for the request, and no unapplied batch has changed its jobs.
+    bool maySettle(const SettleJobs& request);
+    /// Why a worker's action no longer counts; empty: it counts, or is a harmless repeat.
+    Result<std::string> objection(const Decision& decision, const std::optional<Job>& job,
+                                  const JobResult& result, bool sends);
+    SettledJob settle(QueueKind& kind, Decision& decision, const Job& job, const JobResult& result,
+                      std::size_t reasonBytes);
+    /// Records `next`, which follows a lease that has not succeeded, and how the attempt has ended.
+    JobState release(Decision& decision, const Job& job, Job next, std::string_view outcome,
+                     const JobResult& result);
+    /// `outcome` is empty if no attempt ends.
+    void addToHistory(Decision& decision, const Job& job, std::string_view outcome, std::string_view reason,
+                      const JobResult& result);
+    /// Answers a request with `send` that has a lost lease. It may be the repeat of a request that succeeded.
+    Result<Reply> refuseOrRepeat(const SettleJobs& request, QueueKind& kind,
+                                 const std::vector<std::string>& objections);
+    /// The reply to a settlement, with the next jobs if the request includes a take.
+    Result<Reply> takeAlong(const SettleJobs& request, QueueKind& kind, When when, SettledJobs settled);
+
+    OpenBatch& batch_;
+    Attendance& attendance_;
+    FollowUps followUps_{batch_};
+};
+
+} // namespace dsmsg::queues

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Hands out jobs. A batch chooses them from the index alone, and reads all their messages at its end.
+#pragma once
+
+#include "core/queues/dispatch/Attendance.h"
+#include "core/queues/dispatch/OpenBatch.h"
+#include "core/queues/dispatch/Wakeups.h"
+
+namespace dsmsg::queues {
+
+class Takes
+{
+public:
+    Takes(OpenBatch& batch, Wakeups& wakeups, Attendance& attendance,
+          const std::shared_ptr<AnswerBudget>& budget)
+        : batch_(batch)
+        , wakeups_(wakeups)
+        , attendance_(attendance)
+        , budget_(budget)
+    {
+    }
+
+    /// Unless `parts` is 0, the take gets at most one of so many equal parts of the ready jobs.
+    Result<Reply> serve(const TakeJobs& request, std::uint64_t parts = 0);
+    /// How many more jobs the pause and the rate of the queue allow, and `concurrency` unless it is 0. Lowers
+    /// `wake` to when the rate allows more.
+    std::size_t allowance(const Decision& decision, std::uint32_t concurrency, UnixTime& wake) const;
+    /// Leases up to `most` jobs of a prepared queue. The result lacks their messages.
+    TakenJobs handOut(Decision& decision, const TakeJobs& request, std::size_t most);
+    /// Puts the messages into all answers of the batch, with one read.
+    Result<void> readMessages(std::vector<Reply>& replies);
+    /// The queue was purged or forgotten.
+    void forget(const std::string& queue) { rounds_.erase(queue); }
+
+private:
+    Standby standbyOf(const Decision& decision, const TakeJobs& request) const;
+    /// The leases that this request was given before, if it is a repeat.
+    TakenJobs takenBefore(const Decision& decision, std::uint64_t take) const;
+    JobPicker* choose(Decision& decision, const TakeJobs& request, bool alone);
+    /// See QueueState::outdatedNamesakes(). False: it has cancelled none.
+    bool cancelOutdated(Decision& decision, Seq seq);
+
+    OpenBatch& batch_;
+    Wakeups& wakeups_;
+    Attendance& attendance_;
+    const std::shared_ptr<AnswerBudget>& budget_;
+    /// For each queue, the groups that were served last, as JobPicker::pop() notes them. Only fairness
+    /// depends on them, so a new leader begins without.
+    std::map<std::string, JobPicker::Rounds> rounds_;
+};
+
+} // namespace dsmsg::queues

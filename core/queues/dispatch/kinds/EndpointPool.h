@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Hands the jobs of all endpoints to deliverers, and disables endpoints. A take from the pool is never
+// recognised as a repeat: the end of a lease costs the job of an endpoint no attempt.
+#pragma once
+
+#include "core/queues/dispatch/Takes.h"
+#include "core/queues/dispatch/kinds/EndpointLine.h"
+
+namespace dsmsg::queues {
+
+class EndpointPool
+{
+public:
+    EndpointPool(OpenBatch& batch, Takes& takes, Wakeups& wakeups, Attendance& attendance)
+        : batch_(batch)
+        , takes_(takes)
+        , wakeups_(wakeups)
+        , attendance_(attendance)
+    {
+    }
+
+    /// Has the next takes look at every endpoint.
+    void lineUpAll();
+    /// Lines up the endpoints among the `changed` queues, and replaces their names by that of the pool.
+    void lineUp(std::vector<std::string>& changed);
+    Result<Reply> take(const TakeJobs& request);
+    void disableEndpoints(DecidedBatch& decided);
+
+private:
+    /// Adds jobs of one endpoint to `taken`. Returns when to look at it again; the maximum: when it changes.
+    Result<UnixTime> takeFromEndpoint(const QueueHead& head, const TakeJobs& request, TakenJobs& taken);
+    /// Empty: the endpoint may go on, or is paused already.
+    std::string whyDisable(const QueueHead& head) const;
+
+    OpenBatch& batch_;
+    Takes& takes_;
+    Wakeups& wakeups_;
+    Attendance& attendance_;
+    /// Has every endpoint that may have a job to hand out. A take removes one only if it has nothing to wait
+    /// for, and each applied change puts it back.
+    EndpointLine line_;
+    /// The endpoints that a take has found failing for good. They stay until a batch may send the notice.
+    std::set<std::string> disabling_;
+};
+
+} // namespace dsmsg::queues

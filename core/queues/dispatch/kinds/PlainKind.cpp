@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/queues/dispatch/kinds/PlainKind.h"
+
+#include "core/queues/QueueRights.h"
+#include "core/queues/dispatch/Transitions.h"
+
+namespace dsmsg::queues {
+
+std::optional<Error> PlainKind::denial(const QueueRequest& request) const
+{
+    return filterDenial(batch_.ledger(), queueOf(request), batch_.principal());
+}
+
+Job PlainKind::afterFailure(Decision& decision, const Job& job, const JobResult& result, std::string reason)
+{
+    if (result.action != SettleAction::Retry)
+        return released(job, JobState::Dead, batch_.time().stamp, std::move(reason));
+    const JobTerms terms = batch_.termsOf(decision, job.seq);
+    return failed(job, terms, batch_.time().stamp, pauseFor(result, terms, job.attempts), std::move(reason));
+}
+
+Result<Reply> PlainKind::changeRule(Decision& decision, const ChangeQueue& request)
+{
+    const QueueRule rule = request.rule.appliedTo(decision.rule());
+    if (rule.filter != decision.rule().filter)
+        return changeFilter(decision, rule, request.fromFirst);
+    batch_.setRule(decision, rule);
+    return Reply{When::Applied, rule};
+}
+
+/// The queue begins anew, because its position and its marks say nothing about other messages.
+Result<Reply> PlainKind::changeFilter(Decision& decision, const QueueRule& rule, bool fromFirst)
+{
+    const std::string& queue = decision.queue();
+    if (const auto prepared = batch_.prepare(decision); !prepared)
+        return prepared.error();
+    if (!decision.tracked->current)
+        return Reply{When::NextBatch};
+    if (decision.tracked->open() > 0 || !batch_.state().schedules().of(queue).empty())
+        return Reply{
+            When::Now,
+            Error{
+                Error::Kind::Refused,
+                "the queue has jobs or schedules, which another filter would lose. Settle or purge the jobs, and remove the schedules"}};
+    if (decision.head != nullptr)
+        batch_.setRule(decision, std::nullopt);
+    batch_.setRule(decision, rule);
+    if (!fromFirst)
+        decision.change.through = batch_.machine().applied().lastSeq;
+    return Reply{When::Applied, rule};
+}
+
+} // namespace dsmsg::queues

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The row of the ledger that describes a queue as a whole, and its stored format. Memory holds the head of
+// every queue.
+#pragma once
+
+#include "core/messaging/Store.h"
+#include "core/queues/QueueTraits.h"
+
+namespace dsmsg::queues {
+
+/// Counted since the queue was created, or was moved out of LegacyQueues.
+struct JobTotals
+{
+    std::uint64_t done = 0;
+    std::uint64_t retried = 0; ///< failed attempts after which the job came back
+    std::uint64_t dead = 0;    ///< times that a job died
+    std::uint64_t dropped = 0; ///< cancelled, purged or removed
+    std::uint64_t expired =
+        0; ///< of those, the jobs that their ttl or a removal has ended while they were open
+
+    bool operator==(const JobTotals&) const = default;
+};
+
+/// Leases that began at about the same time, the last of them at `at`.
+struct Starts
+{
+    UnixTime at;
+    std::uint64_t count = 0;
+};
+
+struct QueueHead
+{
+    std::string name;
+    std::uint64_t number = 0; ///< of its rows; 0: it is in LegacyQueues
+    QueueRule rule{};
+    Seq through{};            ///< see JobChange
+    Seq reach{};              ///< no operation has touched a later message
+    std::uint64_t leases = 0; ///< the highest lease number so far
+    JobTotals totals{};
+    std::vector<Starts> starts{};  ///< within the period of its rate, ascending
+    std::uint64_t keepChanges = 0; ///< of `rule.keepDone`, since this node has loaded the queue
+    /// A later job that is settled without a history was done at its first attempt. Earlier ones were purged,
+    /// or had their attempts under release 1.0. None: no later release has changed the queue.
+    std::optional<Seq> historiesAfter{};
+    Seq beganAfter{}; ///< the messages up to here match its filter, but were never its jobs
+    messaging::EndpointHealth health{};
+
+    const QueueTraits& traits() const { return traitsOf(name, rule); }
+    /// A query for the messages to its name, or for those that match its filter.
+    messaging::PageQuery messages() const
+    {
+        messaging::PageQuery query;
+        if (rule.filter)
+            query.filters = rule.allFilters();
+        else
+            query.recipient = name;
+        return query;
+    }
+};
+
+/// A head is [name, through, reach, leases, rule, done, retried, dead, dropped, [at, count, ...]]. Since
+/// release 1.1 it goes on with [histories after, began after, expired]. The health of an endpoint follows the
+/// array.
+void writeQueueHead(CborWriter& writer, const QueueHead& queue);
+/// `rows`: its QueueHead::number.
+QueueHead readQueueHead(CborReader& reader, std::uint64_t rows);
+
+} // namespace dsmsg::queues
