@@ -64,7 +64,8 @@ Replica::Replica(Settings settings, raft::Identity identity, const Found& found,
                [this](LogIndex index) { writes_.goOnAfter(Writes::Holder::Queues, index); }})
     , writes_(
           engine_, leadership_, screening_, time_, identity_, settings_,
-          [this](std::vector<Outcome> outcomes) { forwarding_.settled(std::move(outcomes)); }, queues_)
+          [this](std::vector<Outcome> outcomes) { forwarding_.settled(std::move(outcomes)); },
+          queues_.offers())
     , inboxes_(engine_, leadership_, orders_, settings_)
     , reads_(engine_, settings_)
     , retention_(
@@ -73,7 +74,7 @@ Replica::Replica(Settings settings, raft::Identity identity, const Found& found,
     , tokens_(engine_, leadership_, orders_)
     , tokenWatch_(engine_, identity_.server, found.log)
     , bridges_(engine_, leadership_, orders_)
-    , sessions_(engine_, leadership_, orders_, writes_, queues_, time_, settings_)
+    , sessions_(engine_, leadership_, orders_, writes_, queues_.offers(), time_, settings_)
     , deliveries_(engine_, leadership_, orders_, settings_)
     , compaction_(engine_, settings_, gaugeOf(settings_, found), found.state.durable)
     , divergence_(engine_, identity_.server)

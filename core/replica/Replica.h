@@ -26,7 +26,7 @@
 #include "core/replica/Writes.h"
 #include "core/replica/forwarding/Forwarding.h"
 #include "core/replica/forwarding/RequestForwarding.h"
-#include "core/replica/queues/Queues.h"
+#include "core/replica/queues/QueueBatcher.h"
 #include "core/replica/sessions/Sessions.h"
 
 namespace dsmsg::replica {
@@ -148,7 +148,7 @@ private:
     Clocks clocks_;
     Members members_;
     Forwarding forwarding_;
-    Queues queues_;
+    QueueBatcher queues_;
     Writes writes_;
     Inboxes inboxes_;
     Reads reads_;

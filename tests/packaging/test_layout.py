@@ -24,7 +24,7 @@ MAY_COMPARE = {
     "storage/snapshots/Backup.cpp "
     "storage/snapshots/SnapshotInstall.cpp storage/sqlite/Migrations.cpp",
     "what is sent to a member of release 1.0": "replica/Engine.cpp replica/Leadership.cpp "
-    "replica/Reads.cpp replica/queues/Queues.cpp replica/sessions/Sessions.cpp",
+    "replica/Reads.cpp replica/queues/QueueReads.cpp replica/sessions/Sessions.cpp",
 }
 
 

@@ -23,38 +23,38 @@ public:
     {
         expected_ = answered + waiting;
         until_.reset();
-        if (settled >= settledByHalves)
+        if (settled >= settledLarge)
             return;
-        if (inVain_ == 0)
+        if (skipsLeft_ == 0)
             until_ = now + timeout;
         else
-            --inVain_;
+            --skipsLeft_;
     }
     /// A worker has found no job, so the workers keep up, and a wait would only delay the next job.
     void ranDry() { until_.reset(); }
-    /// Until when the next batch waits if `here` requests have arrived; none: it may begin.
-    std::optional<Instant> waitsUntil(std::size_t here, Instant now)
+    /// Until when the next batch waits if `ready` requests have arrived; none: it may begin.
+    std::optional<Instant> waitsUntil(std::size_t ready, Instant now)
     {
-        if (!until_ || here * 4 >= expected_ * 3)
+        if (!until_ || ready * 4 >= expected_ * 3)
             return std::nullopt;
         if (now >= *until_) { // the missing workers have longer jobs
             until_.reset();
-            inVain_ = turnsInVain;
+            skipsLeft_ = skipsAfterTimeout;
         }
         return until_;
     }
 
-    /// Whether `here` requests are enough for a batch while the last one is still being committed.
-    bool isWorthABatch(std::size_t here) const { return here > 0 && here * 6 >= expected_; }
+    /// Whether `ready` requests are enough for a batch while the last one is still being committed.
+    bool isWorthABatch(std::size_t ready) const { return ready > 0 && ready * 6 >= expected_; }
 
 private:
     static constexpr Duration timeout{2000};
-    static constexpr std::size_t turnsInVain = 4;
-    static constexpr std::size_t settledByHalves = 300;
+    static constexpr std::size_t skipsAfterTimeout = 4;
+    static constexpr std::size_t settledLarge = 300;
 
-    std::size_t expected_ = 0;
-    std::optional<Instant> until_;
-    std::size_t inVain_ = 0; ///< batches left that do not linger, after a linger timed out
+    std::size_t expected_ = 0;     ///< the requests that the next batch has if all workers ask again
+    std::optional<Instant> until_; ///< the end of the linger; none: the next batch does not linger
+    std::size_t skipsLeft_ = 0;    ///< batches left that do not linger, after a linger timed out
 };
 
 } // namespace dsmsg::replica

@@ -6,7 +6,7 @@
 
 namespace dsmsg::replica {
 
-/// Lets the entry that stores messages lease them to waiting workers, too (QueueOffers.cpp).
+/// Lets the entry that stores messages lease them to waiting workers, too (QueueOffers.h).
 class Offering
 {
 public:

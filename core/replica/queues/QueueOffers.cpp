@@ -1,19 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-//
-// Offers: a plain job for a worker that waits is stored and leased by one entry, without a batch of the
-// dispatcher. That is right only while the queue is as the dispatcher saw it when it had the worker wait:
-// empty, and without limits. So a job that is stored without an offer, and any change by an operator, ends
-// the offers until the next batch.
-#include "core/replica/queues/Queues.h"
+#include "core/replica/queues/QueueOffers.h"
+
+#include <algorithm>
 
 namespace dsmsg::replica {
 
 namespace {
 
-/// Of one take. Larger answers must count in the AnswerBudget.
+/// The size limit of the offer to one take. Larger answers must count in the AnswerBudget.
 constexpr std::size_t offeredBytesMax = std::size_t{32} * 1024;
 
-/// Its place in the queue follows from its seq alone.
+/// Whether the place of the job in its queue follows from its seq alone.
 bool isPlainJob(const messaging::Message& message)
 {
     return message.key.empty() && message.group.empty() && !message.at && !message.ttl && !message.job &&
@@ -29,60 +26,71 @@ bool isRepeatOf(const queues::QueueRequest& request, const queues::QueueRequest&
 
 } // namespace
 
-LogIndex& Queues::outdatedBefore(std::string_view queue)
+LogIndex& QueueOffers::outdatedBefore(std::string_view queue)
 {
     return outdated_[crc32(queue) % outdated_.size()];
 }
 
-bool Queues::awaitsOffers(const queues::QueueRequest& request) const
+void QueueOffers::outdate(std::string_view queue, LogIndex at)
+{
+    LogIndex& outdated = outdatedBefore(queue);
+    outdated = std::max(outdated, at);
+}
+
+bool QueueOffers::prepareBatch()
+{
+    isPaused_ = std::ranges::any_of(
+        requests_.ready(), [this](const PendingRequest& pending) { return awaitsOffers(pending.request); });
+    return !isPaused_ || engine_.applied().index >= lastOffer_;
+}
+
+bool QueueOffers::awaitsOffers(const queues::QueueRequest& request) const
 {
     return std::holds_alternative<queues::ChangeQueue>(request) ||
            std::holds_alternative<queues::PurgeQueue>(request) ||
-           std::ranges::any_of(
-               offered_, [&](const Offered& offered) { return isRepeatOf(request, offered.open.request); });
+           std::ranges::any_of(offered_, [&](const Offered& offered) {
+               return isRepeatOf(request, offered.pending.request);
+           });
 }
 
-std::vector<messaging::Order> Queues::offer(std::span<const messaging::Message> messages)
+std::vector<messaging::Order> QueueOffers::offer(std::span<const messaging::Message> messages)
 {
     std::map<std::string, std::vector<std::size_t>> awaited;
     for (std::size_t i = 0; i < messages.size(); ++i) {
         const std::string& recipient = messages[i].recipient;
-        if (!holdsOffers_ && patient_.contains(recipient))
+        if (!isPaused_ && requests_.waitingTakers().contains(recipient))
             awaited[recipient].push_back(i);
         else if (i == 0 || recipient != messages[i - 1].recipient)
-            passing_.push_back(&outdatedBefore(recipient));
+            bypassed_.push_back(&outdatedBefore(recipient));
     }
     std::vector<messaging::Order> operations;
     for (const auto& [queue, positions] : awaited) {
         if (!offerTo(queue, positions, messages, operations))
-            passing_.push_back(&outdatedBefore(queue));
+            bypassed_.push_back(&outdatedBefore(queue));
     }
     return operations;
 }
 
-std::optional<Queues::Open> Queues::takeStandby(const std::string& queue)
+std::optional<PendingRequest> QueueOffers::takeStandby(const std::string& queue)
 {
-    const auto waiting = patient_.find(queue);
-    if (waiting == patient_.end())
+    const auto waiting = requests_.waitingTakers().find(queue);
+    if (waiting == requests_.waitingTakers().end())
         return std::nullopt;
-    std::deque<Open>& takers = waiting->second;
+    const std::deque<PendingRequest>& takers = waiting->second;
     const queues::Standby& standby = takers.front().standby;
     const queues::QueueRequest& request = takers.front().request;
     const auto& take = std::get<queues::TakeJobs>(request);
     if (!standby.seen || standby.seen < outdatedBefore(queue) || take.isCancelled() ||
         (take.ahead > 0 && !standby.allowsAhead) ||
         std::any_of(takers.begin() + 1, takers.end(),
-                    [&](const Open& other) { return isRepeatOf(other.request, request); }))
+                    [&](const PendingRequest& other) { return isRepeatOf(other.request, request); }))
         return std::nullopt;
-    Open first = std::move(takers.front());
-    takers.pop_front();
-    if (takers.empty())
-        patient_.erase(waiting);
-    return first;
+    return requests_.unpark(queue);
 }
 
-bool Queues::offerTo(const std::string& queue, std::span<const std::size_t> positions,
-                     std::span<const messaging::Message> messages, std::vector<messaging::Order>& operations)
+bool QueueOffers::offerTo(const std::string& queue, std::span<const std::size_t> positions,
+                          std::span<const messaging::Message> messages,
+                          std::vector<messaging::Order>& operations)
 {
     if (!std::ranges::all_of(positions, [&](std::size_t i) { return isPlainJob(messages[i]); }))
         return false;
@@ -92,7 +100,7 @@ bool Queues::offerTo(const std::string& queue, std::span<const std::size_t> posi
         const queues::Standby standby = taker->standby;
         Offered& offered =
             offered_.emplace_back(Offered{std::move(*taker), {}, engine_.now(), stamp + standby.lease});
-        const auto& take = std::get<queues::TakeJobs>(offered.open.request);
+        const auto& take = std::get<queues::TakeJobs>(offered.pending.request);
         messaging::Job lease{{},
                              messaging::JobState::Leased,
                              1,
@@ -117,31 +125,30 @@ bool Queues::offerTo(const std::string& queue, std::span<const std::size_t> posi
     return positions.empty();
 }
 
-void Queues::proposed(const raft::Proposed* at)
+void QueueOffers::proposed(const raft::Proposed* at)
 {
     if (at == nullptr) {
         for (; !offered_.empty() && !offered_.back().index; offered_.pop_back())
-            askAgain(std::move(offered_.back().open));
+            requests_.askAgain(std::move(offered_.back().pending));
     } else {
         for (auto offered = offered_.rbegin(); offered != offered_.rend() && !offered->index; ++offered)
             lastOffer_ = offered->index = at->index;
-        for (LogIndex* outdated : passing_)
+        for (LogIndex* outdated : bypassed_)
             *outdated = at->index;
     }
-    passing_.clear();
+    bypassed_.clear();
 }
 
-void Queues::bypass(std::span<const messaging::Message> messages, LogIndex at)
+void QueueOffers::bypass(std::span<const messaging::Message> messages, LogIndex at)
 {
     for (const messaging::Message& message : messages)
         outdatedBefore(message.recipient) = at;
 }
 
-void Queues::answerOffers(const messaging::AppliedEntry& entry)
+bool QueueOffers::applied(const messaging::AppliedEntry& entry)
 {
     if (entry.index > lastOffer_)
-        return;
-    due_ = std::min(due_, engine_.now() + untilLeasesRun);
+        return false;
     while (!offered_.empty() && offered_.front().index == entry.index) {
         Offered offered = std::move(offered_.front());
         offered_.pop_front();
@@ -153,14 +160,32 @@ void Queues::answerOffers(const messaging::AppliedEntry& entry)
             stored.index = entry.index;
             if (!applied.duplicate)
                 taken.messages.push_back({std::make_shared<const messaging::StoredMessage>(std::move(stored)),
-                                          {applied.seq, offered.open.standby.number},
+                                          {applied.seq, offered.pending.standby.number},
                                           1,
-                                          offered.since + offered.open.standby.lease,
+                                          offered.since + offered.pending.standby.lease,
                                           offered.expires});
         }
-        taken.messages.empty() ? askAgain(std::move(offered.open)) : answer(offered.open, std::move(taken));
+        taken.messages.empty() ? requests_.askAgain(std::move(offered.pending))
+                               : requests_.answer(offered.pending, std::move(taken));
     }
-    turnOver();
+    return true;
+}
+
+void QueueOffers::expireUpTo(Instant time)
+{
+    while (!offered_.empty() && offered_.front().since <= time) {
+        const PendingRequest pending = std::move(offered_.front().pending);
+        offered_.pop_front();
+        requests_.answer(pending, Error{Error::Kind::Busy, "the leader has no quorum; ask again"});
+    }
+}
+
+void QueueOffers::takeAll(std::vector<PendingRequest>& takes)
+{
+    for (Offered& offered : std::exchange(offered_, {}))
+        takes.push_back(std::move(offered.pending));
+    lastOffer_ = {};
+    outdated_ = {};
 }
 
 } // namespace dsmsg::replica

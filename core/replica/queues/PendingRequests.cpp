@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/replica/queues/PendingRequests.h"
+
+#include <algorithm>
+
+#include "core/messaging/Allowance.h"
+
+namespace dsmsg::replica {
+
+std::optional<Error> PendingRequests::noRoomFor(const messaging::TokenPtr& principal) const
+{
+    const messaging::Stock stock{count_, settings_.queueRequestsWaitingMax};
+    if (stock.free() == 0)
+        return Error{Error::Kind::Busy, "too many requests to queues wait; try again later"};
+    const auto own =
+        principal && !principal->administers() ? countByToken_.find(principal->name) : countByToken_.end();
+    if (own != countByToken_.end() && stock.refuses(own->second))
+        return Error{Error::Kind::Busy,
+                     messaging::overShare(principal->name, "waiting requests to queues", "try again later")};
+    return std::nullopt;
+}
+
+void PendingRequests::add(queues::QueueRequest request, PendingRequest::Respond respond,
+                          std::size_t sentBytes)
+{
+    const messaging::TokenPtr principal = principalOf(request);
+    const Instant now = engine_.now();
+    const auto* take = std::get_if<queues::TakeJobs>(&request);
+    const Instant waitEnd = now + (take != nullptr ? take->wait : Milliseconds::zero());
+    ready_.push_back({std::move(request), std::move(respond), waitEnd, waitEnd + settings_.writeTimeout,
+                      sentBytes, principal});
+    ++count_;
+    if (principal)
+        ++countByToken_[principal->name];
+    engine_.wake();
+}
+
+void PendingRequests::answer(const PendingRequest& pending, queues::QueueAnswer&& result)
+{
+    --count_;
+    if (pending.principal && --countByToken_[pending.principal->name] == 0)
+        countByToken_.erase(pending.principal->name);
+    pending.respond(std::move(result));
+}
+
+std::vector<PendingRequest> PendingRequests::takeAll()
+{
+    std::vector<PendingRequest> all;
+    std::ranges::move(std::exchange(ready_, {}), std::back_inserter(all));
+    for (auto& [queue, waiting] : std::exchange(waitingTakers_, {}))
+        std::ranges::move(waiting, std::back_inserter(all));
+    return all;
+}
+
+PendingRequest PendingRequests::takeReady()
+{
+    PendingRequest first = std::move(ready_.front());
+    ready_.pop_front();
+    return first;
+}
+
+/// A request that needs exclusive use of its queue goes first: behind busy workers it would starve.
+void PendingRequests::askAgain(PendingRequest pending)
+{
+    if (std::holds_alternative<queues::TakeJobs>(pending.request) ||
+        std::holds_alternative<queues::SettleJobs>(pending.request))
+        ready_.push_back(std::move(pending));
+    else
+        ready_.push_front(std::move(pending));
+}
+
+/// A request that makes progress does not time out.
+void PendingRequests::continueWith(PendingRequest pending, queues::QueueRequest rest)
+{
+    pending.request = std::move(rest);
+    pending.deadline = engine_.now() + settings_.writeTimeout;
+    askAgain(std::move(pending));
+}
+
+void PendingRequests::refuseSenders(const Error& why)
+{
+    for (PendingRequest& pending : std::exchange(ready_, {})) {
+        if (pending.sentBytes > 0)
+            answer(pending, why);
+        else
+            ready_.push_back(std::move(pending));
+    }
+}
+
+void PendingRequests::expireReady(Instant now)
+{
+    while (!ready_.empty() && ready_.front().deadline <= now)
+        answer(takeReady(),
+               Error{Error::Kind::Busy, "the leader is overloaded, or has no quorum; ask again"});
+}
+
+void PendingRequests::park(PendingRequest take)
+{
+    std::deque<PendingRequest>& takers = waitingTakers_[queueOf(take.request)];
+    takers.push_back(std::move(take));
+}
+
+PendingRequest PendingRequests::unpark(const std::string& queue)
+{
+    const auto waiting = waitingTakers_.find(queue);
+    PendingRequest first = std::move(waiting->second.front());
+    waiting->second.pop_front();
+    if (waiting->second.empty())
+        waitingTakers_.erase(waiting);
+    return first;
+}
+
+void PendingRequests::expireTakers(Instant now)
+{
+    for (auto queue = waitingTakers_.begin(); queue != waitingTakers_.end();) {
+        const auto isOver = [now](const PendingRequest& pending) {
+            return pending.waitEnd <= now || pending.isCancelled();
+        };
+        if (std::ranges::none_of(queue->second, isOver)) {
+            ++queue;
+            continue;
+        }
+        std::deque<PendingRequest> kept;
+        for (PendingRequest& pending : std::exchange(queue->second, {})) {
+            if (isOver(pending))
+                answer(pending, queues::TakenJobs{});
+            else
+                kept.push_back(std::move(pending));
+        }
+        queue->second = std::move(kept);
+        queue = queue->second.empty() ? waitingTakers_.erase(queue) : std::next(queue);
+    }
+}
+
+} // namespace dsmsg::replica

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The requests to a leader's queues that have no answer yet. Each is in exactly one place: ready for the next
+// batch or waiting for a job, both here, or taken out into a batch or an offer. Wherever it is, it ends by
+// answer().
+#pragma once
+
+#include <deque>
+#include <functional>
+#include <map>
+
+#include "core/queues/DecidedBatch.h"
+#include "core/replica/Engine.h"
+#include "core/replica/Settings.h"
+
+namespace dsmsg::replica {
+
+struct PendingRequest
+{
+    using Respond = std::function<void(queues::QueueAnswer&&)>;
+
+    queues::QueueRequest request;
+    Respond respond;
+    Instant waitEnd;               ///< a take waits for a job until then
+    Instant deadline;              ///< the request times out then, unless it is in a batch
+    std::size_t sentBytes;         ///< of the messages that it sends
+    messaging::TokenPtr principal; ///< as in `request`, which is moved out during a batch
+    queues::Standby standby{};     ///< of a waiting take
+
+    bool isCancelled() const
+    {
+        const auto* take = std::get_if<queues::TakeJobs>(&request);
+        return take != nullptr && take->isCancelled();
+    }
+};
+
+class PendingRequests
+{
+public:
+    PendingRequests(Engine& engine, const Settings& settings)
+        : engine_(engine)
+        , settings_(settings)
+    {
+    }
+
+    std::size_t count() const { return count_; }
+    /// Why this principal can add no request now; none: it can.
+    std::optional<Error> noRoomFor(const messaging::TokenPtr& principal) const;
+    void add(queues::QueueRequest request, PendingRequest::Respond respond, std::size_t sentBytes);
+    void answer(const PendingRequest& pending, queues::QueueAnswer&& result);
+    /// Takes out the ready and the waiting requests.
+    std::vector<PendingRequest> takeAll();
+
+    const std::deque<PendingRequest>& ready() const { return ready_; }
+    /// Takes out the first ready request, which there must be.
+    PendingRequest takeReady();
+    /// Makes a request ready again.
+    void askAgain(PendingRequest pending);
+    /// As askAgain(), for the `rest` of a request that takes several batches.
+    void continueWith(PendingRequest pending, queues::QueueRequest rest);
+    /// Fails the ready requests that send messages.
+    void refuseSenders(const Error& why);
+    /// Fails the ready requests whose deadline has passed.
+    void expireReady(Instant now);
+
+    using Takers = std::map<std::string, std::deque<PendingRequest>>;
+    const Takers& waitingTakers() const { return waitingTakers_; }
+    /// Lets a take wait for a job.
+    void park(PendingRequest take);
+    /// Takes out the take that has waited longest at the queue. There must be one.
+    PendingRequest unpark(const std::string& queue);
+    /// Answers the waiting takes whose wait is over, or whose client has left, without a job.
+    void expireTakers(Instant now);
+
+private:
+    Engine& engine_;
+    const Settings& settings_;
+    /// The requests for the next batches, in the order in which they will be served.
+    std::deque<PendingRequest> ready_;
+    /// By queue, the takes that the dispatcher had no job for, the oldest first. No list is empty.
+    Takers waitingTakers_;
+    /// All requests between add() and answer(), also those that are taken out. noRoomFor() bounds it.
+    std::size_t count_ = 0;
+    /// The part of `count_` that each token has, by its name. No count is 0.
+    std::map<std::string, std::size_t> countByToken_;
+};
+
+} // namespace dsmsg::replica

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/replica/queues/QueueReads.h"
+
+#include "core/replica/Levels.h"
+
+namespace dsmsg::replica {
+
+queues::QueueTime queueTime(const Engine& engine, const Leadership& leadership)
+{
+    return {engine.now(), leadership.stamp(), false, allKnow(Release::V1_1, engine), leadership.certainNow()};
+}
+
+/// A wait that finds no room is answered at once, as if its time were over.
+void QueueReads::await(const queues::ShowJob& request, AnswerTo<queues::ShowJob> answer, Instant end)
+{
+    const auto look = [this, request, answer = std::move(answer), end](queues::ShowJob::Answer shown) {
+        auto* job = request.wait > Milliseconds::zero() ? std::get_if<queues::JobReport>(&shown) : nullptr;
+        if (job != nullptr && job->job.successor())
+            return await({request.queue, {job->job.successor()}, request.principal, request.wait}, answer,
+                         end);
+        if (job != nullptr && job->status == messaging::JobStatus::Done && job->job.attempts == 0 &&
+            allKnow(Release::V1_1, engine_)) {
+            job->status = messaging::JobStatus::Cancelled;
+            job->job.note = "no attempt is known to have succeeded: the job or its queue was purged";
+        }
+        if (job == nullptr || job->status >= messaging::JobStatus::Dead || engine_.now() >= end ||
+            waits_.size() >= settings_.queueRequestsWaitingMax)
+            return answer(std::move(shown));
+        waits_.add(request.queue, job->message->seq, end,
+                   [this, request, answer, end] { await(request, answer, end); });
+        engine_.wake();
+    };
+    show(request, look, engine_.now() + showTimeout);
+}
+
+} // namespace dsmsg::replica
