@@ -22,7 +22,7 @@ class TestObstacles(PostgresTest):
 
     def begin_behind_a_proxy(self, *lines):
         proxy = self.relay_to(self.cluster.nodes[self.cluster.leader()].port)
-        self.cluster.addresses = f"http://127.0.0.1:{proxy.port}"
+        self.cluster.addresses = proxy.url
         self.configure(*lines)
         return proxy
 

@@ -14,7 +14,7 @@ HERE = Path(__file__).resolve().parent
 TARGETS = {"first_message": ["dsmsg-node", "dsmsg"], "everything": ["all"]}
 # Timers add instructions to a slow run, and nothing lowers a count, so the least one is the truest.
 RUNS_MAX = {"instructions": 4}
-sys.path += [str(HERE.parent / folder) for folder in ("support/python", "teams")]
+sys.path.append(str(HERE.parent / "support/python"))
 
 
 def counts_of(guard: str, build: Path) -> dict[str, float]:

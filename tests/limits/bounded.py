@@ -1,70 +1,20 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the tests of limits share: plain HTTP, many requests at once, and following advice."""
+"""What the tests of limits share: a cluster, many requests at once, and following advice."""
 
 import contextlib
-import http.client
-import json
 import os
 import re
 import shutil
-import socket
 import subprocess
 import unittest
-from typing import Any, NamedTuple
 
 from cluster import PROGRAMS, Cluster, await_that
+from links import Link
 
 FULL = os.environ.get("DSMSG_TEST_FULL") == "1"
 big = unittest.skipUnless(FULL, "takes minutes; set DSMSG_TEST_FULL=1")
 TIMEOUT_SECONDS = 600
 PIPELINED = 64
-
-
-class Answer(NamedTuple):
-    status: int
-    body: Any
-
-    @property
-    def reason(self):
-        return self.body.get("reason", "")
-
-
-class Line:
-    """One connection, on which requests need not wait for the answers to earlier ones."""
-
-    def __init__(self, url, token=""):
-        address = ("127.0.0.1", int(url.rpartition(":")[2]))
-        self.socket = socket.create_connection(address, TIMEOUT_SECONDS)
-        self.reader = self.socket.makefile("rb")
-        self._fields = "Host: 127.0.0.1\r\nContent-Type: application/json\r\n"
-        self._fields += "Prefer: return=minimal\r\n"
-        self._fields += f"Authorization: Bearer {token}\r\n" if token else ""
-
-    def encode(self, method, path, body=None):
-        data = b"" if body is None else json.dumps(body).encode()
-        head = f"{method} {path} HTTP/1.1\r\n{self._fields}Content-Length: {len(data)}"
-        return head.encode() + b"\r\n\r\n" + data
-
-    def write(self, *requests):
-        self.socket.sendall(b"".join(self.encode(*request) for request in requests))
-
-    def read(self):
-        """Of a stream only the head."""
-        first = self.reader.readline()
-        if not first:
-            raise ConnectionResetError("the node has closed the connection")
-        fields = http.client.parse_headers(self.reader)
-        data = self.reader.read(int(fields.get("Content-Length", 0)))
-        is_json = data and "json" in fields.get("Content-Type", "")
-        return Answer(int(first.split()[1]), json.loads(data) if is_json else data.decode())
-
-    def ask(self, *request):
-        self.write(request)
-        return self.read()
-
-    def close(self):
-        self.reader.close()
-        self.socket.close()
 
 
 class LimitTest(unittest.TestCase):
@@ -82,19 +32,19 @@ class LimitTest(unittest.TestCase):
         self.leader = self.cluster.leader()
         self.followers = [number for number in range(3) if number != self.leader]
 
-    def line(self, node=None, **how):
-        url = self.cluster.urls[self.leader if node is None else node]
-        return Line(url, **{"token": self.token, **how})
+    def link(self, node=None, token=None):
+        token = self.token if token is None else token
+        shown = {"Authorization": f"Bearer {token}"} if token else {}
+        port = self.cluster.nodes[self.leader if node is None else node].port
+        return Link(port, {"Prefer": "return=minimal", **shown}, TIMEOUT_SECONDS)
 
     def held(self, **how):
         """A connection that stays until it is closed, or the test ends."""
-        line = self.line(**how)
-        self.addCleanup(line.close)
-        return line
+        return self.enterContext(contextlib.closing(self.link(**how)))
 
     def once(self, *request, **how):
-        with contextlib.closing(self.line(**how)) as line:
-            return line.ask(*request)
+        with contextlib.closing(self.link(**how)) as link:
+            return link.ask(*request)
 
     def ask(self, *request, **how):
         """The first answer that is not "try again"."""
@@ -108,28 +58,29 @@ class LimitTest(unittest.TestCase):
 
     def ok(self, *request, **how):
         answer = self.ask(*request, **how)
-        self.assertEqual(answer.status, 200, answer.body)
-        return answer.body
+        self.assertEqual(answer.status, 200, answer.text)
+        return answer.body if "json" in answer.headers.get("Content-Type", "") else answer.text
 
     def refused(self, status, *request, **how):
         """Expects a refusal with `status`, and returns its reason."""
         answer = (self.once if status == 503 else self.ask)(*request, **how)
-        self.assertEqual(answer.status, status, answer.body)
+        self.assertEqual(answer.status, status, answer.text)
         return answer.reason
 
     def all_ok(self, requests):
         """Each of them must be safe to repeat."""
         requests = list(requests)
         with contextlib.ExitStack() as stack:
-            lines = [stack.enter_context(contextlib.closing(self.line())) for _ in range(8)]
+            links = [stack.enter_context(contextlib.closing(self.link())) for _ in range(8)]
             while requests:
-                parts = [requests[n * PIPELINED:(n + 1) * PIPELINED] for n in range(len(lines))]
-                del requests[:PIPELINED * len(lines)]
-                for line, part in zip(lines, parts):
-                    line.write(*part)
-                for line, part in zip(lines, parts):
+                parts = [requests[n * PIPELINED:(n + 1) * PIPELINED] for n in range(len(links))]
+                del requests[:PIPELINED * len(links)]
+                for link, part in zip(links, parts):
                     for request in part:
-                        if line.read().status != 200:
+                        link.begin(*request)
+                for link, part in zip(links, parts):
+                    for request in part:
+                        if link.answer().status != 200:
                             self.ok(*request)
 
     def metric(self, name, **how):

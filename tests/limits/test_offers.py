@@ -12,10 +12,10 @@ class Offers(LimitTest):
         self.settle("q", self.take("q", wait=5))
 
     def waiting_worker(self, name, node=None, **more):
-        line = self.held(node=node)
-        line.write(("POST", "/queue/q/take", {"wait": 20, "lease": 600, "worker": name, **more}))
+        link = self.held(node=node)
+        link.begin("POST", "/queue/q/take", {"wait": 20, "lease": 600, "worker": name, **more})
         self.ok("POST", "/queue/q/take", {"wait": 0.1}, node=node)  # waits behind that one
-        return line
+        return link
 
     def send(self, name):
         return self.ok("POST", "/send", {"recipient": "q", "msg_id": name, "payload": name})
@@ -29,7 +29,7 @@ class Offers(LimitTest):
             worker = self.waiting_worker(name, node)
             before = self.entries()
             seq = self.send(name)["seq"]
-            jobs += worker.read().body["messages"]
+            jobs += worker.answer().body["messages"]
             self.assertEqual((jobs[-1]["seq"], jobs[-1]["payload"]), (seq, name))
             self.assertEqual(self.entries(), before + 1)
         self.restart_all()
@@ -42,7 +42,7 @@ class Offers(LimitTest):
         worker = self.waiting_worker("slow", lease=1)
         self.send("old")
         self.send("new")
-        self.assertEqual([job["msg_id"] for job in worker.read().body["messages"]], ["new"])
+        self.assertEqual([job["msg_id"] for job in worker.answer().body["messages"]], ["new"])
         self.assertEqual([job["attempt"] for job in self.take("q", wait=20)], [2])
 
         self.waiting_worker("idle")
@@ -57,6 +57,6 @@ class Offers(LimitTest):
             worker = self.waiting_worker("only")
             device.sendall(b"\x30\4\0\1qx")  # PUBLISH to q
             sender.ask("POST", "/send", {"recipient": "q", "payload": "by HTTP"})
-            first, second = worker.read().body["messages"] + self.take("q", wait=20)
+            first, second = worker.answer().body["messages"] + self.take("q", wait=20)
             self.assertLess(first["seq"], second["seq"])
             self.settle("q", [first, second])

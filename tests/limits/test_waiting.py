@@ -9,28 +9,28 @@ from cluster import await_that
 
 class Waiting(LimitTest):
     def fill(self, limit, places, path):
-        lines = [self.held() for _ in range(places)]
-        for line in lines:
-            line.write(("GET", path))
+        links = [self.held() for _ in range(places)]
+        for link in links:
+            link.begin("GET", path)
         await_that(lambda: self.metric(f'dsmsg_usage{{limit="{limit}"}}') == places)
-        return lines
+        return links
 
     def check_places(self, limit, places, path, another):
-        lines = self.fill(limit, places, path)
+        links = self.fill(limit, places, path)
         self.refused(503, "GET", another)
         self.assertEqual(self.metric(f'dsmsg_rejections_total{{limit="{limit}"}}'), 1)
         self.check_work("other")
         self.ok("GET", "/inbox/other")
         self.ok("GET", another, node=self.followers[0])
-        lines[0].close()
+        links[0].close()
         self.ok("GET", another)
 
     def test_a_client_that_leaves_before_its_poll_waits_takes_no_place(self):
         self.start("--max-long-polls", "3")
         for _ in range(50):
-            line = self.held()
-            line.write(("GET", "/inbox/nobody?wait=60"))
-            line.close()
+            link = self.held()
+            link.begin("GET", "/inbox/nobody?wait=60")
+            link.close()
         self.ok("GET", "/inbox/nobody")
         await_that(lambda: self.metric('dsmsg_usage{limit="long_polls"}') == 0)
 
@@ -45,25 +45,26 @@ class Waiting(LimitTest):
 
     def test_a_node_without_free_connections_lets_its_peers_in(self):
         self.start("--max-connections", "20", "--idle-timeout", "600000")
-        lines = []
-        while (line := self.held()).ask("GET", "/heartbeat").status == 200:
-            lines.append(line)
+        links = []
+        while (link := self.held()).ask("GET", "/heartbeat").status == 200:
+            links.append(link)
         for follower in self.followers:
             self.cluster.restart(follower)
             self.ok("POST", "/send?ack=all", {}, node=follower)
-        for line in lines:
-            line.close()
+        for link in links:
+            link.close()
         self.check_work("other")
 
     def test_idle_workers_do_not_keep_others_from_settling(self):
         self.start()
         self.ok("POST", "/send", {"recipient": "busy", "msg_id": "job"})
         done = {"results": [{"lease": self.take("busy", take_id="job")[0]["lease"], "do": "done"}]}
-        lines = []
-        while not select.select([line.socket for line in lines], [], [], 0.01)[0]:
-            lines.append(self.held())
-            lines[-1].write(*[("POST", "/queue/idle/take", {"wait": 60})] * PIPELINED)
+        links = []
+        while not select.select([link.socket for link in links], [], [], 0.01)[0]:
+            links.append(self.held())
+            for _ in range(PIPELINED):
+                links[-1].begin("POST", "/queue/idle/take", {"wait": 60})
         self.assertEqual(self.once("POST", "/queue/busy/settle", done).status, 200)
-        for line in lines:
-            line.close()
+        for link in links:
+            link.close()
         self.check_work("other")

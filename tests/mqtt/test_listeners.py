@@ -2,7 +2,6 @@
 """The ways to the broker: WebSocket, the PROXY protocol, RSA, and client certificates."""
 
 import contextlib
-import http.client
 import itertools
 import json
 import shutil
@@ -16,7 +15,7 @@ import unittest
 from pathlib import Path
 
 from cluster import PROGRAMS, Node, await_that, environment_in
-from links import Link
+from links import BINARY, UPGRADE, Link, frame_of
 from ports import free_port
 from wire import TIMEOUT_SECONDS, packet, sized
 
@@ -54,24 +53,15 @@ def connect(link, name="", before=b""):
 
 
 def connect_in_frame(link, name="", token=TOKEN):
-    data = connect_packet(name, token)
-    return exchange(link, bytes([0x82, 0x80 | len(data)]) + bytes(4) + data, 6)
+    return exchange(link, frame_of(BINARY, connect_packet(name, token)), 6)
 
 
 def ask(link, path, headers, method="GET", body=""):
-    fields = {"Host": "localhost", "Content-Length": str(len(body)), **headers}
-    lines = [f"{method} {path} HTTP/1.1", *map(": ".join, fields.items()), "", body]
-    link.sendall("\r\n".join(lines).encode())
-    with http.client.HTTPResponse(link) as answer:
-        answer.begin()
-        answer.read()
-        return answer
+    return Link(0, {"Host": "localhost", **headers}).over(link).ask(method, path, body)
 
 
 def upgrade(link, path="/", protocol="mqtt", **more):
-    return ask(link, path, {
-        "Upgrade": "websocket", "Connection": "Upgrade", "Sec-WebSocket-Version": "13",
-        "Sec-WebSocket-Key": "A" * 22 + "==", "Sec-WebSocket-Protocol": protocol, **more})
+    return ask(link, path, {**UPGRADE, "Sec-WebSocket-Protocol": protocol, **more})
 
 
 class ListenerTest(unittest.TestCase):
@@ -141,7 +131,7 @@ class OpenNodeTest(ListenerTest):
     def test_routes_keep_their_paths_only_on_the_main_port(self):
         for path in ("/ws", "/peer", "/status", "/inbox/%ff"):
             answers = [upgrade(self.dial(port), path) for port in self.ports]
-            chosen = [answer.getheader("Sec-WebSocket-Protocol") for answer in answers]
+            chosen = [answer.headers["Sec-WebSocket-Protocol"] for answer in answers]
             self.assertEqual(chosen, [None, "mqtt"], path)
 
     def test_a_port_for_mqtt_serves_nothing_else(self):
@@ -169,7 +159,7 @@ class ClosedNodeTest(ListenerTest):
         upgrade(link := self.dial(self.further))
         self.assertEqual(connect_in_frame(link), 0)
         data = packet(0x32, sized("picture") + b"\0\7" + bytes(5_000_000))
-        self.assertEqual(exchange(link, struct.pack("!BBQI", 0x82, 255, len(data), 0) + data, 6), 7)
+        self.assertEqual(exchange(link, frame_of(BINARY, data), 6), 7)
 
     def test_a_foreign_page_gets_nothing_but_mqtt(self):
         for path in ("/ws", "/livez"):

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 
 from cluster import PROGRAMS, Cluster, Node, Stuck, await_that, environment_in
 from request import NO_ANSWER
-from wire import TIMEOUT_SECONDS, Link
+from wire import TIMEOUT_SECONDS, TolerantLink
 
 _OPTIONS = (
     "--fault-injection", "--ordering-window", "20", "--retention-interval", "50",
@@ -48,7 +48,7 @@ class LinkedNode(Node):
             secret.touch(0o600)
             secret.write_text(os.urandom(16).hex())
         super().__init__(folder, *words, "--cluster-secret-file", secret, **how)
-        self.link = Link(self.port)
+        self.link = TolerantLink(self.port)
 
     def kill(self):
         super().kill()

@@ -11,7 +11,7 @@ from doors import is_allowed
 from request import NO_ANSWER
 from rights import STRANGER, Caller
 from sweeps import report_changes, state_of
-from wire import TIMEOUT_SECONDS, Link, begin
+from wire import TIMEOUT_SECONDS, TolerantLink, begin
 
 _INTRUDERS = 4
 # A node without data that reaches no leader tells about itself, so that it can be diagnosed.
@@ -40,7 +40,7 @@ def _intruding(run, requests):
     over = threading.Event()
 
     def intrude(own):
-        link, answers = Link(own[0].node.port), {}
+        link, answers = TolerantLink(own[0].node.port), {}
         for number, request in itertools.cycle(enumerate(own)):
             answer = begin(request, link).receive()
             answers[number, answer.status] = (request, answer)

@@ -7,7 +7,6 @@ Of 20 receivers one hangs, one is down, and four use TLS. For a suite and for a 
 import asyncio
 import collections
 import contextlib
-import http.client
 import itertools
 import json
 import random
@@ -21,7 +20,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from cluster import await_that
-from links import Json
+from links import BROKEN, Json
 from receiver import Bridge, certify
 from teams import SharedCluster
 
@@ -119,7 +118,7 @@ class CrowdTest(unittest.TestCase):
 
     def _send(self, events: list[Json]) -> None:
         def is_stored() -> bool:
-            with contextlib.suppress(OSError, http.client.HTTPException):
+            with contextlib.suppress(*BROKEN):
                 answer = self.cluster.root.once("POST", "/send/batch", {"messages": events})
                 if answer.body["status"] == "ok":
                     return True

@@ -5,13 +5,13 @@ DSMSG_TEST_EVENTS sets their number.
 """
 
 import concurrent.futures
-import http.client
 import json
 import os
 import random
 import unittest
 
-from cluster import TIMEOUT_SECONDS, await_that
+from cluster import await_that
+from links import BROKEN, Link
 from receiver import Bridge, Receiver
 from sources import SECRET, create_hook, headers_of, standard_signature
 from teams import SharedCluster
@@ -25,20 +25,15 @@ class OnceTest(unittest.TestCase):
     def deliver_key(self, key):
         """In order, and each event again at once and at the end."""
         dice, events = random.Random(key), range(key, EVENTS, KEYS)
-        links = [
-            http.client.HTTPConnection(url.removeprefix("http://"), timeout=TIMEOUT_SECONDS)
-            for url in self.cluster.urls
-        ]
+        links = [Link(node.port, {}) for node in self.cluster.nodes]
 
         def is_taken(body):
-            link = dice.choice(links)
+            headers = headers_of("stripe", "", body)
             try:
-                link.request("POST", "/hooks/pay", body, headers_of("stripe", "", body))
-                answer = link.getresponse()
-                text = answer.read()
-            except (OSError, http.client.HTTPException):
-                return link.close()
-            self.assertIn(answer.status, (200, 503), text)
+                answer = dice.choice(links).ask("POST", "/hooks/pay", body, headers)
+            except BROKEN:
+                return False
+            self.assertIn(answer.status, (200, 503), answer.text)
             return answer.status == 200
 
         for sent, event in enumerate([*sorted([*events] * 2), *events]):

@@ -56,7 +56,8 @@ class Scene(unittest.TestCase):
         self.nodes = [self.relay.url]
 
     def new_relay(self) -> Relay:
-        return self.exits.enter_context(contextlib.closing(Relay(self._leader)))
+        port = int(self._leader.rpartition(":")[2])
+        return self.exits.enter_context(contextlib.closing(Relay(port)))
 
     def start(self, mode: str, *arguments: Any) -> None:
         command = [*PROGRAM_OF[self.kind], mode, self.name, *map(str, arguments)]

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A TCP relay in front of one node. It records what a client sends, and can delay, hang or be down.
-So a row can have an outage of its own on a cluster that it shares with other rows."""
+"""A TCP relay in front of one server. It records what clients send, and can delay, hang, be down or
+answer itself. So a test can have an outage of its own on a server that it shares."""
 
 import contextlib
 import re
@@ -9,13 +9,25 @@ import threading
 import time
 
 
+def answer(status: int, body: str) -> bytes:
+    """An HTTP response, for `intercept`."""
+    head = f"HTTP/1.1 {status} No\r\nContent-Length: {len(body)}\r\nConnection: close\r\n\r\n"
+    return (head + body).encode()
+
+
 class Relay:
-    def __init__(self, node: str):
+    def __init__(self, port: int):
         self.delay = 0.0  #: seconds that each piece of an answer takes
-        self._node = ("127.0.0.1", int(node.rpartition(":")[2]))
+        #: Called with a client's bytes. If it returns an answer, the bytes are not forwarded.
+        self.intercept = lambda data: None
+        #: Called likewise, until it returns an offset. There all open connections fall silent.
+        self.cut_before = None
+        self._server = ("127.0.0.1", port)
         self._listener = socket.create_server(("127.0.0.1", 0), backlog=1024)
-        self.url = f"http://127.0.0.1:{self._listener.getsockname()[1]}"
+        self.port = self._listener.getsockname()[1]
+        self.url = f"http://127.0.0.1:{self.port}"
         self._sockets: list[socket.socket] = []
+        self._silent: set[socket.socket] = set()  # they forward nothing, and stay open
         self._received: list[bytearray] = []  # one for each connection
         self._passes_requests, self._passes_answers = threading.Event(), threading.Event()
         self.recover()
@@ -55,26 +67,34 @@ class Relay:
     def _accept(self) -> None:
         with contextlib.suppress(OSError):
             while True:
-                client, node = self._listener.accept()[0], socket.create_connection(self._node)
-                self._sockets += [client, node]
+                client, server = self._listener.accept()[0], socket.socket()
+                self._sockets += [client, server]
+                server.connect_ex(self._server)  # if that fails, _copy() ends at once
                 self._received.append(bytearray())
-                for way in ((client, node, self._received[-1]), (node, client, None)):
+                for way in ((client, server, self._received[-1]), (server, client, None)):
                     threading.Thread(target=self._copy, args=way, daemon=True).start()
 
     def _copy(self, source: socket.socket, sink: socket.socket, record: bytearray | None) -> None:
         with contextlib.suppress(OSError):
             sink.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-            while piece := source.recv(1 << 20):
+            while (piece := source.recv(1 << 20)) and source not in self._silent:
                 if record is None:
                     time.sleep(self.delay)
                     self._passes_answers.wait()
                 else:
                     record += piece
                     self._passes_requests.wait()
+                    if own_answer := self.intercept(piece):
+                        source.sendall(own_answer)
+                        break
+                    if offset := self.cut_before and self.cut_before(piece):
+                        self._silent.update(self._sockets)
+                        piece, self.cut_before = piece[:offset], None
                 if self._is_down:
                     break
                 sink.sendall(piece)
-        end(source, sink)
+        if source not in self._silent:
+            end(source, sink)
 
 
 def end(*sockets: socket.socket) -> None:
