@@ -84,10 +84,11 @@ class Small(unittest.TestCase):
     def test_the_quick_tier_names_what_it_needs(self):
         self.add("raft_log", "raft", needs="needs:suites_raft")
         self.add("simulation_500", "sim")
-        self.add("client_python_queues", "client/python")
+        self.add("client_behaviours_queues", "client/behaviours")
         self.add("client_python_work", "client/python")
         self.add("cluster_kills", "cluster")
-        self.assertEqual(self.chosen("--quick"), ["client_python_queues", "raft_log suites_raft"])
+        self.assertEqual(self.chosen("--quick"),
+                         ["client_behaviours_queues", "raft_log suites_raft"])
 
     def test_names_folders_and_arguments_of_ctest(self):
         for name in ("raft_log", "raft_votes"):

@@ -9,11 +9,12 @@ from dsmsg import Client
 
 class ClusterTest(unittest.TestCase):
     options = ("--on-follower", "forward")
+    connect = Client
 
     def setUp(self):
         self.cluster = self.enterContext(Cluster(*self.options))
         self.cluster.leader()
-        self.client = Client(self.cluster.addresses)
+        self.client = self.connect(self.cluster.addresses)
 
     def stored(self, to):
         """All messages to one recipient, in order."""

@@ -6,12 +6,11 @@ import asyncio
 import json
 import re
 from concurrent.futures import ThreadPoolExecutor
-from datetime import datetime, timedelta
 from typing import Any
 
 from closed import ClosedTest
 from cluster import await_that
-from dsmsg import AsyncClient, Draft, Refused
+from dsmsg import AsyncClient, Draft
 
 URL = "https://shop.example/hooks"
 ODD = "a+b &c=d#é%1"
@@ -36,7 +35,7 @@ class TestEndpoints(ClosedTest):
         self.root.request("POST", "/queue/$endpoints/settle", {"results": results})
         return jobs
 
-    def one_success_and_one_failure(self, body: str = "no") -> None:
+    def one_success_and_one_failure(self, body: str) -> None:
         self.shop.create(URL, "orders/#")
         self.root.send(1, "orders/1", msg_id=17)
         self.deliver()
@@ -45,35 +44,6 @@ class TestEndpoints(ClosedTest):
 
     def lines(self, line: str, *more: str) -> list[Any]:
         return [json.loads(one) for one in self.dsmsg(line, *more, "--json").stdout.splitlines()]
-
-    def test_python_sets_an_endpoint_up(self) -> None:
-        self.root.send(1, "a")
-        first = self.shop.create(URL, {"a"}, from_first=True, disable_after=timedelta(hours=1))
-        self.assertEqual(self.shop.secret(), first)
-        second = self.shop.rotate(overlap=timedelta(hours=1))
-        self.assertRegex(second, SECRET)
-        self.assertEqual(self.deliver()[0]["endpoint"]["secrets"], [second, first])
-        settings = self.shop.configure(filters="b/#")
-        self.assertEqual((settings["filters"], settings["disable_after"]), (["b/#"], 3600))
-        self.shop.pause()
-        self.assertEqual(self.shop.status().state, "paused")
-        self.shop.resume()
-        self.assertEqual(self.shop.status().state, "active")
-        self.shop.remove()
-        self.assertRaises(Refused, self.shop.status)
-
-    def test_python_reads_attempts_and_replays(self) -> None:
-        self.one_success_and_one_failure()
-        self.assertEqual([one.msg_id for one in self.shop.attempts()], [ODD, "17"])
-        self.assertEqual([one.msg_id for one in self.shop.attempts(failed=True)], [ODD])
-        self.assertEqual([one.answer for one in self.shop.attempts(ODD)],
-                         [{"status": 500, "duration": 0.25, "body": "no"}])
-        self.assertRaises(Refused, self.shop.replay)
-        self.assertEqual(self.shop.replay(failed=True), 1)
-        self.assertEqual(self.deliver()[0]["payload"], 2)
-        self.assertEqual(self.shop.replay(17), 1)
-        self.assertEqual(self.deliver()[0]["payload"], 1)
-        self.assertEqual(self.shop.replay(since=datetime.now() - timedelta(hours=1)), 2)
 
     def test_asyncio(self) -> None:
         async def use() -> None:
@@ -93,7 +63,6 @@ class TestEndpoints(ClosedTest):
         with ThreadPoolExecutor(8) as pool:
             list(pool.map(lambda name: self.root.endpoint(name).create(URL, "b"), names))
         self.shop.create(URL, "a", concurrency=100)
-        self.assertEqual([one.name for one in self.root.endpoints("acme.")], names)
         self.assertEqual([one["name"] for one in self.lines("endpoint list acme.")], names)
         waiting = len(self.root.send_many(Draft(number, "a") for number in range(120)))
         while waiting:

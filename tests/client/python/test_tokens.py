@@ -55,13 +55,6 @@ class TestTokens(ClusterTest):
         with self.assertRaises(Unavailable):
             stranger.request("GET", "/messages", timeout=3)
 
-    def test_a_worker_without_the_right_to_send_ends_and_uses_no_attempt(self) -> None:
-        packer = Client(self.cluster.addresses, token=self.token("packer", "consume:orders"))
-        self.root.send_many([Draft(1, "orders")] * 3)
-        with self.assertRaisesRegex(Refused, "send:parcels"):
-            packer.work("orders", lambda job: Draft(1, "parcels"), jobs=2)
-        self.assertEqual([job.attempts for job in self.root.queue("orders").jobs("ready")], [0] * 3)
-
     def test_the_last_token_stays_while_its_file_is_missing_or_empty(self) -> None:
         file = self.cluster.folder / "root.token"
         file.write_text(ROOT + "\n")

@@ -53,13 +53,11 @@ export class Cluster {
     #options = ["--replication-mode", "sync_quorum", "--ordering-window", "200"];
     #nodes = [];
     #crashes = [];
-    #scheme = "http";
 
-    static async start({ tls = false, tokens = false, onFollower = "forward" } = {}) {
+    static async start({ tokens = false, onFollower = "forward" } = {}) {
         const cluster = new Cluster();
         cluster.#folder = await mkdtemp(join(tmpdir(), "dsmsg-js-"));
         cluster.#options.push("--on-follower", onFollower);
-        if (tls) await cluster.#makeCertificates();
         if (tokens) {
             await writeFile(cluster.file("token"), token, { mode: 0o600 });
             cluster.#options.push("--admin-token-file", cluster.file("token"));
@@ -68,13 +66,6 @@ export class Cluster {
         for (const index of cluster.#nodes.keys()) cluster.#launch(index);
         await cluster.leader();
         return cluster;
-    }
-
-    async #makeCertificates() {
-        await dsmsg("certs", this.#folder, "localhost,127.0.0.1");
-        const files = { "--tls-cert": "localhost.pem", "--tls-key": "localhost-key.pem", "--tls-ca": "ca.pem" };
-        this.#options.push(...Object.entries(files).flatMap(([option, name]) => [option, this.file(name)]));
-        this.#scheme = "https";
     }
 
     #launch(index) {
@@ -102,10 +93,9 @@ export class Cluster {
     }
 
     get urls() {
-        return this.#nodes.map(({ port }) => `${this.#scheme}://127.0.0.1:${port}`);
+        return this.#nodes.map(({ port }) => `http://127.0.0.1:${port}`);
     }
 
-    /** Asked by plain http, which a secured node answers as well. */
     async ask(index, path) {
         const options = { headers: { Authorization: `Bearer ${token}` }, signal: AbortSignal.timeout(3000) };
         return (await fetch(`http://127.0.0.1:${this.#nodes[index].port}${path}`, options)).json();
@@ -157,19 +147,6 @@ export class Cluster {
                 ),
             `n${index}`,
         );
-    }
-
-    /** All messages, as one of the nodes has them. */
-    async messages() {
-        const all = [];
-        for (const index = await this.leader(); ;) {
-            const { messages, next_after } = await this.ask(
-                index,
-                `/messages?limit=1000&consistency=linearizable&after=${all.at(-1)?.seq ?? 0}`,
-            );
-            if (messages.length === 0 && next_after === (all.at(-1)?.seq ?? 0)) return all;
-            all.push(...messages);
-        }
     }
 
     /** Fails if a node has crashed: the others hide that from a test. */

@@ -2,49 +2,47 @@
 """Nodes that have their own certificates and require a token from every client."""
 
 import os
+import shutil
 import socket
 import ssl
 import subprocess
 import tempfile
-import unittest
 import warnings
 from pathlib import Path
 from unittest import mock
 
 from cluster import PROGRAMS, Cluster
-from dsmsg import Client, Refused, Unavailable
+from dsmsg import Draft, Refused, Unavailable
+from rows import Rows
 
 TOKEN = "a-token-for-tests-0123456789"
 
 
-class TestSecured(unittest.TestCase):
+class TestSecured(Rows):
     def setUp(self):
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
         self.folder = Path(folder.name)
         self.authority = str(self.folder / "ca.pem")
         (self.folder / "admin.token").write_text(TOKEN + "\n")
-        self.run_program("certs", folder.name, "localhost,127.0.0.1")
+        command = [PROGRAMS / "dsmsg", "certs", folder.name, "localhost,127.0.0.1"]
+        subprocess.run(command, check=True, capture_output=True)
         options = {
             "--tls-cert": "localhost.pem",
             "--tls-key": "localhost-key.pem",
             "--tls-ca": "ca.pem",
             "--admin-token-file": "admin.token",
         }
-        given = [word for name in options for word in (name, self.folder / options[name])]
-        self.cluster = Cluster(*given, token=TOKEN)
+        self.given = [word for name in options for word in (name, self.folder / options[name])]
+        self.cluster = Cluster(*self.given, *self.options, token=TOKEN)
         self.addCleanup(self.cluster.stop)
         self.cluster.leader()
         self.nodes = self.cluster.addresses.replace("http:", "https:")
 
-    def run_program(self, *arguments):
-        program = [PROGRAMS / "dsmsg", *arguments]
-        return subprocess.run(program, check=True, capture_output=True, text=True).stdout
-
     def client(self, **access):
-        return Client(self.nodes, **access)
+        return self.connect(self.nodes, **access)
 
-    def test_token_and_authority(self):
+    def row_token_and_authority(self):
         self.client(token=TOKEN, ca=self.authority).send("hello", "bob")
         environment = {
             "DSMSG_NODES": self.nodes,
@@ -52,10 +50,21 @@ class TestSecured(unittest.TestCase):
             "DSMSG_CA": self.authority,
         }
         with mock.patch.dict(os.environ, environment):
-            client = Client()
+            client = self.connect()
         self.assertEqual(client.send("hello", "bob").seq, 2)
         self.cluster.kill(self.cluster.leader())
         self.assertEqual(client.send("hello", "bob").seq, 3)
+        for reader in client.subscribe("bob"), client.inbox("bob"):
+            self.assertEqual(((first := next(reader)).seq, first.payload), (1, "hello"))
+        seqs = []
+        client.work("bob", lambda job: seqs.append(job.seq), drain=True)
+        self.assertEqual((seqs, client.queue("bob").numbers().ready), ([1, 2, 3], 0))
+
+    def row_a_redirect_is_followed_over_tls(self):
+        cluster = self.enterContext(Cluster(*self.given, "--on-follower", "redirect", token=TOKEN))
+        follower = cluster.urls[cluster.leader() - 1].replace("http:", "https:")
+        client = self.connect(follower, token=TOKEN, ca=self.authority)
+        self.assertEqual(client.send("hello", "bob").seq, 1)
 
     def test_a_forked_process_has_its_own_tls_context(self):
         client = self.client(token=TOKEN, ca=self.authority)
@@ -84,13 +93,18 @@ class TestSecured(unittest.TestCase):
         with self.assertRaisesRegex(OSError, "ALERT_PROTOCOL_VERSION|EOF|reset"):
             handshake(ssl.TLSVersion.TLSv1_1)
 
-    def test_intermediate_authority(self) -> None:
+    def row_intermediate_authority(self) -> None:
         def certify(name: str, *more: str) -> None:
             files = ["-keyout", f"{name}-key.pem", "-out", f"{name}.pem", "-subj", f"/CN={name}"]
             key = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-noenc"]
             command = ["openssl", "req", "-x509", *key, *files, *more]
             subprocess.run(command, cwd=self.folder, check=True, capture_output=True)
 
+        if self.is_javascript and shutil.which("node"):
+            version = subprocess.check_output(["node", "--version"], text=True)
+            version = tuple(map(int, version[1:].split(".")[:2]))
+            if version < (20, 18) or (21, 0) <= version < (22, 9):
+                self.skipTest("Node is too old")
         certify("company")
         certify("nodes", "-CA", "company.pem", "-CAkey", "company-key.pem")
         address = "subjectAltName=IP:127.0.0.1"
@@ -99,35 +113,36 @@ class TestSecured(unittest.TestCase):
         cluster = Cluster("--tls-cert", certificate, "--tls-key", key)
         self.addCleanup(cluster.stop)
         nodes = cluster.addresses.replace("http:", "https:")
-        client = Client(nodes, ca=str(self.folder / "nodes.pem"))
+        client = self.connect(nodes, ca=str(self.folder / "nodes.pem"))
         self.assertEqual(client.send("hello", "bob").seq, 1)
 
-    def test_token_with_few_rights(self):
+    def admin_and_other(self, *allow):
+        """Returns an administrator's client, a client with these rights, and its token."""
         admin = self.client(token=TOKEN, ca=self.authority)
-        admin.request("POST", "/tokens", {"name": "admin", "allow": ["administer"]})
-        rights = {"name": "shop", "allow": ["send:orders", "read:orders"]}
-        token = admin.request("POST", "/tokens", rights)["token"]
-        shop = self.client(token=token, ca=self.authority)
+        admin.request("POST", "/tokens", body={"name": "admin", "allow": ["administer"]})
+        token = admin.request("POST", "/tokens", body={"name": "shop", "allow": allow})["token"]
+        return admin, self.client(token=token, ca=self.authority), token
+
+    def row_token_with_few_rights(self):
+        admin, shop, token = self.admin_and_other("send:orders", "read:orders")
         admin.send("secret", "bob")
         shop.send("12 apples", "orders")
         self.assertEqual(next(shop.subscribe()).payload, "12 apples")
-        with self.assertRaises(Refused) as caught:
-            shop.send("hello", "bob")
-        self.assertEqual(caught.exception.status, 403)
-        self.assertIn("send:bob", str(caught.exception))
-        self.assertNotIn(token, str(caught.exception))
-        with self.assertRaises(Refused):
-            shop.work("orders", lambda job: None, jobs=2)
+        reason = str(self.assert_refused(403, shop.send, "hello", "bob"))
+        self.assertIn("send:bob", reason)
+        self.assertNotIn(token, reason)
+        self.assertRaises(Refused, shop.work, "orders", lambda job: None, jobs=2)
 
-    def test_without_a_token(self):
-        with self.assertRaises(Refused) as caught:
-            self.client(ca=self.authority).send("hello", "bob")
-        self.assertEqual(caught.exception.status, 401)
+    def row_a_worker_without_the_right_to_send_ends_and_uses_no_attempt(self):
+        admin, packer, _ = self.admin_and_other("consume:orders")
+        admin.send_many([Draft(1, "orders")] * 3)
+        error = self.assert_refused(403, packer.work, "orders", lambda job: Draft(1, "out"), jobs=2)
+        self.assertIn("send:out", str(error))
+        self.assertEqual([job.attempts for job in admin.queue("orders").jobs("ready")], [0] * 3)
 
-    def test_unknown_authority(self):
-        with self.assertRaisesRegex(Unavailable, "certificate verify failed"):
+    def row_without_a_token(self):
+        self.assert_refused(401, self.client(ca=self.authority).send, "hello", "bob")
+
+    def row_unknown_authority(self):
+        with self.assertRaisesRegex(Unavailable, self.either("certificate verify", "certificate")):
             self.client(token=TOKEN).send("hello", "bob", timeout=0.5)
-
-
-if __name__ == "__main__":
-    unittest.main()
