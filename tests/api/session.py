@@ -17,7 +17,7 @@ from rights import RAFT, Caller
 from wire import TIMEOUT_SECONDS, begin
 
 JSON = "application/json"
-# The requests with a body that change nothing, or are the flow of messages.
+# The audit omits these requests: they change nothing, or only move messages.
 _NOT_AUDITED = {
     *RAFT, "POST /send", "POST /send/batch", "POST /replicate", "POST /in/{recipient}",
     "POST /queue/{name}/take", "POST /queue/{name}/settle", "POST /inbox/{recipient}/ack",
@@ -30,7 +30,7 @@ _REFUSALS_AT_ONCE = 10  # per token; the audit records further refusals later
 @dataclass
 class Exchange:
     operation: str  # "GET /queue/{name}"
-    request: str  # for people
+    request: str  # as shown in a failure
     answer: Answer
 
 
@@ -42,7 +42,7 @@ class Session:
         self.faults: list[str] = []
         self.first_successes: dict[str, tuple[str, Any]] = {}  # request line and body
         self._audited = 0
-        self._entries: list[int] = []  # of the audit
+        self._entries: list[int] = []  # the seqs of the audit's entries
         self._refusals: Counter[str] = Counter()  # by token
 
     def ask(
@@ -82,7 +82,7 @@ class Session:
         return answer
 
     def frame(self, frame: dict) -> None:
-        """Over a WebSocket of its own."""
+        """Sends a frame over a new WebSocket, and records the answer."""
         request = Request(
             Operation("JSON", "/ws", frame["type"]), body=frame, more_headers=self._headers,
             caller=Caller("", token=self.cluster.token), node=self.node)

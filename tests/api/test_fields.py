@@ -32,7 +32,7 @@ class Fields(unittest.TestCase):
                 cls.api = json.load(answer)
 
     def fields(self, schema):
-        """Of a nested object, the names of its members."""
+        """The field names of a schema. A nested object contributes those of its members."""
         if "$ref" in schema:
             return self.fields(self.api["components"]["schemas"][schema["$ref"].split("/")[-1]])
         names = {name for choice in schema.get("oneOf", schema.get("anyOf", ()))

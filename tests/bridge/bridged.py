@@ -58,7 +58,7 @@ class BridgeTest(ClusterTest):
         return subprocess.run(command, capture_output=True, text=True, timeout=60)
 
     def set_aside(self):
-        """Message and reason of each, as the program lists them."""
+        """The message and the reason of each line that --set-aside prints."""
         listed = self.run_bridge("--set-aside")
         self.assertEqual(listed.returncode, 0, listed.stderr)
         return [line.split("\t")[1:] for line in listed.stdout.splitlines()]
@@ -117,11 +117,11 @@ class BridgeTest(ClusterTest):
             self.assertEqual(numbers, list(range(place, MESSAGES, 4)))
 
     def send(self, numbers):
-        """In turns to each of NAMES."""
+        """Sends the numbers to the recipients NAMES, round robin."""
         self.client.send_many([Draft(number, NAMES[number % 4]) for number in numbers], "quorum")
 
     def send_with(self, headers, payload=1, **fields):
-        """To bob, unless `fields` name another recipient."""
+        """Sends a message with headers, by default to bob."""
         message = {"recipient": "bob", "payload": payload, "headers": headers, **fields}
         self.client.request("POST", "/send", message)
 

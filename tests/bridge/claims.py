@@ -8,7 +8,7 @@ from dsmsg import Client
 
 
 class Copy:
-    """It runs against a cluster of one node: a new one, or one restored from that of the test."""
+    """A copy of the bridge, on a single node that is new or restored from the test's cluster."""
 
     def __init__(self, test, restored=False):
         folder = test.cluster.folder

@@ -19,7 +19,7 @@ AT_ONCE = 1000
 
 
 class Connection:
-    """What tests need of the protocol: each request has its answers before the next one is made."""
+    """A minimal NATS client. It reads the answers to a request before it makes the next one."""
 
     def __init__(self, port):
         self._socket = socket.create_connection(("127.0.0.1", port), timeout=10)
@@ -34,7 +34,7 @@ class Connection:
         self._socket.close()
 
     def request(self, requests):
-        """Subjects, headers and payloads."""
+        """Sends requests, each a tuple of subject, header and payload."""
         lines = []
         for subject, header, payload in requests:
             head = f"NATS/1.0\r\n{header}\r\n\r\n" if header else ""
@@ -44,7 +44,7 @@ class Connection:
         self._socket.sendall(b"".join(lines))
 
     def subscribe(self, subject):
-        """Returns when the server knows of it."""
+        """Returns when the server has registered the subscription."""
         self._socket.sendall(f"SUB {subject} 2\r\n".encode())
         self.ask("$JS.API.INFO", {})
 
@@ -101,7 +101,7 @@ class Server:
 
     @contextlib.contextmanager
     def stopped(self):
-        """The first one ends in good order, and comes back."""
+        """Shuts the first server down cleanly, and starts it again after the block."""
         self._processes[0].send_signal(signal.SIGINT)
         self._processes[0].wait()
         yield
@@ -191,7 +191,7 @@ class Server:
         self.insist(go_on)
 
     def messages(self, stream):
-        """All that it has: subjects, headers and payloads."""
+        """The subject, headers and payload of each message in the stream."""
         config = {"deliver_policy": "all", "ack_policy": "none"}
         question = {"stream_name": stream, "config": config}
 

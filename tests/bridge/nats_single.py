@@ -40,7 +40,7 @@ class SingleServerTest(BridgeTest):
         self.assertEqual(self.run_bridge("--create").returncode, 0)
 
     def value(self, subject):
-        """Of a key in the bucket."""
+        """The value of a key in the bucket."""
         found = self.server.ask(f"STREAM.MSG.GET.{BUCKET}", last_by_subj=subject)
         return base64.b64decode(found["message"].get("data", ""))
 
@@ -53,7 +53,7 @@ class SingleServerTest(BridgeTest):
         await_that(stands)
 
     def back_up(self, stream):
-        """Returns a function that restores it."""
+        """Copies the stream's files, and returns a function that restores them."""
         folder = self.server.store / "jetstream" / "$G" / "streams" / stream
         copy = self.file.parent / stream
         with self.server.stopped():

@@ -120,7 +120,7 @@ class PostgresTest(BridgeTest):
         return ["[archive]", 'to = "postgresql"', f'database = "{url}"', *more]
 
     def create(self, *lines):
-        """Without starting the bridge."""
+        """Runs --create with this configuration, and does not start the bridge."""
         self.write(*lines)
         created = self.run_bridge("--create")
         self.assertEqual(created.returncode, 0, created.stderr)

@@ -14,7 +14,7 @@ REASON = "Nodes of an earlier version cannot keep the headers of a message. Upgr
 
 
 def as_earlier_node(data: bytes) -> bytes | bool:
-    """It overlooks the headers of the bridge's probe."""
+    """Answers as a node that ignores the headers of the bridge's probe."""
     refusal = {"status": "bad_request", "reason": "msg_id is longer than 256 bytes"}
     return b'"headers":1' in data and answer(400, json.dumps(refusal))
 

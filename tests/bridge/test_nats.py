@@ -26,7 +26,7 @@ class ThreeServersTest(BridgeTest):
         self.set_up_bridge(self.servers)
 
     def configure(self, way, stream, *more):
-        """Its subjects begin with its name."""
+        """The stream's subjects begin with the stream's name."""
         lines = [f"[{way}-{stream}]", f'{way} = "nats"', f'servers = "{self.server.address}"']
         lines += [f'stream = "{stream}"', f'subject = "{stream}.{{recipient}}"']
         super().configure(*lines, *more)

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The kills of test_nats where the leader acknowledges alone, as a suite beside it."""
+"""The kills of test_nats in the mode async. A separate suite, so that both can run at once."""
 
 import unittest
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The settings of a connection to NATS mean what they say, and a silent server holds no bridge."""
+"""The settings of a connection to NATS take effect, and a silent server blocks no bridge."""
 
 import json
 import os
@@ -18,7 +18,7 @@ from nats_single import POSITION, SingleServerTest
 
 @unittest.skipUnless(PROGRAM and shutil.which("openssl"), "nats-server or openssl is not installed")
 class TestNatsSettings(unittest.TestCase):
-    """By --create, which needs no cluster."""
+    """The tests run --create, which needs no cluster."""
 
     @classmethod
     def setUpClass(cls):

@@ -31,7 +31,7 @@ class TestNatsSource(SingleServerTest):
         self.configure(*self.lines("from"))
         self.publish(range(3))
         self.await_position(seq=3)
-        # It has passed the position, and the message there is gone.
+        # A new stream has grown past the position, and its message at the position is deleted.
         self.stop_bridge()
         self.server.ask("STREAM.DELETE.S")
         self.make_stream(storage="memory")

@@ -36,7 +36,7 @@ class TestNatsTarget(SingleServerTest):
         self.server.ask(f"STREAM.PURGE.{BUCKET}")
         self.start_bridge()
         self.cross([7], 8)
-        # While the bridge runs, and the stream tells nothing.
+        # The position is lost while the bridge runs, and an empty stream cannot restore it.
         self.assert_stream_gets(range(8))
         self.server.ask("STREAM.PURGE.S")
         self.server.ask(f"STREAM.PURGE.{BUCKET}")
@@ -126,7 +126,7 @@ class TestNatsTarget(SingleServerTest):
         self.assert_stream_gets(["b" * 1000])
 
     def announce(self, key, last, steps):
-        """As a bridge does before it sends the first messages of the cluster."""
+        """Records a batch, as a bridge does before it sends the cluster's first messages."""
         cluster = self.client.request("GET", "/messages?limit=1")["cluster_id"]
         seqs = {"from": 0, "to": sum(steps)}
         ends = {end: {"cluster": cluster, "seq": seq} for end, seq in seqs.items()}
@@ -195,7 +195,7 @@ class TestNatsTarget(SingleServerTest):
         stored = b'{"stream":"S","seq":%d}'
         for number, reply in enumerate([b"+ACK", b'{"ok":true}', b'{"error":{"code":1}}'], 1):
             subscriber.receive()
-            # In the place of the stream, whose own answer might come first.
+            # The test also answers for the stream, because a real stream might answer first.
             subscriber.request((subscriber.reply, "", text) for text in (reply, stored % number))
         self.await_position(last=3, steps=[])
         self.assertEqual(self.set_aside(), [])

@@ -27,7 +27,7 @@ class TestObstacles(PostgresTest):
         return proxy
 
     def token(self, name, *rights):
-        """It is put into the file "token", too."""
+        """Creates a token, and also writes it to the file "token"."""
         token = self.client.request("POST", "/tokens", {"name": name, "allow": rights})["token"]
         self.file.with_name("token").write_text(token)
         return token

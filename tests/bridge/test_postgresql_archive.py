@@ -16,7 +16,7 @@ MANUAL = Path(__file__).parents[2] / "docs/BRIDGE.md"
 
 
 def bring_back(name):
-    """The manual's statement."""
+    """The manual's SQL statement that restores a message that was set aside."""
     statement = re.search("WITH back AS .*?;", MANUAL.read_text(), re.DOTALL)[0]
     return statement.replace("order-12", name)
 
@@ -264,7 +264,7 @@ class TestArchive(PostgresTest):
         self.assertEqual(self.run_bridge("--create").stdout, "-- archive\n-- shop\n")
 
     def test_a_position_in_the_search_path_is_kept(self):
-        """Earlier versions had it there, whatever the schema of the messages."""
+        """Earlier versions kept the position there, whatever the schema of the messages."""
         self.configure(*self.archive())
         self.send(range(2))
         self.await_rows("dsmsg_messages", 2)

@@ -122,7 +122,7 @@ class TestOutbox(PostgresTest):
                 self.assertEqual(body.read(), value)
 
     def test_an_id_stays_taken_when_its_message_is_removed(self):
-        """The column for the reason is short, too."""
+        """Also tests a column that is too short for the reason."""
         columns = "id serial, msg_id text, recipient text, payload json, refused varchar(20)"
         self.server.ask(f"CREATE TABLE dsmsg_outbox ({columns})")
         self.assertIn("CREATE INDEX", self.configure(*self.outbox()))

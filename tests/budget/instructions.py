@@ -72,7 +72,7 @@ class Loads:
         return 1
 
     def mqtt_publish(self) -> int:
-        if not self._mqtt.is_connected():  # only now: from then on the node reads what it applies
+        if not self._mqtt.is_connected():  # not earlier: an MQTT client adds work to every message
             self._mqtt.connect("127.0.0.1", self._http.port, keepalive=0)
             self._mqtt.loop_start()
             await_that(self._mqtt.is_connected, "the leader takes no MQTT client")
@@ -102,7 +102,7 @@ def count(cluster: Cluster, folder: Path) -> dict[str, float]:
                            timeout=60)
 
     def dumped() -> int:
-        """By all nodes since the last call."""
+        """The instructions that all nodes have executed since the last call."""
         tell("dump")
         total = 0
         for dump in folder.glob("counts.*.*"):

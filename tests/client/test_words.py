@@ -37,7 +37,7 @@ class CommandTest(unittest.TestCase):
         self.dsmsg(f"work {name} --drain --exec", f"printf '{reason}' >&2; exit 1")
 
     def declined(self, line):
-        """What the command asks on a terminal, where the answer is no."""
+        """Runs the command on a terminal, answers no, and returns its question."""
         ours, theirs = pty.openpty()
         self.addCleanup(os.close, ours)
         self.addCleanup(os.close, theirs)

@@ -11,12 +11,12 @@ PAGES = [*ROOT.glob("*.md"), *(ROOT / "core/client").glob("*/*.md"),
 
 
 def prose(page):
-    """A page without its examples, where other rules hold."""
+    """A page without its code examples."""
     return re.sub(r"\n *```.*?\n *```", "", page.read_text(), flags=re.DOTALL)
 
 
 def anchors(page):
-    """Those that its headings get where it is read."""
+    """The anchors that a Markdown renderer gives to the page's headings."""
     return {re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-")
             for heading in re.findall(r"^#+ (.+)", prose(page), re.MULTILINE)}
 

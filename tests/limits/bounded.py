@@ -68,7 +68,7 @@ class LimitTest(unittest.TestCase):
         return answer.reason
 
     def all_ok(self, requests):
-        """Each of them must be safe to repeat."""
+        """Pipelines the requests, and expects 200 for each. They must be idempotent."""
         requests = list(requests)
         with contextlib.ExitStack() as stack:
             links = [stack.enter_context(contextlib.closing(self.link())) for _ in range(8)]

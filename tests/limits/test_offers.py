@@ -7,14 +7,14 @@ from mqtt_session import open_session
 
 class Offers(LimitTest):
     def setUp(self):
-        self.start("--ordering-window", "600000")  # so that no entry is one of a delivery
+        self.start("--ordering-window", "600000")  # keeps entries for delivery out of the log
         self.send("old")  # the first job of a queue gets no offer
         self.settle("q", self.take("q", wait=5))
 
     def waiting_worker(self, name, node=None, **more):
         link = self.held(node=node)
         link.begin("POST", "/queue/q/take", {"wait": 20, "lease": 600, "worker": name, **more})
-        self.ok("POST", "/queue/q/take", {"wait": 0.1}, node=node)  # waits behind that one
+        self.ok("POST", "/queue/q/take", {"wait": 0.1}, node=node)  # ensures that the first waits
         return link
 
     def send(self, name):

@@ -57,7 +57,7 @@ class Backlog(LimitTest):
         return statistics.median(self.time_take() for _ in range(21))
 
     def megabytes(self):
-        """The most that one of the running nodes has ever had."""
+        """The highest peak of resident memory among the nodes."""
         statuses = [pathlib.Path(f"/proc/{node.process.pid}/status").read_text()
                     for node in self.cluster.nodes]
         return max(int(re.search(r"VmHWM:\s*(\d+)", status)[1]) for status in statuses) // 1024

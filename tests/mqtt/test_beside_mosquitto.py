@@ -67,7 +67,7 @@ class Scenario:
         return "\n".join([*lines, f"user {WATCHER}", "topic #", ""])
 
     def steps(self):
-        """Each is the name of a method of Side, and its arguments."""
+        """Generates steps: the name of a method of Side, and its arguments."""
         connected = set()
         for number in range(STEPS):
             client = self.any(*self.clients)

@@ -19,7 +19,7 @@ class FilesTest(CommandTest):
         self.write("acl", "user ann\ntopic read a\n")
 
     def users(self, configuration, *options):
-        """The login and the rights of each. Sets `named` to the lines that are not honoured."""
+        """Each user's login and rights. Sets `named` to the lines that the import ignores."""
         self.write("mosquitto.conf", configuration)
         *users, result = self.objects("import", "mosquitto.conf", "--dry-run", *options)
         self.assertNotRegex(str([users, result]), r"hunter2|\$7\$")

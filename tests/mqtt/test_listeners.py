@@ -31,7 +31,7 @@ names = (f"device-{number}." for number in itertools.count())
 
 
 def block(command, protocol, rest=b""):
-    """A header of version 2."""
+    """A header of the PROXY protocol, version 2."""
     return b"\r\n\r\n\0\r\nQUIT\n" + bytes([command, protocol]) + sized(rest)
 
 
@@ -41,7 +41,7 @@ def connect_packet(name, token=TOKEN):
 
 
 def exchange(link, data, count):
-    """The last of `count` bytes that answer, which is the code of a CONNACK. None: closed."""
+    """Sends `data`, and returns byte number `count` of the answer, or None if the node closes."""
     with contextlib.suppress(ConnectionError), link.makefile("rb") as answer:
         link.sendall(data)
         return next(iter(answer.read(count)[count - 1:]), None)
@@ -198,7 +198,7 @@ class ProxyTest(ListenerTest):
             link = self.dial(self.further)
             for byte in header:
                 link.sendall(bytes([byte]))
-                self.get("/livez")  # the acceptor has had a turn
+                self.get("/livez")  # lets the node read this byte alone
             self.assertEqual(self.address_of(link), "192.0.2.7")
 
     def test_a_malformed_header_closes_the_connection(self):
@@ -304,7 +304,7 @@ class ClientCertificatesTest(ListenerTest):
         cls.call("openssl", "ca", "-batch", "-config", "ca.cnf", "-name", "own", *arguments)
 
     def admitted(self, tls, session=None):
-        """The connection, or None."""
+        """The connection if the node accepts this TLS client, else None."""
         with contextlib.suppress(ssl.SSLError, ConnectionError):
             link = self.dial(self.further, tls, session=session)
             return link if connect(link) == 0 else None
@@ -331,7 +331,7 @@ class ClientCertificatesTest(ListenerTest):
             self.assertEqual(answer.status, 200)
 
         def codes(*users):
-            """Of the lamp, a client without a certificate, and the lamp as Paho and as a page."""
+            """CONNACK codes: the lamp, a client without a certificate, and two WebSockets."""
             post("/mqtt/users", {"users": users})
             lamp = self.context("tls/devices/lamp")
             links = [self.dial(self.further, tls) for tls in (lamp, self.context(), lamp, lamp)]

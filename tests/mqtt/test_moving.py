@@ -10,7 +10,7 @@ from wire import MqttTest
 
 class MovingTest(MqttTest):
     def wills_after(self, end, group):
-        """Of four programs, the one named gone does not come back."""
+        """Four clients lose their node. The one named "gone" does not reconnect."""
 
         def connect(node, *kinds):
             for kind in kinds:

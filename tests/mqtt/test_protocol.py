@@ -196,7 +196,7 @@ class ProtocolTest(MqttTest):
         self.root.ok("PUT", queue, {"lease": 8})
         self.device(1).publish("slow", "first")
         first = member.message(False)
-        time.sleep(10)  # the time is the input
+        time.sleep(10)  # longer than the lease
         member.ack(wire.PUBACK, first.id)
         self.device(1).publish("slow", "end")
         self.assertEqual(member.payloads_until(), [])

@@ -22,7 +22,7 @@ class SessionsTest(MqttTest):
             writer.publish(f"{name}/a", "not owed", 0)
             writer.publish(f"{name}/b", "missed")
             await_that(lambda: self.metric("dsmsg_mqtt_clients") == 0)
-            self.device(0).leave()  # its batch follows that of the first one's end
+            self.device(0).leave()  # is saved after the first client's disconnect
             second = self.device(1, name, lasts=HOUR, version=version)
             self.assertEqual((first.resumed, second.resumed), (False, True))
             self.assertEqual(second.message(), unanswered._replace(again=True))

@@ -33,7 +33,7 @@ def packet(first, body=b""):
 
 
 def block(properties):
-    """Pairs of id and value."""
+    """Encodes MQTT properties, given as pairs of id and value."""
     out = b""
     for key, value in properties:
         if key in _WIDTHS:
@@ -142,7 +142,7 @@ class Device:
         self.socket.close()
 
     def leave(self):
-        """Returns when the node has closed, and so has noted it."""
+        """Sends DISCONNECT, and waits until the node has closed the connection."""
         self.write(packet(DISCONNECT << 4))
         self.file.read()
         self.close()
@@ -173,7 +173,7 @@ class Device:
         return self._next_of(kind)[1]
 
     def reason(self, kind):
-        """Of the next acknowledgement of that kind."""
+        """The reason code of the next acknowledgement of that kind."""
         answer = self.expect(kind)
         answer.number(2)
         return answer.number(1)
@@ -259,7 +259,7 @@ class MqttTest(unittest.TestCase):
         return device
 
     def device(self, node, *name, **more):
-        """Connected, although the node may need a moment."""
+        """A connected client. Retries while the node is not ready."""
 
         def answered():
             with contextlib.suppress(ConnectionError):

@@ -97,7 +97,7 @@ class OneNode(unittest.TestCase):
                 self.assertEqual(status(self.node)["kept"]["messages"], 3)
 
     def salvaged(self, *lost, compacts=True):
-        """Of 5 small messages, 2 in an entry file, and 5 more; the first job is done."""
+        """Salvages 5 small messages, 2 in an entry file, and 5 more. The first job is done."""
         client = Client(self.node.url)
         send(self.node, 5)
         job = client.request("POST", "/queue/orders/take", {})["messages"][0]

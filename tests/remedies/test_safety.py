@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A slip of the operator, a stop or a user's text costs no message, no answer and no trust."""
+"""An operator's mistake, a shutdown or a user's text loses no message and misleads nobody."""
 
 import json
 import socket
@@ -38,7 +38,7 @@ class Safety(unittest.TestCase):
         careful.start()
         await_that(lambda: modes() == {"n0": "sync_quorum", "n1": "async", "n2": "async"})
         careful.kill()
-        cluster.restart(1, 2)  # now only the log knows of it
+        cluster.restart(1, 2)  # now only the log has the mode of n0
         leader = cluster.nodes[cluster.leader()]
         follower = next(node for node in others if node is not leader)
         follower.pause()

@@ -136,7 +136,7 @@ class TroublesTest(ConcernsTest):
         self.device("twin", self.sensor)
 
     def remedy(self):
-        for _ in range(2):  # a device's trouble lasts for some of its last pauses
+        for _ in range(2):  # a device's concern lasts a multiple of its recent retry intervals
             self.go_on_causing()
         self.answers.clear()
         self.deliverer.start()
@@ -148,7 +148,7 @@ class TroublesTest(ConcernsTest):
         self.bridge_reports("archive")
         self.bridge_reports("picky", set_aside=0)
         self.dsmsg("bridges", "--accept-loss", "late")
-        # At another node than the one that has refused.
+        # This delivery goes to another node than the refused one did.
         self.assert_status(deliver(self.root, "builds", "github", "d"), 200)
         self.root.ok("POST", "/queue/mail/revive", {})
         for job in self.root.ok("GET", "/queue/thumbs/jobs?state=delayed")["jobs"]:
@@ -165,7 +165,7 @@ class TroublesTest(ConcernsTest):
         self.assertEqual(self.device("stranger", self.sensor).code, 0)
 
     def check_new_leader(self, missing):
-        """It knows at once what only time shows."""
+        """A new leader reports at once even the concerns that take time to arise."""
         self.cluster.hand_over(self.cluster.followers[0])
         self.assertEqual(missing(self.concerns(), "kind"), [])
 

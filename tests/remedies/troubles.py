@@ -48,12 +48,12 @@ class TroubleChecks(TeamsTest):
         return [n for n, node in enumerate(self.cluster.nodes) if node.affirms("/livez")]
 
     def concerns(self, principal=None):
-        """Of all nodes that answer, by kind."""
+        """The concerns of all nodes that answer, by kind."""
         answers = [(principal or self.root).at(n).ok("GET", "/concerns") for n in self.listening()]
         return {one["kind"]: one for answer in answers for one in answer["concerns"]}
 
     def check_alerts(self, troubles):
-        """The nodes' present metrics, kept up for half an hour, fire the alerts of just these."""
+        """If the present metrics lasted half an hour, only the alerts of `troubles` would fire."""
         series = []
         for node in self.listening():
             for line in self.watcher.at(node).ask("GET", "/metrics").text.splitlines():

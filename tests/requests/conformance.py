@@ -17,7 +17,7 @@ _BEFORE_ROUTING = (408, 417, 431, 501)
 
 
 def _strict(schema: dict, minimal: bool) -> dict:
-    """Objects are closed. What only a minimal answer leaves out is required, or forbidden."""
+    """Forbids unknown members. Those that minimal answers omit become required, or forbidden."""
     result = dict(schema)
     for keyword in ("items", "additionalProperties"):
         if isinstance(schema.get(keyword), dict):

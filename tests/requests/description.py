@@ -55,7 +55,7 @@ def resolved(description: dict) -> dict:
 
 
 def _field(place, steps, schema):
-    """With one type or none: null is an edge of every field."""
+    """A field with at most one type. The type null is dropped: every field is tried with null."""
     types = schema.get("type")
     if isinstance(types, list):
         types = [one for one in types if one != "null"]

@@ -29,7 +29,7 @@ def messages_in(request):
 
 
 def results_in(request, answer):
-    """One for each message, in their order."""
+    """The result of each message, in the order of the messages."""
     told = answer.json()
     if request.operation.name == SETTLE:
         return [{"status": "ok", **sent} for sent in told.get("sent", [])]

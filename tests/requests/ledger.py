@@ -24,7 +24,7 @@ class Ledger:
         self._promised = []
         self._shown = {}
         self._term = None
-        self._checked = 0  # canaries
+        self._checked = 0  # the number of canaries that are checked
 
     def stamp(self, value, request=None):
         """A copy in which each canary has its number."""

@@ -82,7 +82,7 @@ class SteeredCluster(Cluster):
         return [node for node in self.running() if node is not self.leading]
 
     def ask(self, node, method, target, body=None):
-        """Once, with full rights."""
+        """Sends one request with full rights, without a retry."""
         headers = {"Content-Type": "application/json"}
         if self.token:
             headers["Authorization"] = f"Bearer {self.token}"
@@ -125,7 +125,7 @@ class SteeredCluster(Cluster):
                 raise Stuck(f"{node.name} has stopped writing: {failure}")
 
     def await_health(self):
-        """Until a message is committed and every node serves it. Returns the term."""
+        """Waits until a message is committed and every node serves it. Returns the term."""
         self._find_leader()
         sent = self.must("POST", "/send?ack=quorum", {"recipient": "probe"})
         seq = sent["seq"]

@@ -19,7 +19,7 @@ class Request:
     more_headers: dict = field(default_factory=dict)
     caller: Caller = None
     node: object = None
-    changed: list = field(default_factory=list)  # the fields that are off
+    changed: list = field(default_factory=list)  # the fields that differ from the valid request
 
     def put(self, where, value):
         """Sets a field, and creates the objects and arrays on the way to it."""
@@ -50,7 +50,7 @@ class Request:
         return {"Content-Type": "application/json", **shown, **more}
 
     def __str__(self):
-        """A line for bash."""
+        """The request as a command for bash."""
         content = as_json(self.body)
         body = _quoted(content[:2000].decode("latin-1"))
         headers = " ".join("-H " + _quoted(": ".join(header)) for header in self.headers().items())
@@ -114,4 +114,4 @@ class Answer:
 
 
 NO_ANSWER = 0
-HUNG_UP = 1  # the request may wait for long, and the test did not stay
+HUNG_UP = 1  # the test closed the connection instead of waiting for the answer

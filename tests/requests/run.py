@@ -17,7 +17,7 @@ from rights import ANYBODY, NARROW_RIGHTS, RAFT, SIGNED, STRANGER, Caller, chang
 from samples import Samples
 from wire import GLANCE_SECONDS, TIMEOUT_SECONDS, begin
 
-# So often a request must get 503 from a cluster that serves others, and has kept its leader.
+# A request fails after this many 503s from a cluster that serves others and has kept its leader.
 _STRIKES = 4
 # How many answers per operation and status are checked against /openapi.json, which is slow.
 _VALIDATED_MAX = 10
@@ -177,7 +177,7 @@ class Run:
 
 
 def _may_be_unavailable(request, answer):
-    """The manual promises 503 for these two."""
+    """The manual allows 503 for a read with min_seq, and for /readyz/leader."""
     asks_for_more = request.query.get("min_seq", ABSENT) is not ABSENT
     return answer.status == 503 and (asks_for_more or request.operation.path == "/readyz/leader")
 

@@ -39,7 +39,7 @@ def _fields_of(run, operation):
 
 
 def every_edge(run, share=1.0):
-    """One field is off at a time, so that nothing else keeps the request from getting deep."""
+    """Changes one field at a time, so that no other field gets the request refused early."""
     for operation in run.rng.sample(run.operations, len(run.operations)):
         run.ask(run.samples.valid(operation), node=run.cluster.leading)
         for field in _fields_of(run, operation):
@@ -54,7 +54,7 @@ def every_edge(run, share=1.0):
 
 
 def mixes(run, count):
-    """Any caller, any name, and up to three fields off."""
+    """Requests with a random caller, a random name, and up to three changed fields."""
     weights = [1 + len(operation.fields) for operation in run.operations]
     for operation in run.rng.choices(run.operations, weights, k=count):
         fields = _fields_of(run, operation)

@@ -47,7 +47,7 @@ class SharedCluster(Cluster):
         return principal
 
     def team(self, name: str, also: str = "", **more: Any) -> "Principal":
-        """It may do everything with the names that begin with its own and a dot."""
+        """A token with all rights for the names that begin with `name` and a dot."""
         rights = ",".join(f"{act}:{name}.*" for act in ("send", "as", "read", "consume"))
         return self.token(name, f"{rights},{also}".rstrip(","), **more)
 
@@ -57,7 +57,7 @@ class SharedCluster(Cluster):
         return changed
 
     def await_everywhere(self) -> None:
-        """Until the followers have applied what the leader has."""
+        """Waits until the followers have applied all that the leader has."""
         for node in self.followers if self.root.secret else ():
             self.root.at(node).ok("GET", "/messages?limit=1&consistency=linearizable")
 
@@ -71,7 +71,7 @@ class SharedCluster(Cluster):
         self.find_leader()
 
     def refill(self, follower: int) -> None:
-        """Empties it, so that it needs a snapshot, and awaits that it is a member again."""
+        """Deletes a follower's data, and waits until a snapshot has made it a member again."""
         self.kill(follower)
         shutil.rmtree(self.nodes[follower].data)
         for node in {0, 1, 2} - {follower}:
@@ -145,7 +145,7 @@ class Principal:
         return await_that(lambda: self.ok("POST", f"/queue/{queue}/take", asked)["messages"])
 
     def find(self, **query: Any) -> Json:
-        """One page."""
+        """One page of GET /messages."""
         return self.ok("GET", "/messages?consistency=linearizable&" + urlencode(query))
 
     def messages(self, after: int = 0, **query: Any) -> list[Json]:
@@ -170,7 +170,7 @@ class TeamsTest(unittest.TestCase):
         cls.root = cls.cluster.root
 
     def held(self, connection: Closable) -> Closable:
-        """It stays open until it is closed, or the test ends."""
+        """Closes the connection at the end of the test."""
         self.addCleanup(connection.close)
         return connection
 

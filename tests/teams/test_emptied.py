@@ -19,9 +19,9 @@ class EmptiedTest(TeamsTest):
                 paused.callback(node.resume)
             self.cluster.restart(emptied)
             anybody = Principal(self.cluster, "", emptied)
-            anybody.ok("GET", "/status")  # it has stopped waiting for a leader
+            anybody.ok("GET", "/status")  # returns when the node stops waiting for a leader
             yield
-            anybody.ok("GET", "/status")  # it has read what came before
+            anybody.ok("GET", "/status")  # the node has now read the block's requests
 
     def test_a_take_that_the_node_breaks_off_does_not_pass_for_an_empty_queue(self):
         stranger = self.cluster.team("stranger")

@@ -17,7 +17,7 @@ class IdSpacesTest(TeamsTest):
         cls.teams = {name: cls.cluster.team(name, "observe", id_space=name) for name in NAMES}
 
     def store_for_each(self, msg_id: str, place: str = "a") -> dict[str, int]:
-        """The seq of each team."""
+        """Sends this id as each team, and returns the seq by team."""
         return {name: team.send(f"{name}.{place}", msg_id, payload=name)["seq"]
                 for name, team in self.teams.items()}
 

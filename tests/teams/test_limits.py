@@ -23,7 +23,7 @@ def first_refusal(ask: Callable[[int], Answer], tries: int) -> tuple[int, Answer
 
 
 def answered(links: list[Link]) -> list[Link]:
-    """Those that have their answer already."""
+    """The links on which an answer has arrived."""
     ready = select.select([link.socket for link in links], [], [], 0)[0]
     return [link for link in links if link.socket in ready]
 

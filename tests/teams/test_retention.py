@@ -10,7 +10,7 @@ RULES = "/cluster/retention"
 
 class RetentionTest(TeamsTest):
     def setUp(self) -> None:
-        """Each test begins with the audit alone."""
+        """Removes all messages except those of the audit."""
         self.retain(max_age=0.001)
         await_that(lambda: {one["recipient"] for one in self.root.messages()} == {AUDIT})
         self.doCleanups()

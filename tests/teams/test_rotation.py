@@ -52,7 +52,7 @@ class RotationTest(TeamsTest):
         return Principal(self.cluster, rotated["token"])
 
     def statuses(self, *principals: Principal) -> list[set[int]]:
-        """What the nodes answer to each. They are asked at once, because 401 takes a second."""
+        """The nodes' statuses for each principal. Asked in parallel, as a 401 takes a second."""
         self.cluster.await_everywhere()
         links = [[self.held(principal.at(node).link()).begin("GET", "/whoami") for node in range(3)]
                  for principal in principals]

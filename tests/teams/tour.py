@@ -34,11 +34,11 @@ class Call(NamedTuple):
 
 
 def routes(principal: Principal) -> list[str]:
-    """As "GET /queue/{name}". Within a path, what removes comes last. tests/mqtt has /mqtt."""
+    """Routes such as "GET /queue/{name}", with DELETE last in each path. /mqtt is left out."""
     paths = principal.ok("GET", "/openapi.json")["paths"]
     found = [f"{method.upper()} {path}" for path, methods in paths.items() if path != "/mqtt"
              for method in sorted(methods, key=lambda method: method == "delete")]
-    return sorted(found, key=lambda route: route == "DELETE /bridges/{name}")  # after its loss
+    return sorted(found, key=lambda route: route == "DELETE /bridges/{name}")  # after its subpaths
 
 
 def _samples(to: Target) -> dict[str, list[Any]]:
@@ -118,7 +118,7 @@ def calls(route: str, to: Target) -> Iterator[Call]:
 
 
 def perform(principal: Principal, call: Call) -> tuple[int, str]:
-    """The status and all that was said. Of a stream that is what comes first.
+    """The status and the text of the answer. Of a stream, only the first event is read.
 
     A stream must have a message for the principal.
     """

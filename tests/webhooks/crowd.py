@@ -36,7 +36,7 @@ def is_healthy(number: int) -> bool:
 
 
 class Receivers:
-    """All in one thread."""
+    """Many receivers, served by one thread."""
 
     def __init__(self, count: int, tls: ssl.SSLContext) -> None:
         self.arrived: list[list[int]] = [[] for _ in range(count)]  #: the numbers of the events

@@ -63,7 +63,7 @@ class PoolTest(TeamsTest):
         return payloads
 
     def await_disabled(self) -> str:
-        """Returns the reason, which one message has, too."""
+        """Returns why the endpoint is disabled. Exactly one notice must give the same reason."""
         self.assert_nothing_is_due()
         reason = await_that(lambda: self.ask("GET")["disabled"])
         notices = [one["payload"] for one in self.root.messages(recipient="dsmsg.endpoints")]

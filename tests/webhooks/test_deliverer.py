@@ -30,7 +30,7 @@ class DelivererTest(TeamsTest):
         return Bridge(self, self.principal, self.name, None, servers, *lines)
 
     def endpoint(self, name: str, url: str, **settings: Any) -> None:
-        """Unless it has filters, it gets one event, with its name as topic and id."""
+        """Creates an endpoint. Without filters it gets one event, with `name` as topic and id."""
         self.root.ok("POST", "/endpoints", {"name": name, "url": url, "filters": [name]} | settings)
         self.addCleanup(self.root.ok, "DELETE", f"/endpoints/{name}")
         if "filters" not in settings:

@@ -88,7 +88,7 @@ class LastingTest(unittest.TestCase):
         self.assertEqual(self.ids(), [])
 
     def restored(self, *options):
-        """Whether it is open, its answer to a delivery, and the repetitions of its hooks."""
+        """Restores a backup. Returns whether the node is open, and how its hooks behave."""
         node = self.enterContext(Node(self.cluster.folder, f"restored{len(options)}"))
         backup = f"{node.data}.backup"
         self.assertEqual(run_dsmsg(self.root, "backup", backup).returncode, 0)

@@ -23,7 +23,7 @@ KILLS = max(4, EVENTS // 2500)
 
 class OnceTest(unittest.TestCase):
     def deliver_key(self, key):
-        """In order, and each event again at once and at the end."""
+        """Delivers a key's events in order: each twice in a row, and all again at the end."""
         dice, events = random.Random(key), range(key, EVENTS, KEYS)
         links = [Link(node.port, {}) for node in self.cluster.nodes]
 

@@ -174,6 +174,6 @@ class Brokers:
         self.tool.ask("format", arguments=[*arguments, "--add-scram", scram])
 
     def _begin_transactions(self):
-        """Kafka creates the topic of its transactions for the first one, and needs all brokers."""
+        """Runs a first transaction: Kafka then creates their topic, which needs all brokers."""
         self.tool.create("first")
         self.tool.write("first", ["1"])

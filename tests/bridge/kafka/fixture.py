@@ -83,7 +83,7 @@ class KafkaTest(BrokersTest, BridgeTest):
         await_that(lambda: words in self.log.read_text(), self.said)
 
     def await_records(self, count):
-        """All of the topic, as a consumer with read_committed gets them."""
+        """All records of the topic, as a consumer with read_committed gets them."""
         return await_that(
             lambda: len(records := self.kafka.read(self.topic)) >= count and records, self.said)
 

@@ -5,7 +5,7 @@ from .brokers import PASSWORD, USER
 
 
 class Secured:
-    """Stands before a BrokersTest among the bases of a class."""
+    """A mixin. List it before BrokersTest among the bases of a class."""
 
     listener = "PASSWORD"
 
@@ -18,7 +18,7 @@ class Secured:
             f"{name.replace('_', '.')} = '{value}'" for name, value in properties.items() if value])
 
     def rights(self):
-        """Those that docs/BRIDGE.md lists. Kafka gives Describe with each of them."""
+        """The permissions that docs/BRIDGE.md lists. Each of them implies Describe."""
         return {("topic", self.topic, "Write"), ("topic", self.positions, "Write"),
                 ("topic", self.positions, "Read"), ("transactional_id", self.positions, "Write")}
 

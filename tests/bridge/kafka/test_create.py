@@ -11,7 +11,7 @@ class TestCreate(BrokersTest):
         return done.stdout
 
     def replicas_of(self, topic):
-        """Their number, and how many must have a record."""
+        """The topic's number of replicas, and its min.insync.replicas."""
         return (self.kafka.ask("partitions", topic)[0]["replicas"],
                 int(self.kafka.ask("settings", topic)["min.insync.replicas"]))
 

@@ -26,7 +26,7 @@ class TestKills(KafkaTest):
         self.assert_in_order([(each.key.decode(), json.loads(each.value)) for each in records])
 
     def kill_coordinator(self):
-        """The broker that keeps the bridge's transactions. It stays down."""
+        """Kills the coordinator of the bridge's transactions, and leaves it down."""
         self.brokers.kill(self.kafka.ask("transaction", self.positions)["coordinator"])
 
 

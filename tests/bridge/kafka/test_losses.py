@@ -39,7 +39,7 @@ class TestLosses(KafkaTest):
         self.brokers.await_whole()
 
     def test_each_loss(self):
-        """A bridge for each, because a broker is slow to restart."""
+        """Each kind of loss has its own bridge, so that they share the slow restarts."""
         self.bridges = {}
         everything, position, some, gap = map(self.add_bridge, ["all", "position", "some", "gap"])
         self.begin(*sum(self.bridges.values(), []))

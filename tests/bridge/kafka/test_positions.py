@@ -16,7 +16,7 @@ EARLIER_POSITION = '{"cluster_id":"%s","seq":2}'
 
 class TestPositions(KafkaTest):
     def test_a_position_of_an_earlier_version_is_read_behind_aborted_records(self):
-        """That version has also left it one replica."""
+        """The earlier version also created the topic of the position with one replica."""
         self.send_to_anna(1, 2)
         position = EARLIER_POSITION % self.client.request("GET", "/messages")["cluster_id"]
         self.kafka.create(self.positions, COMPACT, partitions=3, on=[0])
@@ -103,7 +103,7 @@ class TestPositions(KafkaTest):
         self.assertEqual(self.payloads(), [1, 2, "restored"])
 
     def test_idle_bridges(self):
-        """One outlives its transactional id. The other notices silent brokers in that time."""
+        """One bridge outlives its transactional id. Meanwhile the other notices silent brokers."""
         expiring, topic, lines = self.positions, self.topic, self.lines()
         self.rename("silenced")
         self.listener = "RELAYED"

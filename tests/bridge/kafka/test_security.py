@@ -34,7 +34,7 @@ class TestSecurity(Secured, KafkaTest):
             self.cross(2)
 
     def test_each_mistake_gets_its_advice(self):
-        """Each takes the deadline of a request, so all run at once. Few attempts are enough."""
+        """Each case waits for a timeout, so all run at once. Few attempts are enough."""
         no_sasl = {"sasl_mechanism": "", "sasl_username": "", "sasl_password": ""}
         scram = {"sasl_mechanism": "SCRAM-SHA-512", "sasl_password": PASSWORD + "s" * HAS_SCRAM}
         mistakes = []

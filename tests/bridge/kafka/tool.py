@@ -9,7 +9,7 @@ from base64 import b64decode
 from cluster import await_that
 
 Record = collections.namedtuple("Record", "partition timestamp key value headers pairs")
-# A broker says these for a moment after a change, until the controller has told it.
+# Transient errors: a broker has not yet heard of a change from the controller.
 PASSING = ("UnknownTopicOrPartition", "UnknownTopicId", "NotLeaderOrFollower", "TimeoutException")
 
 
@@ -42,7 +42,7 @@ class Tool:
         return answer["result"]
 
     def create(self, topic, settings=None, *, partitions=1, on=(0, 1, 2)):
-        """`on` are the brokers with its replicas. They take turns as the leaders."""
+        """`on` lists the brokers with the topic's replicas. Leaders are assigned round robin."""
         replicas = [[on[(first + step) % len(on)] for step in range(len(on))]
                     for first in range(partitions)]
         self.ask("create", topic, replicas=replicas, settings=settings or {})
@@ -65,7 +65,7 @@ class Tool:
         self.ask("write", topic, values=values, commits=commits)
 
     def read(self, topic, isolation="read_committed"):
-        """Partition by partition."""
+        """All records of the topic, one partition after the other."""
         records = []
         for partition, time, key, value, headers in self.ask("read", topic, isolation=isolation):
             pairs = [(name, b64decode(text)) for name, text in headers]

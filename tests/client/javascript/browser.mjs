@@ -33,7 +33,7 @@ export class Page {
         return page;
     }
 
-    /** What the expression is on the page. */
+    /** Evaluates the expression in the page. */
     async run(expression) {
         const { result, exceptionDetails } = await this.#call("Runtime.evaluate", {
             expression,

@@ -14,7 +14,7 @@ from installed import Installed
 
 
 class Raised(Exception):
-    """In the application; its text is the traceback."""
+    """An exception in the application. Its text is the traceback."""
 
 
 class Site:

@@ -31,7 +31,7 @@ class SharedNodeTest(unittest.TestCase):
         self._seqs += [receipt.seq for receipt in receipts]
 
     def states(self) -> list[str]:
-        """Of the jobs that add() has sent."""
+        """The states of the jobs that add() has sent."""
         return [self.queue.job(seq=seq).state for seq in self._seqs]
 
     def payloads(self, suffix: str = "") -> list[Any]:

@@ -73,7 +73,7 @@ class TestRestoredTokens(ClosedTest):
             self.assertFalse(self.is_valid(self.text("leaked.token"), url))
 
     def assert_is_locked_after(self, command: str, *options: str) -> None:
-        """The advice that the command prints leads back in."""
+        """Also checks that the advice which the command prints restores access."""
         said = self.dsmsg(command, *options, by="").stdout
         self.start_from_new()
         self.assertIn("401", self.dsmsg("messages", by="", code=1).stderr)

@@ -11,7 +11,7 @@ from own_cluster import ClusterTest
 
 class TestWork(ClusterTest):
     def work(self, handler):
-        """Until the handler has seen a message "end"."""
+        """Runs a worker until it gets the message "end"."""
 
         def handle(job):
             if job.payload == "end":

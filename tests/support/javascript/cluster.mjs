@@ -12,7 +12,7 @@ import { promisify } from "node:util";
 export const token = "a-token-for-tests-0123456789";
 const programs = process.env.DSMSG_PROGRAMS;
 
-/** Until `condition` gives something, which is returned. */
+/** Polls until `condition` gives a truthy value, and returns that. */
 export async function until(condition, what) {
     for (const end = Date.now() + 60_000; Date.now() < end; await new Promise((again) => setTimeout(again, 20))) {
         const found = await condition();
@@ -101,7 +101,7 @@ export class Cluster {
         return (await fetch(`http://127.0.0.1:${this.#nodes[index].port}${path}`, options)).json();
     }
 
-    /** The index of the node that all who run call their leader. */
+    /** The index of the leader, once all running nodes agree on it. */
     async leader() {
         return (
             await until(async () => {
@@ -128,7 +128,7 @@ export class Cluster {
         await gone;
     }
 
-    /** It goes on existing, and says nothing until resume(). */
+    /** Freezes the node's process until resume(). */
     pause(index) {
         this.#nodes[index].process.kill("SIGSTOP");
     }

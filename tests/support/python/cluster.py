@@ -25,7 +25,7 @@ class Stuck(AssertionError):
 
 
 def await_that(condition, complaint="", *, seconds=TIMEOUT_SECONDS):
-    """What the condition returns, as soon as that is true. `complaint` is a text, or gives one."""
+    """Polls until the condition is truthy, and returns it. `complaint` is a text or a function."""
     began, pause = time.monotonic(), 0.002
     while not (found := condition()):
         if (waited := time.monotonic() - began) > seconds:
