@@ -22,8 +22,9 @@ enum class Release : std::uint8_t
 };
 
 inline constexpr Release thisRelease = Release::V1_2;
-/// The oldest release that can be in one cluster with this one.
-inline constexpr Release oldestMember = Release::V1_0;
+/// The oldest release that can be in one cluster with this one. It rises over time, so a stored format names
+/// its release instead.
+inline constexpr Release oldestMember = Release::V1_1;
 
 constexpr std::uint8_t levelOf(Release release)
 {

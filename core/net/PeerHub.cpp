@@ -36,7 +36,7 @@ std::string tooOld(const Hello& hello, std::uint8_t level, std::uint8_t clusterL
 {
     const std::string oldest(formatsOf(oldestMember).name);
     const std::string own(formatsOf(thisRelease).name);
-    if (level >= levelOf(oldestMember))
+    if (clusterLevel >= levelOf(oldestMember))
         return hello.nodeId + " runs release " + std::string(formatsAt(level).name) +
                ", but the cluster uses " + std::string(formatsAt(clusterLevel).name) + ". Upgrade that node";
     return hello.nodeId + " runs a release before " + oldest +
@@ -58,7 +58,7 @@ PeerHub::PeerHub(Self self, std::vector<std::string> peerUrls, const Clock& cloc
     , faults_(seed ^ 2)
     , heldTimer_(std::make_unique<QTimer>())
 {
-    self_.hello.nonce.assign(1, static_cast<char>(levelOf(thisRelease)));
+    self_.hello.nonce.assign(1, static_cast<char>(self_.level));
     heldTimer_->setSingleShot(true);
     heldTimer_->setTimerType(Qt::PreciseTimer);
     connect(heldTimer_.get(), &QTimer::timeout, this, &PeerHub::releaseHeld);
@@ -253,7 +253,6 @@ std::vector<PeerLinkStatus> PeerHub::status() const
             status.quorum = link->peer()->quorum;
             status.syncs = link->peer()->syncs();
             status.level = link->peer()->level();
-            status.server = link->peer()->server;
         }
         all.push_back(std::move(status));
     }

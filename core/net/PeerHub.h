@@ -43,6 +43,7 @@ struct Self
     std::string secret;                       ///< empty: links are not authenticated
     std::shared_ptr<const TlsIdentity> tls{}; ///< null: links are not encrypted
     std::string oldSecret{};                  ///< for peers that do not have `secret` yet; empty: none
+    std::uint8_t level = raft::nodeLevel;     ///< of this program
 };
 
 struct PeerLinkStatus
@@ -55,7 +56,6 @@ struct PeerLinkStatus
     Duration roundTrip{};           ///< of the last ping; zero before the first
     /// The level that the peer reported last. None if it has not answered since this node started.
     std::optional<std::uint8_t> level;
-    ServerId server{}; ///< 0 until the peer has answered
     bool isForeign = false;      ///< the problem is that it belongs to another cluster
     std::uint64_t quorum = 0;    ///< its setting, as reported last; 0: unknown
     std::optional<bool> syncs{}; ///< the same for sync_quorum

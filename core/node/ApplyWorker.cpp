@@ -350,7 +350,7 @@ void ApplyWorker::ask(const std::function<Result<replica::StatePort::Then>(repli
     postMaintenance();
 }
 
-void ApplyWorker::readPiece(const replica::PieceRequest& request)
+void ApplyWorker::readPiece(const raft::SnapshotReadRequest& request)
 {
     if (!state_)
         return;

@@ -73,7 +73,7 @@ public:
     /// See replica::StatePort.
     void ask(const std::function<Result<replica::StatePort::Then>(replica::State&)>& work);
     void sync(const std::function<void(const Result<LogIndex>&)>& done);
-    void readPiece(const replica::PieceRequest& request);
+    void readPiece(const raft::SnapshotReadRequest& request);
     void storePiece(const raft::SnapshotChunk& piece);
     void dropStaged(const std::function<void()>& done);
     void install(LogIndex index);

@@ -29,7 +29,7 @@ std::vector<replica::PeerVersion> RaftDriver::versions() const
 {
     std::vector<replica::PeerVersion> versions;
     for (const net::PeerLinkStatus& peer : hub_.status())
-        versions.push_back({peer.url, peer.id, peer.level, peer.server});
+        versions.push_back({peer.url, peer.id, peer.level});
     return versions;
 }
 

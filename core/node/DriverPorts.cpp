@@ -29,7 +29,7 @@ void RaftDriver::apply(std::vector<raft::EntryPtr> entries)
     inApply([entries = std::move(entries)](ApplyWorker& apply) mutable { apply.apply(std::move(entries)); });
 }
 
-void RaftDriver::readPiece(const replica::PieceRequest& request)
+void RaftDriver::readPiece(const raft::SnapshotReadRequest& request)
 {
     inApply([request](ApplyWorker& apply) { apply.readPiece(request); });
 }

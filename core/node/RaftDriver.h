@@ -117,7 +117,7 @@ private:
     void write(std::vector<raft::Write> writes) override;
     void read(const raft::LogReadRequest& request) override;
     void apply(std::vector<raft::EntryPtr> entries) override;
-    void readPiece(const replica::PieceRequest& request) override;
+    void readPiece(const raft::SnapshotReadRequest& request) override;
     void storePiece(raft::SnapshotChunk piece) override;
     void dropStaged(std::function<void()> done) override;
     void install(LogIndex index) override;

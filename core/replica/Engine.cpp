@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/replica/Engine.h"
 
-#include "core/replica/Levels.h"
-
 #include <algorithm>
 #include <utility>
 
@@ -56,7 +54,7 @@ void Engine::handle(raft::Ready ready)
     if (!ready.damage.empty())
         ports_.state.condemn(ready.damage);
     for (const raft::SnapshotReadRequest& request : ready.snapshotReads)
-        ports_.state.readPiece({request, runsReleaseBefore(Release::V1_1, request.forPeer, *this)});
+        ports_.state.readPiece(request);
     if (ready.snapshotChunk)
         ports_.state.storePiece(std::move(*ready.snapshotChunk));
     if (ready.install)

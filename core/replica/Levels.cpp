@@ -13,14 +13,6 @@ const Formats& formatsIn(const Engine& engine)
     return formatsAt(std::max(engine.core().configuration().level, levelOf(oldestMember)));
 }
 
-bool runsReleaseBefore(Release release, ServerId peer, const Engine& engine)
-{
-    return !allKnow(release, engine) &&
-           std::ranges::any_of(engine.ports().links.versions(), [=](const PeerVersion& met) {
-               return met.server == peer && met.level && *met.level < levelOf(release);
-           });
-}
-
 std::optional<Error> whyNotYet(const Need& need, const Engine& engine)
 {
     if (allKnow(need.release, engine))
@@ -50,10 +42,6 @@ Need needOf(const LeaderRequest& request)
 {
     Need need = std::visit(
         [](const auto& typed) {
-            if constexpr (requires { typed.queue.size(); }) {
-                if (queues::concernsEndpoints(typed.queue))
-                    return queues::needOfEndpoints;
-            }
             if constexpr (requires { typed.need(); })
                 return typed.need();
             else

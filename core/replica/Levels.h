@@ -3,6 +3,9 @@
 // The single check for compatibility between releases. A node stops at an entry of a later release, and a
 // leader of an earlier release ignores request fields that it does not know. So a cluster uses a release's
 // features only when all its members run that release. The tables of fields say what a request needs.
+//
+// The features of oldestMember always pass. A leader of this release has raised the level that far, and a
+// leader of that release checks forwarded requests against the level itself.
 #pragma once
 
 #include <optional>
@@ -17,8 +20,6 @@ namespace dsmsg::replica {
 bool allKnow(Release release, const Engine& engine);
 /// The formats that the cluster writes now.
 const Formats& formatsIn(const Engine& engine);
-/// Whether that peer is known to run an earlier release than `release`.
-bool runsReleaseBefore(Release release, ServerId peer, const Engine& engine);
 
 /// Why the cluster cannot carry this out before it is upgraded; none: it can.
 std::optional<Error> whyNotYet(const Need& need, const Engine& engine);

@@ -46,7 +46,7 @@ public:
     /// Applies the next entries. Answered by applied(), perhaps once for several calls.
     virtual void apply(std::vector<raft::EntryPtr> entries) = 0;
     /// Answered by pieceRead().
-    virtual void readPiece(const PieceRequest& request) = 0;
+    virtual void readPiece(const raft::SnapshotReadRequest& request) = 0;
     /// Adds to the snapshot that is staged beside the state, or only asks how far it is. Answered by
     /// pieceStored().
     virtual void storePiece(raft::SnapshotChunk piece) = 0;
@@ -75,7 +75,6 @@ struct PeerVersion
     std::string url;
     std::string id;                    ///< empty until met
     std::optional<std::uint8_t> level; ///< of its release; none: not met since this node was started
-    ServerId server{};                 ///< 0 until met
 };
 
 /// The links to the peers. What is sent may be lost.

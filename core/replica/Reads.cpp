@@ -3,8 +3,6 @@
 
 #include <utility>
 
-#include "core/replica/Levels.h"
-
 namespace dsmsg::replica {
 
 namespace {
@@ -28,15 +26,8 @@ void Reads::handle(const ReadBarrier& barrier, AnswerTo<ReadBarrier> answer)
         return answer(Error{Error::Kind::Busy, engine_.whyStopped()});
     engine_.used();
     if (const auto question = waits_.add(barrier, std::move(answer), engine_.now()))
-        ask(*question);
+        engine_.run(*question);
     engine_.wake();
-}
-
-void Reads::ask(raft::ReadIndex question)
-{
-    if (engine_.core().role() != raft::Role::Leader && !allKnow(Release::V1_1, engine_))
-        question.level = std::min(question.level, raft::ReadLevel::Linearizable);
-    engine_.run(question);
 }
 
 void Reads::stepped(const raft::Ready& ready)
@@ -60,7 +51,7 @@ void Reads::settle()
     if (!std::exchange(hasNewLeader_, false))
         return;
     for (const raft::ReadIndex& question : waits_.askAll(engine_.now()))
-        ask(question);
+        engine_.run(question);
 }
 
 void Reads::expire(Instant now)
@@ -68,7 +59,7 @@ void Reads::expire(Instant now)
     waits_.expire(now);
     settle();
     for (const raft::ReadIndex& question : waits_.askUnanswered(timeouts_.electionTimeoutMax, now))
-        ask(question);
+        engine_.run(question);
 }
 
 } // namespace dsmsg::replica

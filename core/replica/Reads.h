@@ -31,8 +31,6 @@ public:
     void stop(const std::string& why) override { waits_.refuseAll(why); }
 
 private:
-    void ask(raft::ReadIndex question);
-
     Engine& engine_;
     const raft::Settings& timeouts_;
     ReadWaits waits_;

@@ -2,7 +2,7 @@
 //
 // The requests to a replica, apart from submit(). Each request is a value that names the type of its answer.
 // A request for the leader whose outcome is unknown is repeated, unless it declares `isUnrepeatable`. One
-// that carries a record, or that a release after 1.0 adds, declares the release that it needs by need().
+// that carries a record, or that a release after 1.1 adds, declares the release that it needs by need().
 #pragma once
 
 #include <functional>
@@ -185,7 +185,6 @@ struct ChangeUsers
     std::vector<User> users;
     std::string salt; ///< see messaging::userSaltBytes
 
-    static Need need() { return {Release::V1_1, "users"}; }
     /// The commands for the users that differ, or why one of them is refused.
     Result<std::vector<messaging::Order>> resolved(messaging::Access access, UnixTime now) const;
 };

@@ -153,12 +153,12 @@ std::optional<UnixTime> State::watermarkLeaving(std::size_t count) const
     return machine_.order().watermarkLeaving(count);
 }
 
-Result<raft::SnapshotRead> State::piece(const PieceRequest& request, std::size_t bytes)
+Result<raft::SnapshotRead> State::piece(const raft::SnapshotReadRequest& request, std::size_t bytes)
 {
     if (auto committed = tryToCommit(); !committed)
         return committed.error();
     std::uint64_t position = request.position;
-    const messaging::SnapshotReader reader{request.forPeer.value, request.forEarlierVersion, true};
+    const messaging::SnapshotReader reader{.id = request.forPeer.value, .keepsUp = true};
     auto chunk = snapshots_.read(position, bytes, reader);
     if (!chunk && chunk.error().kind != Error::Kind::Corrupt && position > 0) {
         // The follower has staged what this state does not continue, from a leader that had applied more: it

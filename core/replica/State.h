@@ -42,11 +42,6 @@ struct StateReport
         std::make_shared<const messaging::BridgeRegistry::Bridges>();
 };
 
-struct PieceRequest : raft::SnapshotReadRequest
-{
-    bool forEarlierVersion = false; ///< see messaging::SnapshotReader
-};
-
 class State
 {
 public:
@@ -90,7 +85,7 @@ public:
     std::optional<UnixTime> watermarkLeaving(std::size_t count) const;
     Result<std::optional<messaging::StoredMessage>> find(Seq seq) { return reader_.bySeq(seq); }
     /// A piece of the state for a follower, of about `bytes` bytes.
-    Result<raft::SnapshotRead> piece(const PieceRequest& request, std::size_t bytes);
+    Result<raft::SnapshotRead> piece(const raft::SnapshotReadRequest& request, std::size_t bytes);
 
     /// The same for a backup, which cannot begin again. While the disk is full, it lacks the tail.
     Result<messaging::StateChunk> chunk(std::uint64_t position, std::size_t bytes,

@@ -44,6 +44,7 @@ void Peer::dial(const std::vector<std::string>& urls)
     self.hello.initialUrls = setup_.initialUrls;
     self.hello.mode = "sync_quorum";
     self.hello.quorum = 2;
+    self.level = levelOf(setup_.release);
     self.secret = setup_.secret;
     self.oldSecret = setup_.oldSecret;
     PeerHub::Callbacks callbacks;

@@ -29,6 +29,7 @@ struct PeerSetup
     std::string oldSecret = {};
     HostLookup lookup = lookUpHost; ///< of the names that it dials
     Milliseconds ping{100};
+    Release release = thisRelease;
 };
 
 class Peer

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Peers that a node must refuse, and that both sides are told the reason (PROOF.md, pitfall 1).
+#include <tuple>
+
 #include <QTest>
 
 #include "tests/net/PeerLab.h"
@@ -18,6 +20,34 @@ class TestObjections : public QObject
     Q_OBJECT
 private Q_SLOTS:
     void cleanup() { buryTheDead(); }
+
+    void aNodeThatIsTooOldGetsAdvice()
+    {
+        using enum Release;
+        for (const auto& [runs, cluster, advice] :
+             {std::tuple(V1_0, V1_0, "Upgrade all nodes to 1.1 first, or stop all nodes"),
+              std::tuple(V1_0, V1_1, "n2 runs release 1.0, but the cluster uses 1.1. Upgrade that node"),
+              std::tuple(V1_1, V1_2, "n2 runs release 1.1, but the cluster uses 1.2. Upgrade that node")}) {
+            Peer current({.number = 1});
+            Peer old({.number = 2, .release = runs});
+            current.dial({&old});
+            current.hub().setClusterLevel(levelOf(cluster));
+            old.dial({&current});
+            const std::string words = advice;
+            QTRY_VERIFY(current.problemWith(old.url()).find(words) != std::string::npos);
+            QTRY_VERIFY(old.problemWith(current.url()).find(words) != std::string::npos);
+            QVERIFY(current.identified.empty());
+        }
+    }
+
+    void aNodeOfTheReleaseBeforeIsAccepted()
+    {
+        Peer current({.number = 1});
+        Peer old({.number = 2, .release = oldestMember});
+        introduce(current, old);
+        QTRY_VERIFY(current.knows(old.server()));
+        QCOMPARE(current.identified.front().level, levelOf(oldestMember));
+    }
 
     void peersThatMustNotMeetSaySoOnBothSides_data()
     {

@@ -8,7 +8,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 
 COMPARISON = re.compile(
-    r"\b(allKnow|runsReleaseBefore|formats(In|Of|At))\(|\b(thisRelease|oldestMember)\b"
+    r"\b(allKnow|formats(In|Of|At))\(|\b(thisRelease|oldestMember)\b"
     r"|\bversion (<|>|==|!=|<=|>=) (?!mqtt::|Version::|\"HTTP)|(<|>|<=|>=) \*?version\b"
     r"|(\.|configuration->)level (<|>|<=|>=) "
 )
@@ -23,8 +23,8 @@ MAY_COMPARE = {
     "storage/log/LogRecovery.cpp storage/log/LogStore.cpp storage/repair/Salvage.cpp "
     "storage/snapshots/Backup.cpp "
     "storage/snapshots/SnapshotInstall.cpp storage/sqlite/Migrations.cpp",
-    "what is sent to a member of release 1.0": "replica/Engine.cpp replica/Leadership.cpp "
-    "replica/Reads.cpp replica/queues/QueueReads.cpp replica/sessions/Sessions.cpp",
+    "what a leader writes and answers": "replica/Leadership.cpp "
+    "replica/queues/QueueReads.cpp replica/sessions/Sessions.cpp",
 }
 
 

@@ -228,7 +228,7 @@ private Q_SLOTS:
         QVERIFY(!leader.raft.anySyncs());
     }
 
-    /// Otherwise a leader of release 1.0 could follow it, and write the formats of 0.1 again.
+    /// Otherwise a leader of release 1.1 could follow it, and write the formats of 1.0 again.
     void aLeaderRaisesAnOldLevelBeforeItsFirstCommand()
     {
         Subject leader({.level = nodeLevel});

@@ -57,7 +57,7 @@ protected:
     void write(std::vector<raft::Write>) override {}
     void read(const raft::LogReadRequest&) override {}
     void apply(std::vector<raft::EntryPtr>) override {}
-    void readPiece(const replica::PieceRequest&) override {}
+    void readPiece(const raft::SnapshotReadRequest&) override {}
     void storePiece(raft::SnapshotChunk) override {}
     void dropStaged(std::function<void()>) override {}
     void install(LogIndex) override {}

@@ -84,6 +84,23 @@ private Q_SLOTS:
                  "04830700874171021a002dc6c041744177190fa00083030540");
     }
 
+    void aReleaseTravelsAsTheBooleanThatRelease11Reads()
+    {
+        const auto answerAt = [](Release release) {
+            ExchangedSessions sessions;
+            sessions.release = release;
+            return encode(ForwardedAnswer{1, sessions, {}});
+        };
+        for (const Release release : {Release::V1_0, Release::V1_1}) {
+            const auto read = std::get<ForwardedAnswer>(decode(answerAt(release)).value());
+            QVERIFY(std::get<ExchangedSessions>(read.answer).release == release);
+        }
+        const std::string mixed = answerAt(Release::V1_0);
+        const std::string upgraded = answerAt(thisRelease);
+        const auto [no, yes] = std::ranges::mismatch(mixed, upgraded);
+        QVERIFY(no != mixed.end() && *no == '\xf4' && *yes == '\xf5'); // false and true in CBOR
+    }
+
     void aListReplacesItsDefault()
     {
         const messaging::QueueRule rule{.backoff = {1h}};

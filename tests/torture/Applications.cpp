@@ -62,7 +62,6 @@ Applications::Applications(const test::ProcessCluster& cluster, const Options& o
     variables_.insert(u"XDG_CONFIG_HOME"_s, folder.path());
     variables_.insert(u"DSMSG_PROGRAMS"_s, options.programs);
     variables_.insert(u"DAY_FOLDER"_s, folder.path());
-    variables_.insert(u"DAY_OLDER"_s, options.older);
     variables_.insert(u"DAY_PORTS"_s, ports.join(u','));
     variables_.insert(u"DAY_SENDERS"_s, QString::number(options.clients));
 }

@@ -26,7 +26,7 @@ public:
 
     /// Sets up tokens, hooks, the queue and retention. Then starts senders, workers, readers and backups.
     bool start();
-    /// Creates the endpoint and starts its deliverer. All nodes must be upgraded.
+    /// Creates the endpoint and starts its deliverer.
     bool openEndpoint();
     /// The workers and the deliverer, which must lose nothing when they are killed.
     test::NodeProcess& consumer(std::uint64_t choice) { return *consumers_[choice % consumers_.size()]; }

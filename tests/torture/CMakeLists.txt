@@ -22,7 +22,7 @@ dsmsg_cold(dsmsg-node-wrong)
 target_link_libraries(dsmsg-node-wrong PRIVATE dsmsg_node_program)
 
 dsmsg_suite(torture_minute COMMAND dsmsg-torture --minutes 1 --nodes 3 --seed 1 NEEDS dsmsg-torture TIMEOUT 240 LABELS torture)
-# The short form of the day. Its nodes are restarted instead of upgraded, because building release 1.0 takes minutes.
+# The short form of the day. Its nodes are restarted instead of upgraded, because building release 1.1 takes minutes.
 dsmsg_suite(torture_day COMMAND dsmsg-torture --day --minutes 1.5 --clients 3 --seed 1
   NEEDS dsmsg-torture dsmsg-bridge TIMEOUT 240 LABELS torture)
 dsmsg_suite(torture_finds_loss

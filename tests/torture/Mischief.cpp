@@ -213,10 +213,7 @@ bool Mischief::mayLoseData() const
 
 void Mischief::judgeEnd(int node)
 {
-    // Release 1.0 can crash when its disk fails during a request to a queue.
-    if (health(node).mayFail && !options_.older.isEmpty() && !health(node).isUpgraded)
-        ++counts_[QStringLiteral("older node ended")];
-    else if (!health(node).damaged)
+    if (!health(node).damaged)
         find(QStringLiteral("%1 ended by itself: ...%2")
                  .arg(nameOf(node), QString::fromUtf8(cluster_.process(node).log().right(1000).trimmed())));
 }

@@ -77,7 +77,6 @@ private:
         bool damaged = false;             ///< bytes of its databases were changed
         bool wasDamaged = false;          ///< same, at any time: it may have set data aside
         bool lacksData = false;           ///< wiped, not yet caught up
-        bool isUpgraded = false;          ///< upgrade() has given it the program under test
         std::optional<quint64> wholeFrom; ///< the seq that it must have applied to lack nothing
     };
 

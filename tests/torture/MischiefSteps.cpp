@@ -30,7 +30,6 @@ void Mischief::upgrade(int node, const QString& program)
     ++counts_[options_.older.isEmpty() ? QStringLiteral("restarted") : QStringLiteral("upgraded")];
     cluster_.process(node).setProgram(program);
     restart(node);
-    health(node).isUpgraded = true;
 }
 
 void Mischief::strikeLeaders()

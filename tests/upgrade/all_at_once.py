@@ -11,8 +11,8 @@ from pathlib import Path
 sys.path.append(str(Path(__file__).resolve().parents[1] / "support/python"))
 sys.path.append(str(Path(__file__).resolve().parents[1] / "teams"))
 from cluster import await_that  # noqa: E402
-from contents import RELEASES, check, fill  # noqa: E402
-from nodes import Node, await_one_state, older_programs  # noqa: E402
+from contents import RELEASES, UNIQUE, check, fill  # noqa: E402
+from nodes import Node, await_one_state, dsmsg, older_programs  # noqa: E402
 
 parser = argparse.ArgumentParser(description=__doc__)
 parser.add_argument("--programs", type=Path, default="build/release/bin", help="the new programs")
@@ -33,7 +33,7 @@ class AllAtOnce(unittest.TestCase):
         shown = fill(nodes[0], release)
         nodes[2].terminate()
         nodes[2].programs = options.programs.resolve()
-        if release < "1.0":
+        if release < "1.1":
             nodes[2].start()
             await_that(lambda: "stop all nodes" in nodes[2].logged(), "it names no way out")
             await_that(lambda: "stop all nodes" in nodes[0].logged(), "the leader is not told")
@@ -68,6 +68,40 @@ class AllAtOnce(unittest.TestCase):
         late.await_ready()
         self.assertEqual(len(late.messages()), 1)
 
+    def test_a_cluster_goes_on_without_a_forgotten_node_of_1_0(self) -> None:
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        oldest = older_programs(RELEASES["1.0"], options.older)
+        nodes = [self.enterContext(Node(name, folder, oldest)) for name in "abc"]
+        forgotten, middle, newest = nodes
+
+        def restart(node: Node, programs: Path) -> None:
+            node.terminate()
+            node.programs = programs.resolve()
+            node.start()
+            node.await_ready()
+
+        def transfer(node: Node) -> None:
+            if not node.leads():
+                dsmsg(options.programs, "cluster", "transfer", node.name, "--node", middle.url)
+            await_that(node.leads)
+
+        for node in nodes:
+            node.peers = [other for other in nodes if other is not node]
+            node.start()
+        for node in nodes:
+            node.await_ready()
+        restart(middle, older_programs(RELEASES["1.1"], options.older))
+        transfer(middle)
+        restart(newest, options.programs)
+        newest.do("POST /send", {"recipient": "jobs", "msg_id": "before"})
+        self.assertIn("needs release 1.1", str(newest.ask_once("POST /send", UNIQUE)))
+        transfer(newest)
+        newest.do("POST /send", UNIQUE | {"msg_id": "after"})
+        await_that(lambda: "Upgrade that node" in newest.logged(), newest.logged)
+        restart(forgotten, options.programs)
+        self.assertLessEqual({"before", "after"}, {m["msg_id"] for m in forgotten.messages()})
+        await_one_state(nodes)
+
     def test_from_0_1(self) -> None:
         self.upgrade("0.1")
 
@@ -76,6 +110,9 @@ class AllAtOnce(unittest.TestCase):
 
     def test_from_1_0(self) -> None:
         self.upgrade("1.0")
+
+    def test_from_1_1(self) -> None:
+        self.upgrade("1.1")
 
 
 if __name__ == "__main__":

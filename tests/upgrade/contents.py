@@ -16,7 +16,7 @@ from nodes import ADMIN, Answer, Node
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "mqtt"))
 from wire import Device  # noqa: E402
 
-RELEASES = {"0.1": "2f69449", "0.2": "7ae21f2", "1.0": "e41e61df", "1.1": "65270eca"}
+RELEASES = {"0.1": "2f69449", "0.2": "7ae21f2", "1.0": "e41e61df", "1.1": "20eaaf63"}
 TEAM = "the-token-of-a-team-in-the-upgrade-test"
 HOOK_SECRET = "the secret of the hook"
 LARGE = bytes(range(256)) * 400  # goes into an entry file

@@ -27,8 +27,9 @@ from sources import Source, check_sources  # noqa: E402
 
 
 class Upgrade:
-    def __init__(self, older: Path, newer: Path, folder: Path, ends: contextlib.ExitStack):
-        self.older, self.newer, self.folder, self.ends = older, newer, folder, ends
+    def __init__(self, older: Path, newer: Path, clients: Path, folder: Path,
+                 ends: contextlib.ExitStack):
+        self.clients, self.newer, self.folder, self.ends = clients, newer, folder, ends
         self.checks = Checks()
         self.sources: list[Source] = []
         self.nodes = [Node(f"n{number}", folder, older) for number in (1, 2, 3)]
@@ -47,7 +48,7 @@ class Upgrade:
         admin = {"name": "admin", "allow": ["administer"], "token": ADMIN}
         first.do("POST /tokens", admin)
         self.checks.give_narrow_token(first)
-        load = Load(self.nodes, commit, self.folder, self.ends)
+        load = Load(self.nodes, commit, self.clients, self.folder, self.ends)
         create_hook(first)
         self.sources = [Source(node) for node in self.nodes]
         for source in self.sources:
@@ -72,7 +73,7 @@ class Upgrade:
             follower = self.nodes[number - 1]
             print(f"{leader.name} leads; upgraded: {upgraded}")
             if not leader.leads():
-                dsmsg(self.older, "cluster", "transfer", leader.name, "--node", follower.url)
+                dsmsg(self.clients, "cluster", "transfer", leader.name, "--node", follower.url)
             await_that(leader.leads, f"{leader.name} does not lead")
             load.await_progress()
             for source in self.sources:
@@ -145,7 +146,7 @@ class Upgrade:
         print("a backup by the older command line is restored")
         node = Node("restored", self.folder, self.newer)
         backup = self.folder / "backup"
-        dsmsg(self.older, "backup", backup, "--node", self.nodes[0].url)
+        dsmsg(self.clients, "backup", backup, "--node", self.nodes[0].url)
         place = ["--data-dir", node.data, "--id", node.name, "--url", node.url]
         dsmsg(self.newer, "restore", backup, *place)
         self.launch(node)
@@ -159,17 +160,19 @@ def main() -> int:
         description=__doc__, formatter_class=argparse.ArgumentDefaultsHelpFormatter
     )
     add = parser.add_argument
-    add("--from", dest="commit", default=RELEASES["1.0"], help="the older version")
+    add("--from", dest="commit", default=RELEASES["1.1"], help="the older version")
+    add("--clients", default=RELEASES["1.0"], help="the version of dsmsg and the clients")
     add("--programs", type=Path, default="build/release/bin", help="the programs to upgrade to")
     add("--older", type=Path, default="build/older", help="where the older version is built")
     options = parser.parse_args()
     older = older_programs(options.commit, options.older)
+    clients = older_programs(options.clients, options.older)
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
     folder = Path(tempfile.mkdtemp(prefix="dsmsg-upgrade-"))
     try:
         with contextlib.ExitStack() as ends:
-            upgrade = Upgrade(older, options.programs.resolve(), folder, ends)
-            upgrade.run(options.commit)
+            upgrade = Upgrade(older, options.programs.resolve(), clients, folder, ends)
+            upgrade.run(options.clients)
         if upgrade.checks.faults:
             raise Stuck(f"{upgrade.checks.faults} faults")
     except Stuck as reason:

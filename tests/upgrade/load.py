@@ -55,13 +55,14 @@ class Lane:
 
 
 class Load:
-    def __init__(self, nodes: list[Node], commit: str, folder: Path, ends: contextlib.ExitStack):
-        """The clients are those of the commit, whose programs the nodes run at this moment."""
+    def __init__(self, nodes: list[Node], commit: str, programs: Path, folder: Path,
+                 ends: contextlib.ExitStack):
+        """The clients are those of the commit, and `programs` has its dsmsg."""
         archive = ["git", "archive", commit, "core/client/python", "core/client/javascript"]
         sources = subprocess.check_output(archive, cwd=HERE.parent.parent)
         subprocess.run(["tar", "-x", "-C", folder], input=sources, check=True)
         settings = {
-            "DSMSG": f"{nodes[0].programs}/dsmsg",
+            "DSMSG": f"{programs}/dsmsg",
             "CLIENTS": f"{folder}/core/client",
             "PYTHONPATH": f"{folder}/core/client/python:{HERE}:{HERE.parent}/support/python",
             "DSMSG_TOKEN": nodes[0].do("POST /tokens", {"name": "load", "allow": RIGHTS})["token"],

@@ -6,7 +6,7 @@
 # version has to say so. The older programs are built from the history, once.
 set -u -o pipefail
 
-from=e41e61df programs=build/release/bin older=build/older
+from=20eaaf63 programs=build/release/bin older=build/older
 usage() {
     cat <<END
 usage: tests/upgrade/upgrade.sh [--from COMMIT] [--programs DIR] [--older DIR]
@@ -75,11 +75,9 @@ done
 wait "$soak" || fail "messages are missing, doubled or different: $(cat "$data/soak.json" "$data/soak.log")"
 cat "$data/soak.json"
 
-for _ in $(seq 100); do
-    "$programs/dsmsg" endpoint create shop --url https://shop.example/ --filter sold >"$data/new.log" 2>&1 && break
-    sleep 0.1
-done
-"$programs/dsmsg" endpoint list --node "$(url 3)" | grep -q shop ||
+# Only the newer version knows the losses of a bridge, so this report waits for the new level.
+curl --silent --show-error --fail --noproxy '*' --retry 10 --retry-delay 1 --retry-all-errors --location --request PUT \
+    --json '{"engine":"nats","direction":"in","lost":1}' "$(url 3)/bridges/new" >"$data/new.log" 2>&1 ||
     fail "what the older version does not know is not used: $(cat "$data/new.log")"
 "$programs/dsmsg" messages --limit 1 --node "$(url 3)" >/dev/null # it answers when it has applied that
 kill "${pids[3]}" && wait "${pids[3]}"

@@ -117,7 +117,6 @@ struct BatchView
     UnixTime stamp{};
     std::set<std::string> exact{}; ///< queues whose index had every job in its true status
     std::uint64_t closings = 0;    ///< changes whenever the dispatcher forgets what it has learned
-    bool isUpgraded = false;       ///< see queues::QueueTime
 };
 
 /// The logical contents of a node's ledger and schedules.

@@ -58,7 +58,6 @@ public:
     const JobModel& queues() const { return queues_; }
     /// The open jobs for whose unique name a message with this id was not stored.
     std::set<Seq> yieldedTo(const std::string& msgId) const;
-    bool isUpgraded() const { return configuration_.level >= levelOf(Release::V1_1); }
 
 private:
     void add(const NodeView& node, const raft::EntryPtr& entry);

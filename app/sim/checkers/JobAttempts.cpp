@@ -56,7 +56,7 @@ void JobAttempts::checkDone(const Step& step, const ModelJob& job)
     const auto isReported = [&](const auto& told) {
         return told.second == result && (!job.is(JobState::Leased) || told.first == job.record->lease);
     };
-    if (step.keepsHistories && std::ranges::none_of(results_[job.seq], isReported))
+    if (std::ranges::none_of(results_[job.seq], isReported))
         fail("seq ", job.seq, " is done in entry ", step.entry.index, " with the result '", result,
              "', which its worker has not reported");
     if (job.is(JobState::Leased) &&
@@ -72,7 +72,7 @@ void JobAttempts::checkHistory(const Step& step, const ModelJob& job,
                note.attempt->worker == job.record->note && note.attempt->began == job.record->at &&
                std::ranges::count(outcomes, note.attempt->outcome) > 0;
     };
-    if (step.keepsHistories && std::ranges::none_of(step.change.notes, tells))
+    if (std::ranges::none_of(step.change.notes, tells))
         fail("attempt ", job.record->attempts, " of seq ", job.seq, " ends in entry ", step.entry.index,
              ", and its history does not say how");
 }

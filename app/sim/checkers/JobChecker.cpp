@@ -27,7 +27,6 @@ void JobChecker::onStep(const ClusterView& cluster, const NodeView&)
 void JobChecker::show(const ClusterView& cluster, const raft::Entry& entry, messaging::JobChange change)
 {
     Step step{entry, change, model().at(change.queue, seen_.previous()), model().at(change.queue, seen_), {}};
-    step.keepsHistories = batchOf(entry).isUpgraded;
     const auto isVoid = [&](Seq seq) {
         return model().replacedAt(seq) > batchOf(entry).applied && model().replacedAt(seq) <= seen_;
     };

@@ -29,7 +29,6 @@ protected:
         const ModelQueue& before;
         const ModelQueue& after;
         std::vector<const messaging::Job*> leases; ///< the new leases, in the order of dispatch
-        bool keepsHistories = false;               ///< see BatchView::isUpgraded
         bool hadVoidLease = false; ///< `change` lacks a lease whose job was replaced meanwhile
     };
     virtual void onCommand(const raft::Entry&, const messaging::Batch&) {}

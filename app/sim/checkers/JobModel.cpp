@@ -166,13 +166,13 @@ void JobModel::forget(const std::string& name, LogIndex index)
     }
 }
 
-void JobModel::remove(Seq seq, LogIndex index, bool countsExpiry)
+void JobModel::remove(Seq seq, LogIndex index)
 {
     removed_.insert(seq);
     ModelQueue& queue = edit(message(seq).recipient, index);
     const bool wasOpen = queue.open.erase(seq) > 0;
     queue.totals.dropped += wasOpen && queue.exists ? 1U : 0U;
-    queue.totals.expired += wasOpen && queue.exists && countsExpiry ? 1U : 0U;
+    queue.totals.expired += wasOpen && queue.exists ? 1U : 0U;
     queue.cancelled.erase(seq);
     if (histories_.contains(seq))
         editHistory(seq, index) = {};
@@ -294,7 +294,7 @@ void JobModel::applyOrders(const messaging::Batch& batch, LogIndex index)
         } else if (const auto* removal = std::get_if<messaging::Removal>(&order)) {
             for (const messaging::SeqRange& range : removal->ranges) {
                 for (Seq seq = range.first; seq < range.end() && seq <= lastSeq(); ++seq)
-                    remove(seq, index, batch.rules.keepsHistories);
+                    remove(seq, index);
             }
         }
     }

@@ -95,7 +95,7 @@ private:
     messaging::JobHistory& editHistory(Seq seq, LogIndex index);
     /// All kept messages of the queue are open again.
     void forget(const std::string& queue, LogIndex index);
-    void remove(Seq seq, LogIndex index, bool countsExpiry);
+    void remove(Seq seq, LogIndex index);
 
     std::map<std::string, History> queues_;
     std::deque<messaging::Message> messages_; ///< by seq

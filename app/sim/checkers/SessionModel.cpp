@@ -17,7 +17,6 @@ raft::EntryPtr SessionModel::apply(const raft::EntryPtr& entry, Seq lastSeq)
     index_ = entry->index;
     lastSeq_ = lastSeq;
     stored_.clear();
-    sparesWills_ = command->rules.sparesWills;
     if (const auto* batch = std::get_if<messaging::SessionSteps>(&command->orders.front()))
         carryOut(*batch, command->messages);
     else if (const auto* upkeep = std::get_if<messaging::SessionUpkeep>(&command->orders.front()))
@@ -101,14 +100,14 @@ void SessionModel::connect(Link link, const messaging::steps::Connect& step)
             before.offlineSince = at_;
         }
         const bool resumes = !step.clean && !hasEnded(before);
-        const bool moves = sparesWills_ && before.link;
+        const bool moves = before.link.has_value();
         if (!resumes || (before.due() <= at_ && !moves))
             publishWill(before);
         if (resumes)
             session.kept = before.kept;
         session.kept.resumed = resumes;
     }
-    if (const auto& will = step.will; will && sparesWills_) {
+    if (const auto& will = step.will) {
         const Link last = std::exchange(
             lastWithWill_[will->message.recipient + (will->retain ? "" : will->message.payload)], link);
         if (clients_.contains(last) && last.first != link.first)

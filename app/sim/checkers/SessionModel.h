@@ -83,7 +83,6 @@ private:
     std::map<std::string, std::string> retained_; ///< message id by topic
     std::map<std::string, Tenure> tenures_;
     std::map<std::string, Link> lastWithWill_;
-    bool sparesWills_ = true;
     std::uint64_t wills_ = 0;
     std::uint64_t repeated_ = 0;
     // These describe the entry that is being applied.

@@ -95,7 +95,7 @@ void Client::makeJob(replica::Draft& message)
         message.at = trueTime(lab_.events.now()) + Duration(random_.between(-1000000, 3000000));
     else if (random_.chance(1, 4))
         message.delay = Duration(random_.between(0, 3000000));
-    if (!lab_.judge.committed().isUpgraded() || random_.chance(2, 3))
+    if (random_.chance(2, 3))
         return;
     messaging::JobOptions job;
     if (random_.chance(3, 4)) {

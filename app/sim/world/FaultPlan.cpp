@@ -122,8 +122,8 @@ void FaultPlan::healEverything()
         const raft::Configuration& members = each->view().configuration;
         clusterLevel = members.formed() ? std::max(clusterLevel, members.level) : clusterLevel;
     }
-    // It may yet form at this level. And release 1.0 does not retime sessions after the clocks were set back.
-    clusterLevel = clusterLevel == 0 || wereYearsAhead_ ? raft::nodeLevel : clusterLevel;
+    // A cluster that has not formed may yet form at the newest level.
+    clusterLevel = clusterLevel == 0 ? raft::nodeLevel : clusterLevel;
     for (const auto& each : victims_.nodes) {
         each->disk().setSpeed(victims_.usualDisk);
         each->setReadsFail(false);

@@ -118,7 +118,6 @@ private:
     bool strikesInstalls_ = false;
     bool wildClocks_ = false; ///< they may drift and leap beyond what bounds of time assume
     bool yearsAhead_ = false;
-    bool wereYearsAhead_ = false;
     bool healed_ = false;
 };
 

@@ -77,7 +77,7 @@ void FaultPlan::jumpYears()
         std::ranges::transform(victims_.nodes, std::back_inserter(wrong), &std::unique_ptr<SimNode>::get);
     lab_.trace.line("the wall clocks of ", wrong.size(), " nodes are set ", forward / std::chrono::hours(1),
                     " hours ahead");
-    yearsAhead_ = wereYearsAhead_ = true;
+    yearsAhead_ = true;
     for (SimNode* each : wrong)
         each->setWall(forward);
     healAfter(lasting(seconds(1), seconds(12)), [this, wrong, forward] {

@@ -39,7 +39,7 @@ TakeJobs JobWorker::nextTake(const std::string& queue)
     take.lease = milliseconds(random_.between(200, finishing_ ? 400 : 3000));
     if (random_.chance(3, 4))
         take.takeId = text("w", options_.number, '-', ++asked_);
-    if (lab_.judge.committed().isUpgraded() && random_.chance(1, 4))
+    if (random_.chance(1, 4))
         take.ahead = static_cast<std::uint32_t>(random_.below(take.max + 1));
     take.worker = text("worker", options_.number);
     return take;
@@ -73,7 +73,7 @@ SettleJobs JobWorker::action(const std::string& queue, const TakenJobs& taken)
     for (const queues::LeasedMessage& message : taken.messages) {
         queues::JobResult& result = settle.results.emplace_back();
         result.lease = message.lease;
-        const bool reports = lab_.judge.committed().isUpgraded() && random_.chance(1, 3);
+        const bool reports = random_.chance(1, 3);
         if (reports && random_.chance(1, 2))
             result.progress = text(++asked_);
         if (finishing_ || random_.chance(3, 5)) {

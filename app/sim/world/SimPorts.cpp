@@ -158,7 +158,7 @@ void SimProcess::commitState()
         lab_.judge.condemn({"State", committed.error().text});
 }
 
-void SimProcess::readPiece(const replica::PieceRequest& request)
+void SimProcess::readPiece(const raft::SnapshotReadRequest& request)
 {
     const Duration late(random_.between(0, machine_.readDelayMax.count() + 1));
     inState(
@@ -212,11 +212,11 @@ void SimProcess::storePiece(raft::SnapshotChunk piece)
         machine_.disk->readDelay());
 }
 
-/// A piece may be refused only if two leaders sent pieces, or if this node runs an earlier version.
+/// A piece may be refused only if two leaders sent pieces.
 void SimProcess::refusedPiece(const Error& why)
 {
     lab_.trace.line(nameOfSlot(machine_.view.slot), " drops its snapshot: ", why.text);
-    if (snapshotTerm_ == machine_.view.term && machine_.identity.level == raft::nodeLevel)
+    if (snapshotTerm_ == machine_.view.term)
         lab_.judge.condemn({"Snapshot", text(nameOfSlot(machine_.view.slot),
                                              " refuses a snapshot that one leader has sent: ", why.text)});
 }
@@ -284,8 +284,7 @@ void SimProcess::ask(std::function<Result<Then>(replica::State&)> work)
                               machine_.view.state.applied.index,
                               time ? time->stamp : UnixTime(),
                               exactQueues(*state_),
-                              closings_,
-                              time && time->isUpgraded};
+                              closings_};
         fromState([this, batch, then = std::move(*then)] { reportBatch(batch, then); });
     });
 }
@@ -351,9 +350,8 @@ std::vector<replica::PeerVersion> SimProcess::versions() const
             continue;
         const int slot = host_.slotOf(member.server);
         const std::uint8_t level = slot < 0 ? raft::nodeLevel : host_.levelOf(slot);
-        versions.push_back({member.url, member.id,
-                            met_.contains(member.server) ? std::optional(level) : std::nullopt,
-                            member.server});
+        versions.push_back(
+            {member.url, member.id, met_.contains(member.server) ? std::optional(level) : std::nullopt});
     }
     return versions;
 }

@@ -133,7 +133,6 @@ World::World(const WorldOptions& options)
     const std::vector<std::string> initialUrls = machine.initialUrls;
     // In half of the seeds some nodes run an earlier release, and are upgraded at a later start.
     const bool mixed = random_.chance(1, 2);
-    const Release earlier = options.seed % 4 == 1 ? Release::V1_1 : oldestMember;
     // In a fifth of the seeds each node has a mode of its own. A separate generator, as above.
     Random modes(options.seed * 3);
     const bool modesDiffer = modes.chance(1, 5);
@@ -142,7 +141,7 @@ World::World(const WorldOptions& options)
         if (modesDiffer)
             machine.settings.mode = replica::modeOf(modes.chance(1, 3));
         machine.level =
-            mixed && slot < initial_ && random_.chance(1, 2) ? dsmsg::levelOf(earlier) : raft::nodeLevel;
+            mixed && slot < initial_ && random_.chance(1, 2) ? dsmsg::levelOf(oldestMember) : raft::nodeLevel;
         machine.wallError = drawWallError(random_);
         machine.clockRate = random_.between(-250, 251);
         machine.url = text("http://", nameOfSlot(slot), ":8000");

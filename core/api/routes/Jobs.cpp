@@ -192,14 +192,11 @@ void listJobs(const Request& request, const Caller& caller)
     if (const auto refusal = readJobListing(request, caller.limits(), asked))
         return caller.refuse(*refusal);
     const bool brief = asked.brief;
-    const std::optional<bool> retrying = asked.retrying;
-    caller.administer(request, std::move(asked), [brief, retrying](const queues::JobPage& page) {
+    caller.administer(request, std::move(asked), [brief](const queues::JobPage& page) {
         OkJson json;
         json.key("jobs").beginArray();
-        for (const queues::JobReport& job : page.jobs) {
-            if (retrying != !queues::awaitsRetry(job.status, job.job)) // a leader of 1.0 lists both kinds
-                writeJob(json, job, brief);
-        }
+        for (const queues::JobReport& job : page.jobs)
+            writeJob(json, job, brief);
         const std::string next = QByteArray::fromStdString(page.next.value_or("")).toHex().toStdString();
         json.endArray().field("more", page.next.has_value());
         json.field("next_after", page.next ? std::optional<std::string_view>(next) : std::nullopt);

@@ -92,7 +92,8 @@ std::size_t Sessions::add(std::uint64_t account, messaging::Step step, std::opti
 
 void Sessions::announceStop()
 {
-    if (isAnnouncingStop_ = isUpgraded_; isAnnouncingStop_)
+    isAnnouncingStop_ = release_ >= Release::V1_1;
+    if (isAnnouncingStop_)
         add(0, {0, messaging::steps::Stop{}}, {});
 }
 
@@ -161,7 +162,7 @@ void Sessions::exchanged(std::uint64_t batch, const replica::ExchangedSessions& 
     if (!confirmations)
         return;
     sendSoon();
-    isUpgraded_ = answer.isUpgraded;
+    release_ = answer.release;
     counts_ = answer.counts;
     if (answer.unstored)
         relay_->setTopics(*answer.unstored);

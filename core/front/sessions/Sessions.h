@@ -97,7 +97,7 @@ private:
     std::unique_ptr<Subscription> following_;
     Seq tail_;
     std::map<std::string, std::vector<queues::JobResult>> results_;  ///< by queue
-    bool isUpgraded_ = false;                                        ///< as the leader has last said
+    Release release_ = Release::V1_0;                                ///< from the last ExchangedSessions
     bool isAnnouncingStop_ = false;
     bool isSendPosted_ = false;
     QTimer sweeper_;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The places that release 1.0 gives the fields of records in requests and answers between nodes. Frozen: all
-// later fields follow in one map of tags, which 1.0 skips.
+// The places that release 1.0 gives the fields of records in requests and answers between nodes. Frozen,
+// because 1.1 reads them. All later fields follow in one map of tags.
 #pragma once
 
 #include "core/replica/forwarding/ValueCodec.h"
@@ -32,12 +32,31 @@ struct Later
     Set* given;
 };
 
+/// The release that all members run at least, as 1.1 sends it: a boolean that is false for 1.0. So a later
+/// release arrives as 1.1.
+template <class Value>
+struct ReleaseFlag
+{
+    Value& release;
+};
+
 // clang-format off
+template <class Value> ReleaseFlag<Value> releaseFlag(Value& release) { return {release}; }
 template <class Patch, class Value> IfGiven<Patch, Value> ifGiven(Patch& patch, Value& value) { return {patch, value}; }
 template <class Patch, class Value> IsGiven<Patch, Value> isGiven(Patch& patch, Value& value) { return {patch, value}; }
 template <class Struct, class Set> Later<Struct, Set> later(Struct& record, Set* given) { return {record, given}; }
 template <class Struct> Later<Struct, messaging::FieldSet> later(Struct& record) { return {record, nullptr}; }
 // clang-format on
+
+inline void parts(Out& out, const ReleaseFlag<const Release>& flag)
+{
+    out.item(flag.release >= Release::V1_1);
+}
+
+inline void parts(In& in, ReleaseFlag<Release>& flag)
+{
+    flag.release = in.cbor().boolean() ? Release::V1_1 : Release::V1_0;
+}
 
 template <class Patch, class Value>
 void parts(Out& out, const IfGiven<Patch, Value>& field)

@@ -38,7 +38,7 @@ void parts(auto& io, A<Echo> auto& message)
           correction.halfWidth, correction.method, correction.verified);
 }
 
-/// Release 1.0 takes no further member. So a message that has yielded is sent as one that differs and is no
+/// Release 1.1 reads no further field. So a message that has yielded is sent as one that differs and is no
 /// duplicate, which no other answer is.
 template <A<Accepted> Value>
 void parts(auto& io, Value& accepted)

@@ -3,6 +3,7 @@
 // What the MQTT front of a node asks of the cluster.
 #pragma once
 
+#include "core/base/Releases.h"
 #include "core/messaging/sessions/Unstored.h"
 #include "core/replica/Submission.h"
 #include "core/state/sessions/Retained.h"
@@ -13,9 +14,11 @@ namespace dsmsg::replica {
 struct ExchangedSessions
 {
     messaging::RunReport report;
-    Duration timeout{};      ///< a node without an answer for so long must close its connections
-    Duration keep{};         ///< the longest expiry of a session
-    bool isUpgraded = false; ///< all members run release 1.1
+    Duration timeout{}; ///< a node without an answer for so long must close its connections
+    Duration keep{};    ///< the longest expiry of a session
+    /// All members run at least this release. A leader of 1.1 may still have a member of 1.0, and then
+    /// refuses a batch that follows another or announces a stop.
+    Release release = Release::V1_0;
     std::optional<messaging::UnstoredTopics> unstored{}; ///< none: the node knows them
     messaging::SessionCounts counts{};
 };

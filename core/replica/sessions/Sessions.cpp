@@ -32,8 +32,7 @@ Duration Sessions::doubt() const
 {
     const UnixTime certain = leadership_.certainNow();
     const UnixTime stamp = leadership_.stamp();
-    return allKnow(Release::V1_1, engine_) && isFromWrongClock(stamp, certain) ? stamp - certain
-                                                                               : Duration::zero();
+    return isFromWrongClock(stamp, certain) ? stamp - certain : Duration::zero();
 }
 
 void Sessions::handle(const ExchangeSessions& request, AnswerTo<ExchangeSessions> answer)
@@ -173,7 +172,7 @@ void Sessions::report(std::uint64_t id)
     if (open == open_.end())
         return;
     const ExchangeSessions& request = open->second.request;
-    const ExchangedSessions terms{{}, timeout(), settings_.mqttKeep, allKnow(Release::V1_1, engine_)};
+    const ExchangedSessions terms{{}, timeout(), settings_.mqttKeep, formatsIn(engine_).release};
     engine_.ports().state.ask([this, id, terms, run = request.batch.run, wanted = request.wanted,
                                known = request.unstoredKnown](State& state) -> Result<StatePort::Then> {
         ExchangedSessions told = terms;
@@ -238,8 +237,7 @@ void Sessions::proposeUpkeep(UnixTime at)
             ? *retimedAt_ != steps
             : steps > 0 ||
                   isFromWrongClock(engine_.applied().delivery.watermark + settings_.orderingWindow, at);
-    messaging::SessionUpkeep order{
-        {}, at, doubt(), wasAhead && outlook_.due && allKnow(Release::V1_1, engine_)};
+    messaging::SessionUpkeep order{{}, at, doubt(), wasAhead && outlook_.due};
     std::map<std::uint64_t, Instant> heard;
     for (const std::uint64_t run : outlook_.runs) {
         heard[run] = heard_.try_emplace(run, now).first->second;

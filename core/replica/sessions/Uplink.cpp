@@ -89,7 +89,7 @@ bool Uplink::wantsBatch(Instant now) const
                now - sent_ >= std::min<Duration>(heartbeatInterval, timeout_ / 4);
     // Each batch costs every node a sync. If a smaller one could follow, the batches would get ever smaller.
     const Flight& last = flights_.back();
-    return isUpgraded_ && flights_.size() < batchesInFlightMax && last.isPlain && last.isSent &&
+    return release_ >= Release::V1_1 && flights_.size() < batchesInFlightMax && last.isPlain && last.isSent &&
            waiting_.size() >= last.request.batch.steps.size() && !hasMore;
 }
 
@@ -159,7 +159,7 @@ std::optional<std::vector<Uplink::Confirmation>> Uplink::answered(std::uint64_t 
         return confirmations;
     heard_ = std::max(heard_, own->sent);
     timeout_ = answer.timeout;
-    isUpgraded_ = answer.isUpgraded;
+    release_ = answer.release;
     unstoredKnown_ = answer.unstored ? answer.unstored->fingerprint : unstoredKnown_;
     if (!isWritten(batch))
         flights_.clear();

@@ -86,7 +86,7 @@ private:
     CborWriter unstored_;
     std::uint64_t unstoredNumber_ = 1;
     std::uint64_t unstoredKnown_ = 0;
-    bool isUpgraded_ = false;
+    Release release_ = Release::V1_0; ///< from the last ExchangedSessions
     bool ended_ = false;
     Instant sent_;
     Instant heard_; ///< when the last answered request was sent

@@ -10,7 +10,7 @@ stages_help="              german      every text of the monitor is translated, 
               simulation  10 000 seeds
               requests    the long form of the generated requests
               queues      queues with millions of jobs
-              day         an hour of all three jobs on installed nodes, with an upgrade from 1.0, faults and backups
+              day         an hour of all three jobs on installed nodes, with an upgrade from 1.1, faults and backups
               fuzzing     five minutes of each fuzzer
               analyzer    clang-tidy's analyzer on all sources"
 
@@ -48,7 +48,7 @@ stage_queues() {
 }
 
 stage_day() {
-    local release=e41e61df component # 1.0
+    local release=20eaaf63 component # 1.1
     tests/upgrade/build-older.sh "$release" build/older dsmsg-node || return
     build release dsmsg-torture dsmsg-bridge dsmsg-sim dsmsg_completions || return
     for component in node cli bridge; do

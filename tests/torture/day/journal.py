@@ -90,11 +90,8 @@ def back_up(interval):
         backup = f"backup{count}"
         while True:
             last = flow.last_acknowledged.get("journal", 0)
-            may_be_older = scene.has_older_nodes()
             ran = scene.dsmsg("backup", backup, check=False)
-            # A node of 1.0 that restarts during a backup forgets what it has removed meanwhile.
-            has_forgotten = may_be_older and "no longer knows all that" in ran.stderr
-            if ran.returncode != UNREACHABLE and not has_forgotten:
+            if ran.returncode != UNREACHABLE:
                 break
             print(f"{backup} is repeated: {ran.stderr.strip()}", file=sys.stderr)
         if ran.returncode == 0:

@@ -29,7 +29,7 @@ def create_token(name, rights):
 
 
 def prepare():
-    """Uses only what release 1.0 has."""
+    """Uses only what release 1.1 has."""
     for name, rights in RIGHTS.items():
         create_token(name, rights)
     (scene.FOLDER / "webhook.secret").write_text(SECRET)
@@ -48,11 +48,9 @@ def open_endpoint():
     """The endpoint also gets all that the workers have sent before the upgrade was complete."""
     url = scene.FOLDER / "receiver.url"
     await_that(lambda: url.exists() and url.read_text(), "the receiver does not listen")
-    create = ["endpoint", "create", "shop", "--url", url.read_text(), "--filter", "shop/+/paid",
-              "--from-first", "--secret-file", "webhook.secret", "--attempts", 100,
-              "--backoff", 0.5, "--keep-done", KEEP_DONE]
-    # The leader refuses endpoints until it has heard that the last node is upgraded.
-    await_that(lambda: dsmsg(*create, check=False).returncode == 0, lambda: dsmsg(*create).stderr)
+    dsmsg("endpoint", "create", "shop", "--url", url.read_text(), "--filter", "shop/+/paid",
+          "--from-first", "--secret-file", "webhook.secret", "--attempts", 100,
+          "--backoff", 0.5, "--keep-done", KEEP_DONE)
     create_token("deliverer", "deliver,consume:deliverer")
     (scene.FOLDER / "deliverer.toml").write_text(f"""
         nodes = "{scene.NODES}"

@@ -25,11 +25,6 @@ WINDOW = 50
 stopping = threading.Event()
 
 
-def has_older_nodes():
-    """The deliverer's file is written when the last node is upgraded."""
-    return bool(os.environ["DAY_OLDER"]) and not (FOLDER / "deliverer.toml").exists()
-
-
 def token(name):
     return (FOLDER / f"{name}.token").read_text().strip()
 
