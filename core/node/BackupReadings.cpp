@@ -58,14 +58,15 @@ Result<std::string> BackupReadings::read(std::uint64_t position, std::uint64_t i
                 "The cluster writes about as fast as this backup is read, and the node has no room to hold "
                 "the rest for it. Make the backup closer to the node, or free space on its disk"};
     }
-    const auto chunk = surroundings_.read(position, {id, id == 0});
+    const Release client = id == 0 ? Release::V1_0 : Release::V1_1;
+    const auto chunk = surroundings_.read(position, {id, client});
     if (!chunk)
         return chunk.error();
     if (reading != nullptr && chunk->finished)
         readings_.erase(known);
     else if (reading != nullptr && now - reading->judgedAt >= window && !chunk->rewinds())
         judge(*reading, *chunk);
-    return messaging::encodeChunk(*chunk, id == 0);
+    return messaging::encodeChunk(*chunk, client);
 }
 
 void BackupReadings::judge(Reading& reading, const messaging::StateChunk& chunk)

@@ -100,7 +100,7 @@ private Q_SLOTS:
     {
         Node sender({});
         sender.send(3);
-        const SnapshotReader earlier{1, true};
+        const SnapshotReader earlier{1, Release::V1_0};
         QVERIFY(sender.source->read(0, 1, earlier).ok());
         sender.apply({}, {Removal{{{Seq(1), 1}}}});
         sender.source.emplace(sender.store, sender.machine->recentRemovals());
@@ -112,7 +112,7 @@ private Q_SLOTS:
     {
         Node sender({});
         sender.send(50);
-        const SnapshotReader follower{1, false, true};
+        const SnapshotReader follower{.id = 1, .keepsUp = true};
         const StateChunk first = *sender.source->read(0, 100, follower);
         sender.source->applied(500);
         QCOMPARE_GT(sender.source->read(first.nextPosition(), 100, follower)->segments.size(),

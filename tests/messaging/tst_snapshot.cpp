@@ -56,8 +56,8 @@ private Q_SLOTS:
 
     void release10BacksUpAllThatItCanCopy()
     {
-        const auto isReadBy10 = [](const StateChunk& chunk, bool forEarlierBackup) {
-            const std::string encoded = encodeChunk(chunk, forEarlierBackup);
+        const auto isReadBy10 = [](const StateChunk& chunk, Release client) {
+            const std::string encoded = encodeChunk(chunk, client);
             CborReader reader(encoded);
             reader.array();
             return reader.unsignedInteger() <= formatsOf(Release::V1_0).snapshot;
@@ -65,15 +65,15 @@ private Q_SLOTS:
         StateChunk chunk = sample();
         chunk.parts = {{std::string(laterFieldsMark), "1"}};
         chunk.withTopics = true; // as in every upgraded cluster
-        QVERIFY(isReadBy10(chunk, true) && !isReadBy10(chunk, false));
-        QCOMPARE(decodeChunk(encodeChunk(chunk, true)).value(), chunk);
+        QVERIFY(isReadBy10(chunk, Release::V1_0) && !isReadBy10(chunk, Release::V1_1));
+        QCOMPARE(decodeChunk(encodeChunk(chunk, Release::V1_0)).value(), chunk);
         chunk.tokens.emplace_back().hook = Hook{"github", "secret"};
-        QVERIFY(isReadBy10(chunk, true));
+        QVERIFY(isReadBy10(chunk, Release::V1_0));
         chunk.tokens[0].hook->from = "gitlab";
-        QVERIFY(!isReadBy10(chunk, true));
+        QVERIFY(!isReadBy10(chunk, Release::V1_0));
         chunk.tokens.clear();
         chunk.rules.emplace_back().limits.lastValue = true;
-        QVERIFY(!isReadBy10(chunk, true));
+        QVERIFY(!isReadBy10(chunk, Release::V1_0));
     }
 
     /// As the first version with queues wrote it.

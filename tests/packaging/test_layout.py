@@ -23,6 +23,7 @@ MAY_COMPARE = {
     "storage/log/LogRecovery.cpp storage/log/LogStore.cpp storage/repair/Salvage.cpp "
     "storage/snapshots/Backup.cpp "
     "storage/snapshots/SnapshotInstall.cpp storage/sqlite/Migrations.cpp",
+    "the reader of a snapshot": "messaging/Snapshot.h messaging/SnapshotSource.h",
     "what a leader writes and answers": "replica/Leadership.cpp "
     "replica/queues/QueueReads.cpp replica/sessions/Sessions.cpp",
 }

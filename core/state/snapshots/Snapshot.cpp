@@ -255,13 +255,13 @@ bool hasOrderedLeaves(const StateChunk& chunk)
 
 /// Release 1.0 can read a chunk, also in a backup, unless the chunk has what only this release knows. To
 /// make a backup, it reads only the tokens and rules. It copies the rest unread.
-std::uint64_t versionOf(const StateChunk& chunk, bool forEarlierBackup)
+std::uint64_t versionOf(const StateChunk& chunk, Release reader)
 {
     const auto isLater = [](const auto& record) {
         return needOf(RecordView(record)).release > Release::V1_0;
     };
     const bool hasLaterFields =
-        forEarlierBackup
+        reader < Release::V1_1
             ? std::ranges::any_of(chunk.tokens, isLater) || std::ranges::any_of(chunk.rules, isLater)
             : std::ranges::count(chunk.parts, laterFieldsMark, &StatePart::key) > 0;
     if (hasLaterFields || (!chunk.finished && chunk.namesRemovals()))
@@ -313,7 +313,7 @@ bool isOrdered(const StateChunk& chunk)
             finished->term >= order.term);
 }
 
-std::string encodeChunk(const StateChunk& chunk, bool forEarlierBackup)
+std::string encodeChunk(const StateChunk& chunk, Release reader)
 {
     std::size_t bytes = 128;
     for (const StateSegment& segment : chunk.segments)
@@ -322,7 +322,7 @@ std::string encodeChunk(const StateChunk& chunk, bool forEarlierBackup)
         bytes += 8 + part.key.size() + part.value.size();
     for (const Leaf& leaf : chunk.leaves)
         bytes += 16 + leaf.bytes();
-    const std::uint64_t version = versionOf(chunk, forEarlierBackup);
+    const std::uint64_t version = versionOf(chunk, reader);
     CborWriter body(bytes);
     body.array(bodyFields(version));
     body.unsignedInteger(chunk.after.value);

@@ -11,6 +11,7 @@
 #include <string>
 #include <string_view>
 
+#include "core/base/Releases.h"
 #include "core/base/Result.h"
 #include "core/messaging/Store.h"
 
@@ -19,8 +20,8 @@ namespace dsmsg::messaging {
 /// How much of commands one chunk carries, in bytes.
 inline constexpr std::size_t chunkBytes = 128 * 1024;
 
-/// Versioned, with a CRC-32. `forEarlierBackup`: `dsmsg backup` of release 1.0 asks for it.
-std::string encodeChunk(const StateChunk& chunk, bool forEarlierBackup = false);
+/// Versioned, with a CRC-32. `reader`: see SnapshotReader::release.
+std::string encodeChunk(const StateChunk& chunk, Release reader = oldestMember);
 /// Invalid: damaged, not consistent in itself, or from a newer version. Trusts nothing.
 Result<StateChunk> decodeChunk(std::string_view encoded);
 

@@ -73,7 +73,7 @@ std::optional<SnapshotSource::Place> SnapshotSource::placeOf(std::uint64_t posit
         return std::nullopt;
     Place place{
         .reader = reader.id, .position = position, .through = Seq(position), .appliedBytes = appliedBytes_};
-    if (position > 0 && reader.isEarlierVersion)
+    if (position > 0 && reader.release < Release::V1_1)
         return place; // all recent removals are the best guess
     place.serial = recent_.serial();
     if (const AppliedState state = store_.applied();
@@ -124,7 +124,7 @@ Result<StateChunk> SnapshotSource::read(std::uint64_t position, std::size_t byte
         return moreChanging.error();
     if (*moreChanging)
         leaveUnfinished(*chunk);
-    if (!reader.isEarlierVersion) {
+    if (reader.release >= Release::V1_1) {
         const auto moreRemovals = addRemovals(*chunk, *place, bytesMax);
         if (!moreRemovals)
             return moreRemovals.error();

@@ -23,6 +23,7 @@
 #include <optional>
 #include <vector>
 
+#include "core/base/Releases.h"
 #include "core/base/Result.h"
 #include "core/messaging/Store.h"
 #include "core/state/snapshots/RecentRemovals.h"
@@ -32,8 +33,9 @@ namespace dsmsg::messaging {
 struct SnapshotReader
 {
     std::uint64_t id = 0; ///< tells readers apart that are at the same position
-    /// An earlier version takes removals only in the last piece. It begins again if they were too many.
-    bool isEarlierVersion = false;
+    /// The reader runs at least this release. `dsmsg backup` of 1.0 takes removals only in the last piece,
+    /// and begins again if they were too many.
+    Release release = oldestMember;
     /// Grow each piece by twice what was applied since the last one, so that a long round trip is no limit.
     bool keepsUp = false;
 };
