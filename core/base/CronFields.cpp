@@ -176,11 +176,6 @@ bool CronFields::matchesDay(std::chrono::local_days day) const
     return eitherDay_ ? ofMonth || ofWeek : ofMonth && ofWeek;
 }
 
-bool CronFields::countsWeeks() const
-{
-    return (weekdays_ >> weekdayBit(0, 1)).any();
-}
-
 bool CronFields::matchesAnyDay() const
 {
     // In these 28 years every date falls on every weekday.

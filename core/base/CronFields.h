@@ -27,8 +27,6 @@ public:
     /// The first match at or after `time`. One exists within 40 years.
     std::chrono::local_seconds firstFrom(std::chrono::local_seconds time) const;
     bool coversAllHours() const { return hours_.count() == 24; }
-    /// Whether it names a weekday in one week of the month.
-    bool countsWeeks() const;
 
 private:
     CronFields() = default;

@@ -13,8 +13,6 @@
 
 namespace dsmsg::queues {
 
-inline constexpr Need needOfEndpoints{Release::V1_1, "an endpoint"};
-
 struct HeldLease
 {
     Job job;
@@ -41,7 +39,7 @@ struct QueueSummary
     std::optional<Duration> oldestAge; ///< since the oldest ready, blocked or leased job became due
     JobTotals totals;
     std::vector<HeldLease> leases; ///< at most ShowQueues::detail
-    std::vector<BusyKey> keys;     ///< same; those with the most waiting
+    std::vector<BusyKey> keys;     ///< at most as many: those with the most blocked jobs
     bool exists = true;            ///< false: the recipient has had no take and no settings
     Duration idle{};               ///< see Attendance; 0 while a job is leased
     messaging::EndpointHealth health{};
@@ -96,8 +94,6 @@ struct ShowQueues
     bool onlyEndpoints = false; ///< those that the client may change, and whose queues begin with `search`
     /// Only queues with open or dead jobs, and disabled endpoints. A leader before release 1.2 ignores it.
     bool onlyBusy = false;
-
-    Need need() const { return onlyEndpoints ? needOfEndpoints : Need(); }
 };
 
 /// A job is named by its seq, or else by the id of its message.
@@ -162,10 +158,7 @@ struct ShowJobs
         Failed
     };
     Attempts attempts = Attempts::None;
-    std::optional<bool>
-        retrying{}; ///< only the jobs for which awaitsRetry() says this; release 1.0 ignores it
-
-    Need need() const { return status < JobStatus::Cancelled ? Need() : Need{Release::V1_1, "this state"}; }
+    std::optional<bool> retrying{}; ///< only the jobs for which awaitsRetry() says this
 };
 
 struct Schedules
@@ -183,14 +176,13 @@ template <class Request>
 concept ReadsQueues = std::is_same_v<Request, ShowQueues> || std::is_same_v<Request, ShowJob> ||
     std::is_same_v<Request, ShowJobs> || std::is_same_v<Request, ShowSchedules>;
 
-/// What a leader knows when it works on its queues.
+/// The time of a batch or a read, which the Raft thread gives the dispatcher.
 struct QueueTime
 {
-    Instant now;
-    UnixTime stamp;         ///< in the cluster's time
-    bool maySend = false;   ///< the batch may send the messages of schedules
-    bool isUpgraded = true; ///< every member knows what release 1.1 has added
-    UnixTime certain{};     ///< this time has certainly come
+    Instant now;          ///< by this node's steady clock, which times the leases
+    UnixTime stamp;       ///< in the cluster's time
+    bool maySend = false; ///< the batch may send the messages of schedules
+    UnixTime certain{};   ///< the true time is at least this, so a ttl may end by it
 };
 
 } // namespace dsmsg::queues

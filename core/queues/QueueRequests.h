@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The requests that change a queue. The leader answers them (QueueDispatcher.h).
+// The requests that change a queue. The leader answers them (dispatch/QueueDispatcher.h).
 #pragma once
 
 #include <atomic>
@@ -9,7 +9,6 @@
 #include <variant>
 #include <vector>
 
-#include "core/base/CronFields.h"
 #include "core/base/Result.h"
 #include "core/messaging/Draft.h"
 #include "core/messaging/Message.h"
@@ -49,8 +48,10 @@ struct LeasedMessage
 
 struct TakenJobs
 {
-    std::vector<LeasedMessage> messages; ///< in the order of their batches; none: nothing was ready in time
-    bool isUpgraded = false;             ///< see QueueTime
+    std::vector<LeasedMessage> messages; ///< in the order of dispatch; empty: none was ready in time
+    /// Every member runs at least this release, so a worker may use its features. Only a leader of
+    /// release 1.1 can say less.
+    Release release = oldestMember;
 };
 
 /// Leases the next messages of a queue.
@@ -69,7 +70,6 @@ struct TakeJobs
     /// attempt, and the end of their first lease costs them none.
     std::uint32_t ahead = 0;
 
-    Need need() const { return ahead > 0 ? Need{Release::V1_1, "ahead"} : Need(); }
     bool isCancelled() const { return cancelled != nullptr && cancelled->load(); }
 };
 inline constexpr std::uint32_t takenMax = 1000;
@@ -91,12 +91,12 @@ struct JobResult
     std::optional<Duration> after;
     std::string reason;
     std::string result{};   ///< of Done: one JSON value; empty: none
-    std::string progress{}; ///< likewise, of any action
+    std::string progress{}; ///< of any action: one JSON value; empty: none
     std::optional<messaging::HttpAnswer> answer{};
 
     std::size_t reportedBytes() const { return result.size() + progress.size(); }
 };
-/// JobResult::reportedBytes() of one request.
+/// The limit on the sum of JobResult::reportedBytes() in one request.
 inline constexpr std::size_t reportedBytesMax = std::size_t{256} * 1024;
 
 /// Settles leased messages and sends follow-up messages. With follow-up messages it is all or nothing.
@@ -112,19 +112,6 @@ struct SettleJobs
 
     /// It only sends a test event to an endpoint.
     bool isTest() const { return results.empty() && !take && queue.starts_with(messaging::endpointPrefix); }
-    Need need() const
-    {
-        Need need = take ? take->need() : Need();
-        for (const JobResult& one : results) {
-            if (one.reportedBytes() > 0)
-                need = {Release::V1_1, one.result.empty() ? "progress" : "result"};
-            else if (one.action == SettleAction::Check)
-                need = {Release::V1_1, "check"};
-            else if (one.answer)
-                need = {Release::V1_1, "answer"};
-        }
-        return need;
-    }
 };
 
 struct SettledJob
@@ -148,24 +135,25 @@ struct SentMessage
 struct SettledJobs
 {
     std::vector<SettledJob> results; ///< in the order of the request
-    std::vector<SentMessage> sent;   ///< likewise; empty despite `send`: the request had no effect
+    std::vector<SentMessage>
+        sent; ///< in the order of `send`; empty despite `send`: the request had no effect
     TakenJobs taken{};
 };
 
 /// How far a request for many jobs has come. It takes as many entries of the log as they need.
 struct Sweep
 {
-    Seq through;
-    std::uint64_t jobs = 0;
-    Seq end{}; ///< of a replay; later jobs have had no attempt when it began
+    Seq through;            ///< the last job that it has looked at
+    std::uint64_t jobs = 0; ///< that it has changed
+    Seq end{};              ///< of a replay; later jobs have had no attempt when it began
 };
 
 struct EndpointChange
 {
-    messaging::Patch<messaging::Endpoint>
-        settings{}; ///< with a new secret, the present one becomes the previous one
-    std::string
-        firstSecret{}; ///< of a new endpoint, unless `settings` has one; empty: the endpoint is not new
+    /// With a new secret, the present one becomes the previous one.
+    messaging::Patch<messaging::Endpoint> settings{};
+    /// The secret of a new endpoint, unless `settings` has one. Empty: the endpoint is not new.
+    std::string firstSecret{};
     std::optional<Duration> overlap{}; ///< from now until the previous secret ends
     bool dropsUnmatched = false;       ///< open jobs that new filters do not match
 };
@@ -225,11 +213,6 @@ struct ReviveJobs
     Which which = Which::Dead;
     std::optional<UnixTime> since{};
     std::optional<UnixTime> until{}; ///< exclusive
-
-    Need need() const
-    {
-        return which == Which::Dead ? Need() : Need{Release::V1_1, "running all jobs that await a retry"};
-    }
 };
 
 /// The answer to PurgeQueue and ReviveJobs.
@@ -259,10 +242,6 @@ struct ChangeJob
     messaging::TokenPtr principal{};
 
     bool cancels() const { return action == Action::Cancel || action == Action::Stop; }
-    Need need() const
-    {
-        return action > Action::Reschedule ? Need{Release::V1_1, "this change of a job"} : Need();
-    }
 };
 
 struct NewSchedule
@@ -280,16 +259,7 @@ struct ChangeSchedule
     std::optional<NewSchedule> schedule;
     messaging::TokenPtr principal{};
 
-    Need need() const
-    {
-        if (!schedule)
-            return {};
-        if (schedule->message.recipient != queue)
-            return {Release::V1_1, "the recipient of a schedule"};
-        const auto cron = CronFields::parse(schedule->settings.cron);
-        return cron && cron->countsWeeks() ? Need{Release::V1_1, "a weekday with # or L"}
-                                           : needOf(schedule->settings);
-    }
+    Need need() const { return schedule ? needOf(schedule->settings) : Need(); }
 };
 
 using QueueRequest =

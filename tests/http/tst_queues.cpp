@@ -77,12 +77,12 @@ private Q_SLOTS:
                                             R"({"results":[{"lease":"5.6","do":"done"}],"take":{}})",
                                             "Content-Type: application/json\r\nPrefer: return=minimal\r\n")));
         };
-        QCOMPARE(wrongTypes(settle(), "status:s queue:s messages:a"), QString());
+        QCOMPARE(wrongTypes(settle(), "status:s queue:s release:s messages:a"), QString());
         QCOMPARE(wrongTypes(settle()[QLatin1String("messages")][0].toObject(),
                             "seq:n msg_id:s sender:s payload:n lease:s attempt:n expires:n expires_in:n"),
                  QString());
         state = messaging::JobState::Dead; // another worker's result came first
-        QCOMPARE(wrongTypes(settle(), "status:s queue:s results:a messages:a"), QString());
+        QCOMPARE(wrongTypes(settle(), "status:s queue:s release:s results:a messages:a"), QString());
     }
 
     void whatIsWrongIsRefusedInWords_data()

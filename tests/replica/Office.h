@@ -31,7 +31,7 @@ public:
 
     void restart() { (void)state_.emplace(store_, reader_, limits_).load(); }
 
-    /// `at`: after so long a time.
+    /// `at`: the job is due after so long.
     Seq send(const std::string& recipient, const std::string& key = {}, std::optional<Duration> at = {})
     {
         messaging::Message message{{}, "m" + std::to_string(++ids_), "s", recipient, "1", stamp(), stamp(),
@@ -117,7 +117,7 @@ public:
         auto taken = ask<TakenJobs>(request);
         return taken ? std::move(taken->messages) : std::vector<LeasedMessage>();
     }
-    /// Workers that ask in the same batch: what each hears.
+    /// Workers that ask in the same batch: the reply to each.
     std::vector<Reply> takeTogether(const std::string& queue, std::size_t workers, std::uint32_t max)
     {
         TakeJobs request;
@@ -161,7 +161,7 @@ public:
 
     Instant now() const { return now_; }
     UnixTime stamp() const { return UnixTime(now_.time_since_epoch()) + ahead_; }
-    QueueTime time() const { return {now_, stamp(), true, release == thisRelease, stamp()}; }
+    QueueTime time() const { return {now_, stamp(), true, stamp()}; }
 
     template <class Request>
     Request::Answer show(const Request& request)
@@ -215,7 +215,7 @@ public:
     State& state() { return *state_; }
     std::size_t parts() { return store_.parts()->size(); }
 
-    Release release = thisRelease; ///< whose operations commit() writes
+    Release release = thisRelease; ///< whose commands commit() writes
     std::string worker;
     std::vector<std::string> news;
     std::optional<Instant> due;

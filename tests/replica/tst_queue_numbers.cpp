@@ -305,8 +305,6 @@ private Q_SLOTS:
     void aLeaderOfTheFirstReleaseIsNotAskedToRunRetries()
     {
         QVERIFY((ReviveJobs{"q", {}}.need().release <= Release::V1_0));
-        QVERIFY((ReviveJobs{.queue = "q", .seqs = {}, .which = ReviveJobs::Which::Retrying}.need().release ==
-                 Release::V1_1));
     }
 
     void aJobThatIsRemovedWhileItIsSettledCountsOnce()

@@ -81,8 +81,9 @@ void writeLeft(JsonWriter& json, Instant now, Instant until, UnixTime expires)
 void writeTaken(JsonWriter& json, const Caller& caller, const queues::TakenJobs& jobs, bool minimal)
 {
     const Instant now = caller.services.clock.now();
-    if (jobs.isUpgraded && !jobs.messages.empty())
-        json.field("release", "1.1");
+    // Workers report results only if this field is present.
+    if (jobs.release >= Release::V1_1 && !jobs.messages.empty())
+        json.field("release", formatsOf(jobs.release).name);
     json.key("messages").beginArray();
     for (const queues::LeasedMessage& leased : jobs.messages) {
         minimal ? beginJob(json, *leased.message) : beginMessage(json, *leased.message);

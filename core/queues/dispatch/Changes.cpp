@@ -28,12 +28,6 @@ Result<Reply> Changes::serve(const ChangeQueue& request, QueueKind& kind)
     if (!decision.isUndisturbed() || !batch_.hasRoom())
         return Reply{When::NextBatch};
     const QueueRule rule = request.rule.appliedTo(decision.rule());
-    if (rule.filter && rule.keepDone && !batch_.time().isUpgraded)
-        return Reply{
-            When::Now,
-            Error{Error::Kind::Refused,
-                  "keep_done with a filter needs release 1.1 on every node. Upgrade the others first.",
-                  Code::NeedsUpgrade}};
     if (rule.keepDone && rule.allFilters() != decision.rule().allFilters() && batch_.principal() &&
         !batch_.principal()->administers())
         return Reply{

@@ -83,7 +83,7 @@ Result<std::string> Settlements::objection(const Decision& decision, const std::
 void Settlements::addToHistory(Decision& decision, const Job& job, std::string_view outcome,
                                std::string_view reason, const JobResult& result)
 {
-    if (!batch_.time().isUpgraded || (outcome.empty() && result.progress.empty()))
+    if (outcome.empty() && result.progress.empty())
         return;
     JobNote& note = decision.change.notes.emplace_back(JobNote{job.seq, {}, result.progress, result.result});
     batch_.used().noteBytes += result.reportedBytes();

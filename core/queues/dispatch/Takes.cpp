@@ -94,7 +94,7 @@ Standby Takes::standbyOf(const Decision& decision, const TakeJobs& request) cons
     const QueueRule& rule = decision.rule();
     const std::size_t leaving =
         decision.handedOut + (decision.previous != nullptr ? decision.previous->handedOut : 0);
-    if (!batch_.time().isUpgraded || rule.filter || rule.paused || rule.concurrency != 0 || rule.rate != 0 ||
+    if (rule.filter || rule.paused || rule.concurrency != 0 || rule.rate != 0 ||
         rule.maxTime != Duration::zero() || decision.head->number == 0 || decision.head->leases == 0 ||
         decision.tracked->count(JobStatus::Ready) > leaving || budget_->free() < AnswerBudget::bytesMax / 2)
         return {};
@@ -104,7 +104,7 @@ Standby Takes::standbyOf(const Decision& decision, const TakeJobs& request) cons
 
 TakenJobs Takes::takenBefore(const Decision& decision, std::uint64_t take) const
 {
-    TakenJobs taken{{}, batch_.time().isUpgraded};
+    TakenJobs taken;
     if (take == 0)
         return taken;
     for (const Seq seq : batch_.leases().takenBy(decision.queue(), take)) {
@@ -197,7 +197,7 @@ TakenJobs Takes::handOut(Decision& decision, const TakeJobs& request, std::size_
     const std::uint64_t take = request.takeId.empty() ? 0 : messaging::hashOf(request.takeId);
     const std::size_t bytesBefore = batch_.used().messageBytes;
     const std::size_t bytesMax = takenBytesMax(budget_->free() - std::min(budget_->free(), bytesBefore));
-    TakenJobs taken{{}, batch_.time().isUpgraded};
+    TakenJobs taken;
     while (taken.messages.size() < most && batch_.used().messageBytes - bytesBefore < bytesMax &&
            batch_.hasRoom()) {
         const bool isAhead = taken.messages.size() + request.ahead >= request.max;
@@ -208,7 +208,7 @@ TakenJobs Takes::handOut(Decision& decision, const TakeJobs& request, std::size_
             break;
         const auto before = next->recorded ? batch_.jobOf(decision, next->seq) : std::nullopt;
         const std::uint32_t attempt = (before ? before->attempts : 0) + 1;
-        if (batch_.time().isUpgraded && next->expires && *next->expires <= batch_.time().certain) {
+        if (next->expires && *next->expires <= batch_.time().certain) {
             // The picker skips a job with a record, and its group keeps its place in the round.
             batch_.record(decision, {.seq = next->seq,
                                      .state = JobState::Cancelled,

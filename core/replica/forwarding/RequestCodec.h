@@ -89,7 +89,7 @@ void parts(In& in, std::shared_ptr<const T>& shared)
 }
 
 void parts(auto& io, A<queues::LeasedMessage> auto& v) { record(io, v.message, v.lease.seq, v.lease.number, v.attempt, v.until, v.expires, v.allowed, v.lease.endpoint, v.endpoint); }
-void parts(auto& io, A<queues::TakenJobs> auto& v) { record(io, v.messages, v.isUpgraded); }
+void parts(auto& io, A<queues::TakenJobs> auto& v) { record(io, v.messages, releaseFlag(v.release)); }
 void parts(auto& io, A<queues::SettledJob> auto& v) { record(io, v.state, v.lost, v.until, v.expires, v.isCancelled); }
 void parts(auto& io, A<queues::SentMessage> auto& v) { record(io, v.msgId, v.seq, v.duplicate, v.yielded, v.isDropped); }
 void parts(auto& io, A<queues::SettledJobs> auto& v) { record(io, v.results, v.sent, v.taken); }

@@ -152,7 +152,7 @@ bool QueueOffers::applied(const messaging::AppliedEntry& entry)
     while (!offered_.empty() && offered_.front().index == entry.index) {
         Offered offered = std::move(offered_.front());
         offered_.pop_front();
-        queues::TakenJobs taken{{}, true};
+        queues::TakenJobs taken;
         for (messaging::StoredMessage& stored : offered.messages) {
             const messaging::AppliedMessage& applied = entry.messages[stored.seq.value - 1];
             stored.seq = applied.seq;

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/replica/queues/QueueReads.h"
 
-#include "core/replica/Levels.h"
-
 namespace dsmsg::replica {
 
 queues::QueueTime queueTime(const Engine& engine, const Leadership& leadership)
 {
-    return {engine.now(), leadership.stamp(), false, allKnow(Release::V1_1, engine), leadership.certainNow()};
+    return {engine.now(), leadership.stamp(), false, leadership.certainNow()};
 }
 
 /// A wait that finds no room is answered at once, as if its time were over.
@@ -18,8 +16,7 @@ void QueueReads::await(const queues::ShowJob& request, AnswerTo<queues::ShowJob>
         if (job != nullptr && job->job.successor())
             return await({request.queue, {job->job.successor()}, request.principal, request.wait}, answer,
                          end);
-        if (job != nullptr && job->status == messaging::JobStatus::Done && job->job.attempts == 0 &&
-            allKnow(Release::V1_1, engine_)) {
+        if (job != nullptr && job->status == messaging::JobStatus::Done && job->job.attempts == 0) {
             job->status = messaging::JobStatus::Cancelled;
             job->job.note = "no attempt is known to have succeeded: the job or its queue was purged";
         }

@@ -62,7 +62,7 @@ Result<Reply> EndpointPool::take(const TakeJobs& request)
     TakeJobs each = request;
     each.takeId.clear();
     each.ahead = 0;
-    TakenJobs taken{{}, true};
+    TakenJobs taken;
     const std::size_t bytesMax = batch_.used().messageBytes + pooledBytesMax;
     for (std::size_t left = endpointsPerTake;
          left > 0 && line_.nextDue() <= batch_.time().stamp && taken.messages.size() < request.max &&
