@@ -142,7 +142,7 @@ Result<JobsAnswer> readJobsAnswer(const QByteArray& body)
     if (!valid || textOf(others["queue"]).isEmpty())
         return Error{Error::Kind::Corrupt, "the answer to POST /queue is not a dsmsg node's"};
     answer.takenIds.removeAll(QString());
-    answer.isClusterCurrent = !others["release"].missing();
+    answer.acceptsReports = !others["release"].missing();
     return answer;
 }
 

@@ -32,7 +32,7 @@ struct JobsAnswer
     std::vector<Taken> taken;
     std::vector<Counted> results; ///< in the order of the request
     QStringList takenIds;         ///< of follow-up messages that were not stored
-    bool isClusterCurrent = false; ///< with `taken`: all nodes support checks, progress and results
+    bool acceptsReports = false;  ///< with `taken`: all nodes support checks, progress and results
 };
 
 /// Reads the body of a 200 of either route, or of a 409 of /settle. Corrupt: the body is malformed.

@@ -85,11 +85,11 @@ void QueueWorker::settle(const QString& lease, QueueResult result, Told told)
     Lease& held = known->second;
     if (result.what != QueueResult::Do::Done)
         result.result.clear();
-    if (!result.result.isEmpty() && !isClusterCurrent_) {
+    if (!result.result.isEmpty() && !acceptsReports_) {
         logJob(held.msgId, "keeps no result", QStringLiteral("not all nodes run release 1.1"));
         result.result.clear();
     }
-    if (result.answer && !isClusterCurrent_) {
+    if (result.answer && !acceptsReports_) {
         result.after = result.after ? result.after : result.answer->retryAfter;
         result.answer.reset();
     }
@@ -370,7 +370,7 @@ void QueueWorker::handOut(const JobsAnswer& answer)
     if (answer.taken.empty())
         return;
     newTake();
-    isClusterCurrent_ = answer.isClusterCurrent;
+    acceptsReports_ = answer.acceptsReports;
     const QPointer<QueueWorker> alive(this);
     QList<QueueJob> fresh;
     for (const JobsAnswer::Taken& taken : answer.taken) {

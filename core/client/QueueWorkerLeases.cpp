@@ -23,7 +23,7 @@ constexpr Milliseconds deadlineGrace{1000}; ///< after the timeout of stop()
 void QueueWorker::reportProgress(const QString& lease, const QByteArray& json)
 {
     const auto known = leases_.find(lease);
-    if (known == leases_.end() || !isClusterCurrent_)
+    if (known == leases_.end() || !acceptsReports_)
         return;
     if (const QString flaw = flawOfValue("progress", json, progressBytesMax); !flaw.isEmpty())
         return logJob(known->second.msgId, "keeps its earlier progress", flaw);
@@ -47,7 +47,7 @@ void QueueWorker::stop(Milliseconds timeout)
 qint64 QueueWorker::nextQuestion(const Lease& lease, int share) const
 {
     const qint64 extension = lease.since + lease.length / share;
-    if (!isClusterCurrent_)
+    if (!acceptsReports_)
         return extension;
     return std::min(extension, lease.asked + (lease.progress.isEmpty() ? checkMs : progressMs));
 }
@@ -57,7 +57,7 @@ void QueueWorker::addQuestions(Settling& request, QByteArray& results)
     const qint64 now = clock_.elapsed();
     const auto isHeld = [](const Lease& lease) { return !lease.settled && !lease.lost; };
     // When one check is due, all jobs are checked, so that they share one request.
-    const bool checks = isClusterCurrent_ && std::ranges::any_of(leases_, [&](const auto& named) {
+    const bool checks = acceptsReports_ && std::ranges::any_of(leases_, [&](const auto& named) {
                             return isHeld(named.second) && now >= named.second.asked + checkMs;
                         });
     // One request may have no room for all, so those that were asked about longest ago come first.

@@ -15,7 +15,7 @@ const deadlineGraceMs = 1000; // after the timeout of stop()
 
 export class Leases {
     /** Whether all nodes support checks, progress, results and prefetching. */
-    isClusterCurrent = false;
+    acceptsReports = false;
     #cluster;
     #path;
     #seconds;
@@ -73,13 +73,13 @@ export class Leases {
 
     #report(held, value) {
         held.progress = valueJson("progress", value, progressBytesMax, this.#cluster.encode);
-        if (this.isClusterCurrent && this.#held.has(held))
+        if (this.acceptsReports && this.#held.has(held))
             held.progressTimer ??= startTimer(() => this.#ask(held, "extend"), progressMs);
     }
 
     #check() {
         this.#checks = this.#held.size > 0 ? startTimer(() => this.#check(), checkMs) : undefined;
-        for (const held of this.isClusterCurrent ? this.#held : []) this.#ask(held, "check");
+        for (const held of this.acceptsReports ? this.#held : []) this.#ask(held, "check");
     }
 
     /** A job is in one request at a time. */
@@ -90,7 +90,7 @@ export class Leases {
         if (action === "extend") {
             stopTimer(held.progressTimer);
             held.progressTimer = undefined;
-            if (this.isClusterCurrent && held.progress !== held.reported) held.settlement.progress = held.progress;
+            if (this.acceptsReports && held.progress !== held.reported) held.settlement.progress = held.progress;
         }
         this.#batcher.add(held);
     }

@@ -89,7 +89,7 @@ export class Worker {
     /** The same take_id gives the same messages: a lost answer costs no attempt. */
     #takeBody(slots) {
         const { jobs, size, lease, worker } = this.#options;
-        const isAhead = jobs > 1 && size === 1 && this.#leases.isClusterCurrent && this.#advance.depth > 1;
+        const isAhead = jobs > 1 && size === 1 && this.#leases.acceptsReports && this.#advance.depth > 1;
         const max = Math.min(slots * (isAhead ? this.#advance.depth : size), takenMax);
         return { max, ahead: isAhead ? Math.max(max - slots, 0) : undefined, lease, worker, take_id: newId() };
     }
@@ -114,7 +114,7 @@ export class Worker {
 
     #takenIn(answer) {
         const messages = answer?.messages ?? [];
-        if (messages.length > 0) this.#leases.isClusterCurrent = "release" in answer;
+        if (messages.length > 0) this.#leases.acceptsReports = "release" in answer;
         return messages;
     }
 
@@ -188,7 +188,7 @@ export class Worker {
         this.#leases.release(held);
         const settlement = held.stopped && ended.do !== "done" ? { ...held.stopped, isStopped: true } : ended;
         if (held.progress !== held.reported) settlement.progress = held.progress;
-        if ((settlement.result || settlement.progress) && !this.#leases.isClusterCurrent) {
+        if ((settlement.result || settlement.progress) && !this.#leases.acceptsReports) {
             this.#cluster.reportOnce("results and progress are not kept until all nodes run release 1.1");
             settlement.result = settlement.progress = undefined;
         }

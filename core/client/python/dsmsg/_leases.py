@@ -34,7 +34,7 @@ class Leases:
     ):
         self.open: set[Job] = set()  #: taken, and without a settlement
         #: all nodes know checks, progress, results, and jobs that are taken in advance
-        self.is_cluster_current = False
+        self.accepts_reports = False
         self.deadline = math.inf  #: of stop(); any thread may lower it
         self._post = post
         self._abandon = abandon
@@ -72,7 +72,7 @@ class Leases:
             held = [job for job in self.open if job.extend_at < math.inf]
             due = {job: job.reported for job in held if job.extend_at <= now}
             checked: list[Job] = []
-            if self.is_cluster_current:
+            if self.accepts_reports:
                 news = [job for job in held if job.progress != job.reported][:PROGRESS_COUNT]
                 due |= {job: job.progress for job in news}
                 if any(job.check_at <= now for job in held):

@@ -179,7 +179,7 @@ class Worker:
         plan = self.plan
         slots = plan.jobs * (plan.size or 1)
         is_quick = plan.jobs > 1 and not plan.size and self._pace < QUICK
-        most = slots * ADVANCE if is_quick and self._leases.is_cluster_current else slots
+        most = slots * ADVANCE if is_quick and self._leases.accepts_reports else slots
         count = 0 if self.is_stopping else max(0, min(BATCH_COUNT, most - self._held))
         return count, max(0, count - max(0, slots - self._held + self._ahead))
 
@@ -231,7 +231,7 @@ class Worker:
         for fields in answer.get("messages", ()):
             jobs.append(Job(known | fields | place, self.plan.queue, self.warn_once))
             self._leases.add(jobs[-1], fields, self._lease)
-            self._leases.is_cluster_current = "release" in answer
+            self._leases.accepts_reports = "release" in answer
         self._held += len(jobs)
         if self.is_stopping:
             self._return(jobs)
@@ -273,7 +273,7 @@ class Worker:
 
     def _result_json(self, job: Job, settlement: Settlement) -> str:
         progress = job.progress if job.progress != job.reported else ""
-        if self._leases.is_cluster_current:
+        if self._leases.accepts_reports:
             return action_json(job, settlement.result, settlement.value, progress)
         if settlement.value or progress:
             self.warn_once("results and progress are not kept until all nodes run release 1.1")
