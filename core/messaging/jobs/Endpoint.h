@@ -18,7 +18,7 @@ inline constexpr std::string_view endpointPool = "$endpoints";
 inline constexpr std::string_view endpointNotices = "dsmsg.endpoints";
 /// The group of test events.
 inline constexpr std::string_view testGroup = "$test";
-/// So many of its last attempts does an endpoint list.
+/// How many of its last attempts an endpoint lists.
 inline constexpr std::uint64_t listedAttemptsMax = 1000;
 
 /// The endpoint that has this queue; empty: it is the name of another queue.

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What is told of a job besides its state: its attempts, its progress and its result. A job that succeeds at
+// What is kept of a job besides its state: its attempts, its progress and its result. A job that succeeds at
 // once and reports nothing has no history.
 #pragma once
 
@@ -56,7 +56,7 @@ struct JobHistory
 {
     std::vector<Attempt> attempts{}; ///< the oldest first
     std::string progress{};         ///< one JSON value; empty: none
-    std::string result{};           ///< same
+    std::string result{};           ///< one JSON value; empty: none
 
     bool operator==(const JobHistory&) const = default;
 };

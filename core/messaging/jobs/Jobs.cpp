@@ -43,7 +43,7 @@ struct Fields
 constexpr Fields jobFields{{9, 11, 12}};
 constexpr Fields changeFields{{6, 8, 10}};
 constexpr std::uint64_t noteFields = 4;
-/// From the lowest bit on.
+/// The flags of a job, from the lowest bit on.
 constexpr std::array jobFlags{&Job::stopping, &Job::ahead, &Job::expired};
 
 Duration readTime(CborReader& reader)

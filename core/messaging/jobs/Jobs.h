@@ -122,7 +122,7 @@ struct Job
     bool operator==(const Job&) const = default;
 };
 
-/// For Job::time; 0 if that cannot hold it.
+/// The wait as Job::time stores it; 0 if it is out of range.
 Duration noteworthyWait(Duration wait);
 
 /// The messages of a key that wait, from `from` up to the position of the queue, except for jobs. Earlier
@@ -153,7 +153,7 @@ struct JobChange
     bool anew = false;        ///< first erase all jobs and lines
     std::vector<Seq> settled; ///< jobs that are settled and removed
     std::vector<Job> jobs;    ///< as they are from now on
-    std::vector<Line> lines;  ///< same
+    std::vector<Line> lines;  ///< as they are from now on
 
     std::vector<Seq> dropped{}; ///< as `settled`, but purged instead of done
     std::uint64_t sent = 0;     ///< with `anew`: the messages that the queue has had up to `through`
@@ -166,7 +166,7 @@ struct JobChange
         return !anew && settled.empty() && jobs.empty() && lines.empty() && dropped.empty() && !through;
     }
     bool operator==(const JobChange&) const = default;
-    /// False: release 1.0 reads it.
+    /// Whether it has a field that release 1.0 cannot read.
     bool hasLaterFields() const;
 };
 

@@ -74,6 +74,7 @@ private:
     std::optional<JobIndex::Lane> met_;      ///< the last group found; none: all were found
     std::size_t postponable_ = 1024;         ///< groups; bounds the time of a batch
     std::deque<Cursor> waiting_;             ///< groups that this batch has served, and may have more
+    /// The group and the job that peek() has found; none after pop().
     std::optional<Cursor> next_;
 };
 

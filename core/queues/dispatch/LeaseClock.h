@@ -50,10 +50,14 @@ private:
     };
     bool isOver(const Running& running, Instant end) const;
 
+    /// The running leases. The other members are indexes of it.
     std::map<Running, Lease> leases_;
-    std::map<Instant, std::vector<Running>> ends_;                ///< includes stale entries
-    std::size_t places_ = 0;                                      ///< entries in `ends_`
-    std::set<std::tuple<std::size_t, std::uint64_t, Seq>> takes_; ///< queue, take id, message
+    /// Every lease under its end, and stale entries, which isOver() recognises.
+    std::map<Instant, std::vector<Running>> ends_;
+    /// The number of entries in `ends_`. begin() rebuilds that when most of them are stale.
+    std::size_t places_ = 0;
+    /// Queue, take id and message of exactly those leases that have a take id.
+    std::set<std::tuple<std::size_t, std::uint64_t, Seq>> takes_;
 };
 
 } // namespace dsmsg::queues

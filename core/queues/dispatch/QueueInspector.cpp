@@ -113,9 +113,9 @@ Duration QueueInspector::idle(const TrackedQueue& queue) const
 bool QueueInspector::lacksWorkers(const TrackedQueue& queue, Duration least) const
 {
     constexpr std::chrono::seconds findingTime(10);
-    const Duration inOffice = attendance_.idle({}, time_.now); // no queue has an empty name
+    const Duration sinceElection = attendance_.idle({}, time_.now); // no queue has an empty name
     const Duration idleFor = idle(queue);
-    const bool wasLeft = idleFor == inOffice && idleFor >= findingTime && queue.oldestDue &&
+    const bool wasLeft = idleFor == sinceElection && idleFor >= findingTime && queue.oldestDue &&
                          time_.stamp - *queue.oldestDue >= least;
     const QueueHead* head = queues_.ledger().find(queue.name);
     return queue.count(JobStatus::Ready) > 0 && (head == nullptr || !head->rule.paused) &&

@@ -12,7 +12,8 @@
 
 namespace dsmsg::queues {
 
-/// 0: no attempt is known to have succeeded, because the job was purged, or done under release 1.0.
+/// The attempts of a done job. 0: none is known to have succeeded, because the job was purged, or done under
+/// release 1.0.
 std::uint32_t attemptsOfDone(const QueueHead& queue, Seq seq, const messaging::JobHistory& history);
 /// The space and the id in "@SPACE/ID", as a receiver of webhooks sees it, also percent-encoded; none for
 /// another id.
@@ -93,7 +94,9 @@ private:
     messaging::MessageReader& reader_;
     const RunningLeases& leases_;
     const Attendance& attendance_;
+    /// The time of the request that show() is answering.
     QueueTime time_{};
+    /// The work on the index that this request may still do. show() resets it.
     std::size_t budget_ = 0;
 };
 

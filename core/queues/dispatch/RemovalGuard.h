@@ -44,8 +44,11 @@ private:
         std::vector<Seq> seqs; ///< ascending
     };
 
+    /// The leases of the batches that may not be applied yet. An item goes when the ledger has its number.
     std::vector<HandedOut> handedOut_;
-    std::set<Seq> announced_; ///< at most a messaging::RemovalQuota
+    /// The messages of the last announcement that are not removed yet, at most a messaging::RemovalQuota.
+    /// None is in `handedOut_`: takes skip them, and announceRemoval() refuses the others.
+    std::set<Seq> announced_;
 };
 
 } // namespace dsmsg::queues

@@ -24,9 +24,9 @@ Result<Reply> Replays::serve(Decision& decision, ReviveJobs request)
 
 void Replays::replayIfFailed(Decision& decision, const IndexedJob& job, ReviveJobs& request)
 {
-    const bool isMeant = job.status == JobStatus::Delayed ||
-                         (job.status == JobStatus::Dead && request.which != ReviveJobs::Which::Retrying);
-    if (auto failed = isMeant ? batch_.jobOf(decision, job.seq) : std::nullopt;
+    const bool isSelected = job.status == JobStatus::Delayed ||
+                            (job.status == JobStatus::Dead && request.which != ReviveJobs::Which::Retrying);
+    if (auto failed = isSelected ? batch_.jobOf(decision, job.seq) : std::nullopt;
         failed && failed->lease != 0) {
         failed->time = {};
         batch_.revive(decision, std::move(*failed), batch_.time().stamp);

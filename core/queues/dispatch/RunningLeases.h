@@ -48,10 +48,14 @@ private:
     /// The number of the queue; for an unknown queue, a number that no queue has.
     std::size_t find(const std::string& queue) const;
 
+    /// A short number for each queue that has had a lease. `names_` is its inverse, and no number is reused.
     std::map<std::string, std::size_t, std::less<>> numbers_;
     std::vector<std::string> names_; ///< by number
+    /// When each lease ends, as of the last begin().
     LeaseClock clock_;
-    LeaseClock suspects_; ///< with their workers in the place of takes
+    /// The leased jobs of Suspicion::Apart, with their workers in the place of takes. Its times are unused.
+    LeaseClock suspects_;
+    /// The changes since the last begin(), in the order of the log. Applying has no clock, so they wait here.
     std::vector<Noted> noted_;
 };
 

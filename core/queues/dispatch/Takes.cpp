@@ -21,10 +21,10 @@ std::optional<Duration> unlessEndless(Duration time)
 /// The messages of one batch, which count in the budget as long as an answer has one of them.
 struct TakenMessages
 {
-    TakenMessages(std::vector<messaging::StoredMessage> read, std::shared_ptr<AnswerBudget> shared,
+    TakenMessages(std::vector<messaging::StoredMessage> read, std::shared_ptr<AnswerBudget> whole,
                   std::size_t size)
         : messages(std::move(read))
-        , budget(std::move(shared))
+        , budget(std::move(whole))
         , bytes(size)
     {
         budget->hold(bytes);

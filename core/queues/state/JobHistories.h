@@ -16,7 +16,7 @@ public:
         : rows_(rows)
     {
     }
-    /// After the rows are loaded.
+    /// Call this after the rows are loaded.
     void load();
 
     bool has(std::string_view queue, Seq seq) const;
@@ -33,7 +33,8 @@ private:
     std::vector<Attempt> attemptsAt(const std::string& key) const;
 
     QueueRows& rows_;
-    bool wasUsed_ = false; ///< false: it has no row, so plain jobs need no lookup
+    /// False only while the table has no row, so plain jobs need no lookup. load() and each write set it.
+    bool wasUsed_ = false;
 };
 
 } // namespace dsmsg::queues

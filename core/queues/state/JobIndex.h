@@ -27,8 +27,8 @@ struct IndexedJob
     std::uint64_t bytes = 0; ///< carriedBytes()
     UnixTime received{};
     UnixTime due{};                    ///< `received`, unless it has a time
-    std::string key{};                 ///< shortName() of it
-    std::string group{};               ///< same
+    std::string key{};                 ///< shortName() of the message's key
+    std::string group{};               ///< shortName() of its group
     std::optional<UnixTime> expires{}; ///< the end of its ttl
 
     bool waits() const { return status != JobStatus::Leased && status != JobStatus::Dead; }
@@ -46,16 +46,21 @@ struct TrackedQueue
     std::uint64_t number = 0; ///< of its rows
     Seq indexed{};            ///< the messages up to here are in the index, unless `current`
     bool current = false;     ///< all messages are in the index
+    /// QueueRule::deadHold as the lists reflect it; only JobIndex::setDeadHold() changes it.
     bool deadHold = false;
-    std::optional<Seq>
-        rechecked{}; ///< after a change of `deadHold`: the keys of later dead jobs are not sorted yet
-    UnixTime now{};  ///< no job counts as due whose time is later
+    /// Set after a change of `deadHold`: the keys of the dead jobs after this seq are not sorted anew yet.
+    std::optional<Seq> rechecked{};
+    UnixTime now{}; ///< no job counts as due whose time is later
+    /// The length of the list of each open status. JobIndex::relist() changes a list and its count together.
     std::array<std::uint64_t, messaging::openStatuses> counts{};
-    std::optional<UnixTime> nextDue{};   ///< of the delayed jobs; see JobIndex::refresh()
-    std::optional<UnixTime> oldestDue{}; ///< of the ready, blocked and leased jobs; same
-    bool stale = false;                  ///< these two are to be refreshed
-    bool changed = false;                ///< since it was written
-    bool news = false;                   ///< changed since JobIndex::takeNews()
+    /// The earliest time of a delayed job. Valid unless `stale`.
+    std::optional<UnixTime> nextDue{};
+    /// The earliest due time of a ready, blocked or leased job. Valid unless `stale`.
+    std::optional<UnixTime> oldestDue{};
+    /// Set by a change of its jobs, and cleared by JobIndex::refresh().
+    bool stale = false;
+    bool changed = false; ///< since it was written
+    bool news = false;    ///< changed since JobIndex::takeNews()
 
     std::uint64_t count(JobStatus status) const { return counts[static_cast<std::size_t>(status)]; }
     std::uint64_t open() const;
@@ -178,7 +183,7 @@ private:
     std::optional<IndexedJob> decode(Seq seq, std::string_view value) const;
     void put(const TrackedQueue& queue, const IndexedJob& job);
 
-    /// Either may be null.
+    /// `before` is null for a new job, and `after` for one that leaves the index.
     void update(TrackedQueue& queue, const IndexedJob* before, IndexedJob* after);
     void reline(const TrackedQueue& queue, const IndexedJob* before, const IndexedJob* after);
     void relist(TrackedQueue& queue, const IndexedJob* before, const IndexedJob* after);
@@ -189,11 +194,17 @@ private:
     void enter(TrackedQueue& queue);
 
     QueueRows& rows_;
+    /// Every queue of the ledger, and the other recipients that QueueState tracks.
     Queues queues_;
-    std::set<std::string> unsorted_;                  ///< queues that are behind, or have jobs to recheck
-    std::set<std::pair<UnixTime, std::string>> dues_; ///< `nextDue` of each queue
+    /// Has every queue that is not `current`, or has `rechecked`. needingWork() takes out the others.
+    std::set<std::string> unsorted_;
+    /// The `nextDue` of each queue that has one. refresh() replaces both together.
+    std::set<std::pair<UnixTime, std::string>> dues_;
+    /// The queues whose flag `changed` touch() has set, until putHeads().
     std::vector<std::string> changed_;
+    /// The queues whose flag `news` touch() has set, until takeNews().
     std::vector<std::string> news_;
+    /// Set for good by keepExpiries().
     bool keepsExpiries_ = false;
     CborWriter writer_;
 };

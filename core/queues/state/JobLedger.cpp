@@ -15,8 +15,8 @@ constexpr char markList = 'm';
 constexpr char attemptList = 'a';
 constexpr std::uint64_t marksPerRow = 64;
 
-/// Starts within a 32nd of the period share an item, and count as the last of them. So the rate is never
-/// exceeded, and at most that share of it is lost.
+/// Starts within a 32nd of the period are one item, and count as the last of them. So the rate is never
+/// exceeded, and at most a 32nd of it is lost.
 void noteStart(QueueHead& queue, UnixTime at)
 {
     constexpr int itemsPerPeriod = 32;

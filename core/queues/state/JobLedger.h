@@ -43,7 +43,7 @@ public:
     {
         matchOnce(recipient, [&](const QueueHead& queue) { visit(queue); });
     }
-    /// Also with the queue of that name, unless it has a filter.
+    /// As forEachFiltered(), and also with the queue of that name, unless it has a filter.
     template <class Visit>
     void forEachQueueOf(std::string_view recipient, const Visit& visit) const
     {
@@ -119,13 +119,21 @@ private:
     QueueRows& rows_;
     DoneTimes doneTimes_{rows_};
     JobHistories histories_{rows_};
+    /// CommandRules::keepsHistories of the command being applied, so an old log replays as it was written.
     bool keepsHistories_ = false;
+    /// The last queue in which an open job has expired, until takeExpiry(). Not replicated.
     std::string expiredIn_;
     LegacyQueues legacy_;
+    /// The head of every queue, also of those in `legacy_`. It equals the stored one unless it is in
+    /// `changed_`.
     Heads heads_;
+    /// Only rises, so a cache that was made from the heads can tell that it is stale.
     std::uint64_t headChanges_ = 0;
+    /// Every filter of every head. It points into `heads_`, so a head is unlisted before its rule changes or
+    /// it is erased.
     messaging::FilterTree<Filtering> filtered_;
-    std::set<std::string> changed_; ///< heads
+    /// The heads that touch() has noted and takeChanges() has not written yet. Each is in `heads_`.
+    std::set<std::string> changed_;
     CborWriter writer_;
 };
 

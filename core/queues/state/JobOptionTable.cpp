@@ -49,7 +49,7 @@ JobOptionTable::Name JobOptionTable::nameOf(std::string_view unique, std::string
                                             std::string_view idSpace) const
 {
     const std::string name = shortName(unique);
-    // No UTF-8 text has the byte between the two.
+    // The separator is a byte that no UTF-8 text has.
     return rows_.key(0, uniqueList,
                      messaging::hashOf(std::string(idSpace).append("\xff").append(recipient))) +
            static_cast<char>(name.size()) + name;

@@ -18,11 +18,11 @@ public:
         : rows_(rows)
     {
     }
-    /// After the rows are loaded.
+    /// Call this after the rows are loaded.
     void load();
 
     bool wasUsed() const { return wasUsed_; }
-    /// Without the unique name.
+    /// The options of a message, without its unique name.
     std::optional<JobOptions> find(Seq seq) const;
 
     /// A unique name with its recipient and its id space, as a prefix of keys.
@@ -37,7 +37,7 @@ public:
     Name nameOf(Seq seq) const { return entryOf(seq).first; }
     /// The next message in the list of the name.
     std::optional<Named> next(const Name& name, Seq after = {}) const;
-    /// The same, also among the stored messages that were taken off the list; 0: none.
+    /// As next(), but also among the stored messages that were taken off the list; 0: none.
     Seq nextEver(const Name& name, Seq after) const;
 
     void add(const messaging::MessageView& message, Seq seq);
@@ -51,7 +51,8 @@ private:
     std::pair<Name, std::string> entryOf(Seq seq) const;
 
     QueueRows& rows_;
-    bool wasUsed_ = false; ///< false: it has no row, so plain jobs need no lookup
+    /// False only while the table has no row, so plain jobs need no lookup. load() and each write set it.
+    bool wasUsed_ = false;
 };
 
 } // namespace dsmsg::queues

@@ -16,8 +16,8 @@ struct JobTotals
     std::uint64_t retried = 0; ///< failed attempts after which the job came back
     std::uint64_t dead = 0;    ///< times that a job died
     std::uint64_t dropped = 0; ///< cancelled, purged or removed
-    std::uint64_t expired =
-        0; ///< of those, the jobs that their ttl or a removal has ended while they were open
+    /// The dropped jobs that their ttl or a removal has ended while they were open.
+    std::uint64_t expired = 0;
 
     bool operator==(const JobTotals&) const = default;
 };
@@ -32,18 +32,27 @@ struct Starts
 struct QueueHead
 {
     std::string name;
-    std::uint64_t number = 0; ///< of its rows; 0: it is in LegacyQueues
+    /// The prefix of its rows; 0: it is in LegacyQueues. A purge gives it a new one, which drops all rows at
+    /// once.
+    std::uint64_t number = 0;
     QueueRule rule{};
-    Seq through{};            ///< see JobChange
-    Seq reach{};              ///< no operation has touched a later message
-    std::uint64_t leases = 0; ///< the highest lease number so far
+    /// The position: up to here, a message without a Job record is settled. It never goes back.
+    Seq through{};
+    /// No operation has touched a later message, so those wait and need no lookup. At least `through`.
+    Seq reach{};
+    /// The highest lease number that is applied. It only rises, also through a purge.
+    std::uint64_t leases = 0;
     JobTotals totals{};
-    std::vector<Starts> starts{};  ///< within the period of its rate, ascending
-    std::uint64_t keepChanges = 0; ///< of `rule.keepDone`, since this node has loaded the queue
+    /// The leases that began within the period of its rate, ascending. They are stored, so a rate holds
+    /// through an election.
+    std::vector<Starts> starts{};
+    /// How often `rule.keepDone` has changed since this node loaded the queue. Not stored.
+    std::uint64_t keepChanges = 0;
     /// A later job that is settled without a history was done at its first attempt. Earlier ones were purged,
     /// or had their attempts under release 1.0. None: no later release has changed the queue.
     std::optional<Seq> historiesAfter{};
     Seq beganAfter{}; ///< the messages up to here match its filter, but were never its jobs
+    /// Follows each ended attempt, with QueueTraits::listsAttempts. Otherwise it is empty.
     messaging::EndpointHealth health{};
 
     const QueueTraits& traits() const { return traitsOf(name, rule); }

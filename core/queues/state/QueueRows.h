@@ -19,7 +19,7 @@ class QueueRows : public messaging::PagedMap
 {
 public:
     static constexpr std::size_t numberBytes = 5;
-    /// The bytes that all keys of one list share.
+    /// The length of the prefix that all keys of one list have.
     static constexpr std::size_t listBytes = 1 + numberBytes + 1;
 
     using messaging::PagedMap::PagedMap;
@@ -57,8 +57,10 @@ private:
     }
     std::optional<Item> firstOf(std::uint64_t queue) const { return first(key(queue, 0), listBytes - 1); }
 
+    /// No queue with rows has a higher number, so open() never meets old rows.
     std::uint64_t last_ = 0;
-    std::set<std::uint64_t> dropped_; ///< those that still have rows
+    /// The numbers without a head that still have rows. load() finds them again, and tidy() ends them.
+    std::set<std::uint64_t> dropped_;
 };
 
 } // namespace dsmsg::queues

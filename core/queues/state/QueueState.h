@@ -93,7 +93,8 @@ public:
     /// Works towards TrackedQueue::isExact() at `now`, and subtracts the work from `budget`.
     Result<void> advance(TrackedQueue& queue, messaging::MessageReader& reader, UnixTime now,
                          std::size_t& budget);
-    /// The same for all queues, and erases the rows of dropped ones. True: more is left to do.
+    /// Calls advance() for the queues that need it, and erases the rows of dropped ones. True: more is left
+    /// to do.
     Result<bool> upkeep(messaging::MessageReader& reader, UnixTime now, std::size_t budget);
     /// Writes the changes of this work if they are many. Otherwise the next entry's transaction writes them.
     Result<void> writeIfOverdue();
@@ -102,11 +103,11 @@ private:
     // --- UniqueJobs.cpp ---
     struct Namesakes
     {
-        std::vector<const QueueHead*>
-            queues; ///< of the recipient; null stands for the one that it does not have yet
+        /// The queues of the recipient. Null stands for its own queue, if that does not exist yet.
+        std::vector<const QueueHead*> queues;
         std::vector<JobOptionTable::Named> jobs; ///< that wait or run in one of them
     };
-    /// None: it neither waits nor runs.
+    /// None: the job neither waits nor runs.
     std::optional<Job> liveJob(const QueueHead* queue, Seq seq) const;
     /// Also takes the jobs that have ended off the list of the name.
     Namesakes namesakesOf(const messaging::MessageView& message, std::string_view unique);
@@ -124,18 +125,24 @@ private:
 
     messaging::Store& store_;
     const QueueLimits limits_;
+    /// The rows that only applied entries change. Their contents are the same on all nodes, and in snapshots.
     QueueRows replicated_;
+    /// The rows of the index. Upkeep changes them, too, so they differ between nodes.
     QueueRows local_;
     JobLedger ledger_{replicated_};
     ScheduleTable schedules_{replicated_};
     JobOptionTable options_{replicated_};
     JobIndex index_{local_};
+    /// See voided(). Each applied JobChange replaces it.
     std::vector<Seq> voided_;
-    messaging::CommandRules rules_{false, false, false,
-                                   false, false, false}; ///< of the command that is being applied
-    UnixTime stamp_{};                                   ///< same
+    /// The rules of the command being applied, from beginCommand().
+    messaging::CommandRules rules_{false, false, false, false, false, false};
+    /// The leader's time of that command. No replicated row depends on any other clock.
+    UnixTime stamp_{};
+    /// See holdWrites(). It keeps the stored rows from getting ahead of the stored messages.
     bool holdsWrites_ = false;
-    bool hasLaterMark_ = false; ///< the store has the laterFieldsMark
+    /// The store has the laterFieldsMark. write() adds it with the first row that release 1.0 cannot read.
+    bool hasLaterMark_ = false;
 };
 
 /// The job of a message that no operation has touched.

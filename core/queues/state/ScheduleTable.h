@@ -29,7 +29,7 @@ public:
         : rows_(rows)
     {
     }
-    /// After the rows are loaded.
+    /// Call this after the rows are loaded.
     Result<void> load();
 
     std::size_t count() const { return count_; }
@@ -48,8 +48,11 @@ private:
     void note(const SetSchedule& operation);
 
     QueueRows& rows_;
+    /// An item for each row, by queue and name. note() changes it together with the next two members.
     std::map<std::string, Names> queues_;
+    /// The `next` of each item in `queues_` that has one.
     std::set<Tick> ticks_;
+    /// The number of items in `queues_`, over all queues.
     std::size_t count_ = 0;
 };
 

@@ -120,7 +120,7 @@ void QueueState::takeName(const messaging::MessageView& message, Seq seq,
     options_.add(message, seq);
     const std::size_t first = cancelled.size();
     for (const QueueHead* queue : namesakes.queues) {
-        // A cancelled job needs a queue. A sender must not take the last ones from the workers.
+        // A cancelled job needs a queue. A sender must not take the last free queues from the workers.
         if (queue != nullptr ? queue->number == 0
                              : ledger_.find(message.recipient) != nullptr ||
                                    messaging::Stock{ledger_.all().size(), messaging::queuesMax}.isScarce())

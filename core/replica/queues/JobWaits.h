@@ -33,8 +33,10 @@ private:
     void wakeWhere(const std::function<bool(const Wait&)>& condition);
     void wakeFor(Seq seq);
 
+    /// By the seq of their job. A wait is taken out before it is woken.
     std::multimap<Seq, Wait> waits_;
-    Instant firstEnd_ = Instant::max(); ///< no wait ends earlier
+    /// No wait ends earlier. add() lowers it, and only a pass over all waits raises it.
+    Instant firstEnd_ = Instant::max();
 };
 
 } // namespace dsmsg::replica

@@ -150,7 +150,7 @@ Result<RetentionScan::Found> DoneScan::find(UnixTime now, std::optional<UnixTime
     readsLeft_ = static_cast<int>(2 * quota.messages / timedPerRead);
     RemovalDraft draft(quota);
     now_ = now;
-    for (auto next = queues.lower_bound(turn_); next != queues.end(); ++next) {
+    for (auto next = queues.lower_bound(first_); next != queues.end(); ++next) {
         const queues::QueueHead& queue = next->second;
         // Audit messages are removed only by a rule that names the audit recipient.
         if (!queue.rule.keepDone || queue.number == 0 || queue.name == auditRecipient)
@@ -168,12 +168,12 @@ Result<RetentionScan::Found> DoneScan::find(UnixTime now, std::optional<UnixTime
         if (!taken)
             return taken.error();
         if (draft.isFull() || readsLeft_ <= 0) {
-            turn_ = queue.name + '\0';
+            first_ = queue.name + '\0';
             cutShort_ = true;
             return RetentionScan::Found{draft.ranges(), true};
         }
     }
-    turn_.clear();
+    first_.clear();
     return RetentionScan::Found{draft.ranges(), std::exchange(cutShort_, false)};
 }
 

@@ -65,7 +65,7 @@ private:
     const queues::JobLedger& ledger_;
     const BridgeRegistry& bridges_;
     std::map<std::string, Progress> progress_;
-    std::string turn_;      ///< the queue that comes first next time
+    std::string first_;     ///< the queue that comes first next time
     bool cutShort_ = false; ///< a call of this round over the queues has left work
     UnixTime now_{};        ///< of this call
     int readsLeft_ = 0;     ///< of this call

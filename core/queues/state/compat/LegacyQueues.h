@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Queues as release 0.2 kept them: in memory, and in the store as parts. Old entries of the log are applied
-// to this form, until a newer order moves the queue into the JobLedger. Frozen.
+// to this form, until a newer operation moves the queue into the JobLedger. Frozen.
 #pragma once
 
 #include <bit>
