@@ -12,8 +12,8 @@
 #include <unistd.h>
 
 #include "core/base/EpollDispatcher.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 using namespace dsmsg;
 

@@ -8,8 +8,8 @@
 #include <semaphore>
 
 #include "core/base/HostAddresses.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 using namespace dsmsg;
 using namespace std::chrono_literals;

@@ -9,8 +9,8 @@
 #include <QProcess>
 
 #include "tests/support/Paths.h"
-#include "tests/support/Patience.h"
 #include "tests/support/PlainEnvironment.h"
+#include "tests/support/Timeout.h"
 
 namespace dsmsg::test {
 

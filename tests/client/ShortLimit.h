@@ -14,7 +14,7 @@
 #include <chrono>
 #include <utility>
 
-#include "tests/support/Patience.h"
+#include "tests/support/Timeout.h"
 
 namespace dsmsg::test {
 

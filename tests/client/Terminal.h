@@ -14,7 +14,7 @@
 #include <QTest>
 
 #include "tests/support/Paths.h"
-#include "tests/support/Patience.h"
+#include "tests/support/Timeout.h"
 
 namespace dsmsg::test {
 

@@ -7,11 +7,11 @@
 #include <QTemporaryDir>
 #include <QTest>
 
-#include "PatientOptions.h"
+#include "LongTimeouts.h"
 #include "RunCli.h"
 #include "core/client/Client.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 using namespace dsmsg;
 using namespace dsmsg::client;
@@ -24,7 +24,7 @@ const QByteArray other = "dsmsg_Zb3-Ab3_b3xAb3xAb3xAb3xAb3xAb3xAb3xAb3xAb3x";
 
 Client::Options withToken(QList<QUrl> endpoints)
 {
-    Client::Options options = patientOptions(std::move(endpoints));
+    Client::Options options = withLongTimeouts(std::move(endpoints));
     options.access.token = secret;
     options.clock.enabled = false;
     return options;

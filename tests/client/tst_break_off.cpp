@@ -13,8 +13,8 @@
 #include "FakeNode.h"
 #include "core/base/BreakOff.h"
 #include "core/client/Http.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 using namespace dsmsg;
 using namespace dsmsg::client;

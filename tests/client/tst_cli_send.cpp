@@ -12,8 +12,8 @@
 #include "Taker.h"
 #include "Terminal.h"
 #include "tests/support/Paths.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 using namespace dsmsg::test;
 using namespace std::string_literals;

@@ -14,8 +14,8 @@
 
 #include "RunCli.h"
 #include "tests/support/Paths.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 using namespace dsmsg::test;
 

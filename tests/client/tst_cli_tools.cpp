@@ -16,9 +16,9 @@
 #include "ShortLimit.h"
 #include "Terminal.h"
 #include "tests/support/Paths.h"
-#include "tests/support/Patience.h"
 #include "tests/support/StuckPipe.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 using namespace dsmsg::test;
 

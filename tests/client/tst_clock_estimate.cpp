@@ -5,11 +5,11 @@
 #include <QTest>
 
 #include "FakeNode.h"
-#include "PatientOptions.h"
+#include "LongTimeouts.h"
 #include "core/base/Random.h"
 #include "core/client/Client.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 using namespace dsmsg;
 using namespace dsmsg::client;
@@ -120,7 +120,7 @@ private Q_SLOTS:
             const UnixTime now = SystemClock().wall();
             return request.target == "/time" ? answer(200, timeAnswer(now, now + ahead)) : acknowledge(1);
         });
-        Client client(patientOptions({node.url()}));
+        Client client(withLongTimeouts({node.url()}));
         std::optional<std::optional<ClockOffset>> measured;
         // A slow exchange gives a wide bound or none, and the message below must be right to 0.1 s.
         const QDeadlineTimer patience(patienceMs);
@@ -156,7 +156,7 @@ private Q_SLOTS:
                                      "'bound':null}"))
                        : acknowledge(1);
         });
-        Client client(patientOptions({node.url(), deadUrl()}));
+        Client client(withLongTimeouts({node.url(), deadUrl()}));
         std::optional<std::optional<ClockOffset>> measured;
         client.measureClock([&measured](std::optional<ClockOffset> offset) { measured = offset; });
         QTRY_VERIFY(measured.has_value());

@@ -4,7 +4,7 @@
 #include <QTest>
 
 #include "FakeNode.h"
-#include "PatientOptions.h"
+#include "LongTimeouts.h"
 #include "core/client/Answers.h"
 #include "core/client/DraftBody.h"
 #include "core/client/DraftLine.h"
@@ -87,7 +87,7 @@ private:
     static FakeRequest sentWithBytes(const client::Headers& headers)
     {
         FakeNode node([](const FakeRequest&) { return acknowledge(1); });
-        auto options = patientOptions({node.url()});
+        auto options = withLongTimeouts({node.url()});
         options.clock.enabled = false;
         client::Client client(options);
         client::Draft draft;

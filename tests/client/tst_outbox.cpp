@@ -7,10 +7,10 @@
 #include <QTest>
 
 #include "FakeNode.h"
-#include "PatientOptions.h"
+#include "LongTimeouts.h"
 #include "core/client/Client.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 using namespace dsmsg;
 using namespace dsmsg::client;
@@ -50,7 +50,7 @@ struct Poster
 {
     explicit Poster(const FakeNode& node, const std::function<void(Client::Options&)>& change = {})
     {
-        Client::Options options = patientOptions({node.url()});
+        Client::Options options = withLongTimeouts({node.url()});
         options.limits.backoff = {5ms, 20ms};
         options.clock.enabled = false; // the requests are counted
         if (change)

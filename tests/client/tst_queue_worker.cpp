@@ -12,10 +12,10 @@
 #include <QTest>
 
 #include "FakeNode.h"
-#include "PatientOptions.h"
+#include "LongTimeouts.h"
 #include "core/client/Client.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 using namespace dsmsg;
 using namespace dsmsg::client;
@@ -138,7 +138,7 @@ struct Program
     using Work = std::function<void(const QueueJob&, QueueWorker&)>;
 
     Program(FakeQueue& queue, int atOnce, Work work)
-        : client(patientOptions({queue.node.url()}))
+        : client(withLongTimeouts({queue.node.url()}))
         , worker(client.work(
               queryFor(atOnce),
               [this, work](const QueueJob& job) {
@@ -387,7 +387,7 @@ private Q_SLOTS:
         FakeNode node([](const FakeRequest&) {
             return answer(403, json("{'status':'forbidden','reason':'consume:q is missing'}"));
         });
-        Client client(patientOptions({node.url()}));
+        Client client(withLongTimeouts({node.url()}));
         QString reason;
         const auto worker = client.work(
             Program::queryFor(1), [](const QueueJob&) {},

@@ -6,10 +6,10 @@
 #include <QTest>
 
 #include "FakeNode.h"
-#include "PatientOptions.h"
+#include "LongTimeouts.h"
 #include "core/client/Client.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 using namespace dsmsg;
 using namespace dsmsg::client;
@@ -19,7 +19,7 @@ namespace {
 
 Client::Options quickOptions(QList<QUrl> endpoints)
 {
-    Client::Options options = patientOptions(std::move(endpoints));
+    Client::Options options = withLongTimeouts(std::move(endpoints));
     options.limits.backoff = {Milliseconds(5), Milliseconds(20)};
     return options;
 }

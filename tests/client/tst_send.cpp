@@ -12,11 +12,11 @@
 #include <QTest>
 
 #include "FakeNode.h"
-#include "PatientOptions.h"
+#include "LongTimeouts.h"
 #include "ShortLimit.h"
 #include "core/client/Client.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 using namespace dsmsg;
 using namespace dsmsg::client;
@@ -27,7 +27,7 @@ namespace {
 
 Client::Options options(QList<QUrl> endpoints)
 {
-    Client::Options options = patientOptions(std::move(endpoints));
+    Client::Options options = withLongTimeouts(std::move(endpoints));
     options.limits.backoff = {Milliseconds(5), Milliseconds(20)};
     options.clock.enabled = false; // the requests are counted
     return options;

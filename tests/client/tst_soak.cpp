@@ -9,10 +9,10 @@
 #include <QTest>
 
 #include "FakeNode.h"
-#include "PatientOptions.h"
+#include "LongTimeouts.h"
 #include "app/soak/Verifier.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 using namespace dsmsg;
 using namespace dsmsg::soak;
@@ -75,7 +75,7 @@ Verifier::Verdict judge(const Stock& first, const Stock& second, const QByteArra
 {
     FakeNode a(serve(first));
     FakeNode b(serve(second, secondHash));
-    Verifier verifier(patientOptions({a.url(), b.url()}), sent, 1);
+    Verifier verifier(withLongTimeouts({a.url(), b.url()}), sent, 1);
     std::optional<Verifier::Verdict> verdict;
     verifier.start(Milliseconds(300), [&verdict](const Verifier::Verdict& v) { verdict = v; });
     [&] { QTRY_VERIFY(verdict.has_value()); }();
@@ -106,7 +106,7 @@ private Q_SLOTS:
         FakeNode second([&](const FakeRequest& request) {
             return serve(request.target.startsWith("/status") ? before : after)(request);
         });
-        Verifier verifier(patientOptions({first.url(), second.url()}), promises(), 1);
+        Verifier verifier(withLongTimeouts({first.url(), second.url()}), promises(), 1);
         std::optional<Verifier::Verdict> verdict;
         verifier.start(Milliseconds(300), [&verdict](const Verifier::Verdict& one) { verdict = one; });
         QTRY_VERIFY(verdict.has_value());

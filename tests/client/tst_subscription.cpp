@@ -10,11 +10,11 @@
 #include <QTest>
 
 #include "FakeNode.h"
-#include "PatientOptions.h"
+#include "LongTimeouts.h"
 #include "ShortLimit.h"
 #include "core/client/Client.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 using namespace dsmsg;
 using namespace dsmsg::client;
@@ -121,7 +121,7 @@ private Q_SLOTS:
     void handsOutMessagesAsTheyCome()
     {
         FakeNode node(streaming(2));
-        Client client(patientOptions({node.url()}));
+        Client client(withLongTimeouts({node.url()}));
         Subscriber subscriber(client);
         QTRY_COMPARE(subscriber.numbers.size(), 2);
         node.push(sse(3));
@@ -136,7 +136,7 @@ private Q_SLOTS:
     void asksForWhatItWants()
     {
         FakeNode node(streaming(0));
-        Client client(patientOptions({node.url()}));
+        Client client(withLongTimeouts({node.url()}));
         SubscribeQuery query;
         query.order = Order::Delivery;
         query.after = 17;
@@ -164,7 +164,7 @@ private Q_SLOTS:
         QFETCH(Order, order);
         QFETCH(QByteArray, first);
         FakeNode node([](const FakeRequest&) { return stream("retry: 1000\n"); });
-        Client client(patientOptions({node.url()}));
+        Client client(withLongTimeouts({node.url()}));
         SubscribeQuery query;
         query.order = order;
         Subscriber subscriber(client, query);
@@ -184,7 +184,7 @@ private Q_SLOTS:
     void nowMayBeZero()
     {
         FakeNode node([](const FakeRequest&) { return stream("id: s:0\n\n"); });
-        Client client(patientOptions({node.url()}));
+        Client client(withLongTimeouts({node.url()}));
         Subscriber subscriber(client, SubscribeQuery());
         QTRY_COMPARE(subscriber.subscription->position(), std::optional<quint64>(0));
     }
@@ -193,7 +193,7 @@ private Q_SLOTS:
     {
         FakeNode first(streaming(7, 200));
         FakeNode second(streaming(5, 200));
-        Client client(patientOptions({first.url(), second.url()}));
+        Client client(withLongTimeouts({first.url(), second.url()}));
         Subscriber subscriber(client);
         while (subscriber.numbers.size() < 200) {
             const qsizetype before = subscriber.numbers.size();
@@ -218,7 +218,7 @@ private Q_SLOTS:
             }
             return reply;
         });
-        Client client(patientOptions({node.url()}));
+        Client client(withLongTimeouts({node.url()}));
         Subscriber subscriber(client);
         QTRY_COMPARE(subscriber.numbers.size(), 3);
         QVERIFY(subscriber.hasNoGap());
@@ -229,7 +229,7 @@ private Q_SLOTS:
     void whatWasSeenIsDropped()
     {
         FakeNode node([](const FakeRequest&) { return stream(sse(1) + sse(2) + sse(2) + sse(1) + sse(3)); });
-        Client client(patientOptions({node.url()}));
+        Client client(withLongTimeouts({node.url()}));
         Subscriber subscriber(client);
         QTRY_COMPARE(subscriber.numbers.size(), 3);
         node.dropStreams();
@@ -243,7 +243,7 @@ private Q_SLOTS:
     void anIdWithoutDataMovesThePosition()
     {
         FakeNode node([](const FakeRequest&) { return stream(sse(1) + ":\nid: s:90\n\n"); });
-        Client client(patientOptions({node.url()}));
+        Client client(withLongTimeouts({node.url()}));
         Subscriber subscriber(client);
         QTRY_COMPARE(subscriber.subscription->position(), std::optional<quint64>(90));
         node.dropStreams();
@@ -256,7 +256,7 @@ private Q_SLOTS:
     {
         FakeNode node(streaming(1));
         for (ShortLimit limit(1000); limit.nextRun();) {
-            Client client(patientOptions({deadUrl(), node.url()}));
+            Client client(withLongTimeouts({deadUrl(), node.url()}));
             Subscriber subscriber(client);
             QTRY_COMPARE(subscriber.numbers.size(), 1);
             if (limit.growsIf(subscriber.gaveUpOpening()))
@@ -269,7 +269,7 @@ private Q_SLOTS:
 
     void waitsBetweenRounds()
     {
-        Client client(patientOptions({deadUrl(), deadUrl()}));
+        Client client(withLongTimeouts({deadUrl(), deadUrl()}));
         Subscriber subscriber(client);
         QTRY_VERIFY(subscriber.states.size() >= 6);
         for (qsizetype i = 0; i < 6; ++i)
@@ -292,7 +292,7 @@ private Q_SLOTS:
         });
         FakeNode alive(streaming(2));
         for (ShortLimit limit(150); limit.nextRun();) {
-            auto settings = patientOptions({silent.url(), alive.url()});
+            auto settings = withLongTimeouts({silent.url(), alive.url()});
             settings.stream.openMax = settings.stream.silenceMax = limit.value();
             Client client(settings);
             Subscriber subscriber(client);
@@ -310,7 +310,7 @@ private Q_SLOTS:
     {
         for (ShortLimit limit(1000); limit.nextRun();) {
             FakeNode node(streaming(1));
-            auto settings = patientOptions({node.url()});
+            auto settings = withLongTimeouts({node.url()});
             settings.stream.silenceMax = limit.value();
             Client client(settings);
             Subscriber subscriber(client);
@@ -330,7 +330,7 @@ private Q_SLOTS:
     {
         FakeNode node(
             [](const FakeRequest&) { return answer(400, json("{'reason':'after is too clever'}")); });
-        Client client(patientOptions({node.url()}));
+        Client client(withLongTimeouts({node.url()}));
         Subscriber subscriber(client);
         QTRY_COMPARE(subscriber.count(Kind::Refused), 1);
         QVERIFY(subscriber.states.last().reason.contains(QLatin1String("too clever")));
@@ -354,7 +354,7 @@ private Q_SLOTS:
         QFETCH(FakeReply, reply);
         FakeNode wrong([reply](const FakeRequest&) { return reply; });
         FakeNode right(streaming(1));
-        auto settings = patientOptions({wrong.url(), right.url()});
+        auto settings = withLongTimeouts({wrong.url(), right.url()});
         settings.stream.eventBytesMax = 10000;
         for (ShortLimit limit(1000); limit.nextRun();) {
             Client client(settings);
@@ -376,7 +376,7 @@ private Q_SLOTS:
         constexpr int padding = 64 * 1024;
         for (ShortLimit limit(1000); limit.nextRun();) {
             FakeNode node([](const FakeRequest&) { return stream(); });
-            auto settings = patientOptions({node.url()});
+            auto settings = withLongTimeouts({node.url()});
             settings.stream.readBufferBytes = 256 * 1024;
             settings.stream.silenceMax = limit.value();
             Client client(settings);
@@ -411,7 +411,7 @@ private Q_SLOTS:
     void aStreamLostInAPauseIsResumedAfterIt()
     {
         FakeNode node(streaming(5, 20));
-        Client client(patientOptions({node.url()}));
+        Client client(withLongTimeouts({node.url()}));
         Subscriber subscriber(client);
         subscriber.pauseAt = 3;
         QTRY_COMPARE(subscriber.numbers.size(), 3);
@@ -427,7 +427,7 @@ private Q_SLOTS:
     void theReceiverMayDestroyIt()
     {
         FakeNode node(streaming(10));
-        Client client(patientOptions({node.url()}));
+        Client client(withLongTimeouts({node.url()}));
         std::unique_ptr<Subscription> subscription;
         int received = 0;
         subscription = client.subscribe({Order::Seq, 0, {}, {}}, [&](const Message&) {
@@ -443,7 +443,7 @@ private Q_SLOTS:
     {
         FakeNode node(streaming(0));
         for (const QUrl& url : {deadUrl(), node.url()}) {
-            Client client(patientOptions({url}));
+            Client client(withLongTimeouts({url}));
             std::unique_ptr<Subscription> subscription;
             subscription = client.subscribe(
                 {Order::Seq, 0, {}, {}}, [](const Message&) {},
@@ -456,7 +456,7 @@ private Q_SLOTS:
     void aLongStretchLeavesOthersTheirTurn()
     {
         FakeNode node(streaming(20000, 20000));
-        Client client(patientOptions({node.url()}));
+        Client client(withLongTimeouts({node.url()}));
         Subscriber subscriber(client);
         QSet<qsizetype> seen;
         QTimer other;

@@ -32,7 +32,7 @@ private Q_SLOTS:
 
 void TestCatchUp::aBacklogDoesNotStarveTheForeground()
 {
-    ClusterOptions options = patient();
+    ClusterOptions options = withSlowElections();
     options.arguments << QStringLiteral("--log-keep-messages") << QStringLiteral("2000");
     QVERIFY(startCluster(options));
     const int leader = cluster().awaitLeader();

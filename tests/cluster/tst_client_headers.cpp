@@ -4,7 +4,7 @@
 #include <QTemporaryFile>
 
 #include "core/client/Client.h"
-#include "tests/client/PatientOptions.h"
+#include "tests/client/LongTimeouts.h"
 #include "tests/support/Suite.h"
 #include "tests/support/process/ClientProgram.h"
 #include "tests/support/process/ClusterTest.h"
@@ -22,7 +22,7 @@ private Q_SLOTS:
     {
         QVERIFY(startCluster());
         QVERIFY(cluster().awaitLeader() >= 0);
-        client_ = std::make_unique<client::Client>(patientOptions(QUrl::fromStringList(cluster().urls())));
+        client_ = std::make_unique<client::Client>(withLongTimeouts(QUrl::fromStringList(cluster().urls())));
     }
 
     void theyComeBackAsTheyWereSent()

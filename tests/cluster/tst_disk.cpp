@@ -171,7 +171,7 @@ void TestDisk::aResultWithMessagesIsRefusedAndHoldsUpNobody_data()
 void TestDisk::aResultWithMessagesIsRefusedAndHoldsUpNobody()
 {
     QFETCH(const int, nodes);
-    QVERIFY(startCluster(patient({.nodes = nodes})));
+    QVERIFY(startCluster(withSlowElections({.nodes = nodes})));
     const int leader = cluster().awaitLeader();
     QVERIFY(leader >= 0);
     const auto post = [&](const char* path, const QByteArray& body) {

@@ -29,7 +29,7 @@ private:
 
 void TestFailures::aFollowerStopsAndReturns()
 {
-    QVERIFY(startCluster(patient()));
+    QVERIFY(startCluster(withSlowElections()));
     const int leader = cluster().awaitLeader();
     QVERIFY(leader >= 0);
     const std::vector<int> followers = cluster().othersThan(leader);

@@ -61,7 +61,7 @@ void TestFaults::offByDefault()
 
 void TestFaults::aFollowerIsCutOff()
 {
-    QVERIFY(startCluster(patient(breakable())));
+    QVERIFY(startCluster(withSlowElections(breakable())));
     const int leader = cluster().awaitLeader();
     QVERIFY(leader >= 0);
     const int cut = cluster().othersThan(leader)[0];

@@ -143,7 +143,7 @@ void TestForwarding::aWorkerThatCannotGetItsJobIsPassedOver_data()
 void TestForwarding::aWorkerThatCannotGetItsJobIsPassedOver()
 {
     QFETCH(const QString, fate);
-    QVERIFY(startCluster(patient(forwarding())));
+    QVERIFY(startCluster(withSlowElections(forwarding())));
     const int leader = cluster().awaitLeader();
     QVERIFY(leader >= 0);
     const int follower = cluster().othersThan(leader).front();

@@ -98,7 +98,7 @@ void TestInput::refuseAll(NodeClient& client)
 
 void TestInput::badRequestsLoseNothing()
 {
-    QVERIFY(startCluster(patient()));
+    QVERIFY(startCluster(withSlowElections()));
     const int leader = cluster().awaitLeader();
     QVERIFY(leader >= 0);
     QVERIFY(cluster().client(leader).send(messageOf(QStringLiteral("before"))).ok());

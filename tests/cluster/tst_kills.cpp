@@ -115,7 +115,7 @@ void TestKills::aLeaderDiesEveryFiveSeconds()
 void TestKills::aMinuteWithoutAnElection()
 {
     constexpr Milliseconds minute{60'000};
-    QVERIFY(startCluster(patient()));
+    QVERIFY(startCluster(withSlowElections()));
     const int leader = cluster().awaitLeader();
     QVERIFY(leader >= 0);
     const quint64 term = cluster().status(leader)->term;

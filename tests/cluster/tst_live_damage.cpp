@@ -131,7 +131,7 @@ void TestLiveDamage::theScrubFindsIt()
 /// not even caught up yet.
 void TestLiveDamage::aReadForAFollowerFindsIt()
 {
-    QVERIFY(startCluster(patient(withScrubEvery("86400000")))); // a day: not in this test
+    QVERIFY(startCluster(withSlowElections(withScrubEvery("86400000")))); // a day: not in this test
     const int leader = cluster().awaitLeader();
     QVERIFY(leader >= 0);
     const int away = cluster().othersThan(leader).front();

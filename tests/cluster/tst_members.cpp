@@ -113,7 +113,7 @@ void TestMembers::theLeaderIsRemovedUnderLoad()
 
 void TestMembers::leadershipIsHandedOver()
 {
-    QVERIFY(startCluster(patient()));
+    QVERIFY(startCluster(withSlowElections()));
     const int leader = cluster().awaitLeader();
     QVERIFY(leader >= 0);
     const int successor = cluster().othersThan(leader).front();

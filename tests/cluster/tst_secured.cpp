@@ -9,8 +9,8 @@
 #include <QJsonObject>
 
 #include "core/client/Client.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 #include "tests/support/process/ClientProgram.h"
 #include "tests/support/process/ClusterTest.h"
 

@@ -119,7 +119,7 @@ void TestStorm::pipelinedRequestsAreAnsweredInTurn()
 {
     constexpr int connections = 40;
     constexpr int depth = 30;
-    QVERIFY(startCluster(patient({.openFilesMax = bareLoginFiles})));
+    QVERIFY(startCluster(withSlowElections({.openFilesMax = bareLoginFiles})));
     const int leader = cluster().awaitLeader();
     QVERIFY(leader >= 0);
     std::vector<std::unique_ptr<HttpClient>> clients;
@@ -173,7 +173,7 @@ void TestStorm::moreClientsThanDescriptors()
     constexpr int clientsMax = 1200;
     if (!mayOpen(clientsMax + 200))
         QSKIP("This test itself may not open enough files (ulimit -Hn).");
-    QVERIFY(startCluster(patient({.openFilesMax = bareLoginFiles})));
+    QVERIFY(startCluster(withSlowElections({.openFilesMax = bareLoginFiles})));
     const int leader = cluster().awaitLeader();
     QVERIFY(leader >= 0);
     const quint64 term = cluster().status(leader)->term;

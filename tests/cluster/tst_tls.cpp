@@ -267,7 +267,7 @@ void TestTls::anAuthorityIsReplacedUnderLoad()
         return to.open(QIODevice::WriteOnly) && to.write(bytes) == bytes.size() && to.commit();
     };
     QVERIFY(put("believed.pem", {"ca.pem"}) && put("both.pem", {"ca.pem", "new/ca.pem"}));
-    ClusterOptions options = patient();
+    ClusterOptions options = withSlowElections();
     options.arguments += files() << QStringLiteral("--tls-ca=") + file("believed.pem");
     QVERIFY(startCluster(options));
     const int leader = cluster().awaitLeader();

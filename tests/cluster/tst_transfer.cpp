@@ -37,7 +37,7 @@ void TestTransfer::toADeadNode_data()
 void TestTransfer::toADeadNode()
 {
     QFETCH(QString, state);
-    ClusterOptions options = patient();
+    ClusterOptions options = withSlowElections();
     options.arguments << QStringLiteral("--peer-down-after") << QStringLiteral("2000");
     QVERIFY(startCluster(options));
     const int leader = cluster().awaitLeader();

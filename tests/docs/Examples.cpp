@@ -5,7 +5,7 @@
 #include <QRegularExpression>
 
 #include "tests/support/Paths.h"
-#include "tests/support/Patience.h"
+#include "tests/support/Timeout.h"
 
 namespace dsmsg::test {
 

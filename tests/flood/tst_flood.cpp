@@ -40,7 +40,7 @@ void TestFlood::clientsThatBehaveAreServed()
     constexpr qint64 kbForGuest = 150;
     if (!test::mayOpen(guests + 500))
         QSKIP("This test itself may not open enough files (ulimit -Hn).");
-    SiegedCluster cluster(tls, test::patient());
+    SiegedCluster cluster(tls, test::withSlowElections());
     QVERIFY2(cluster.start(), qPrintable(cluster.nodes().problem()));
     const SiegeFigures figures = besiege(
         cluster.nodes(),

@@ -15,7 +15,7 @@
 #include "core/api/Api.h"
 #include "core/net/Acceptor.h"
 #include "tests/http/FakeGateway.h"
-#include "tests/support/Patience.h"
+#include "tests/support/Timeout.h"
 
 class QTcpSocket;
 

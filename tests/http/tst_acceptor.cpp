@@ -11,8 +11,8 @@
 #include <unistd.h>
 
 #include "tests/http/TestServer.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 namespace dsmsg::test {
 

@@ -15,8 +15,8 @@
 
 #include "core/client/Client.h"
 #include "core/server/NodeServer.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 namespace dsmsg::test {
 

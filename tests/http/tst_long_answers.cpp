@@ -8,8 +8,8 @@
 
 #include "core/api/PageReader.h"
 #include "tests/http/FakeGateway.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 namespace dsmsg::test {
 

@@ -8,8 +8,8 @@
 
 #include "core/api/ws/WebSocketFront.h"
 #include "tests/http/JsonTypes.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 #include "tests/support/WsClient.h"
 
 namespace dsmsg::test {

@@ -5,8 +5,8 @@
 
 #include "app/load/Generator.h"
 #include "tests/load/HeldRequests.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 using namespace dsmsg;
 using namespace std::chrono_literals;

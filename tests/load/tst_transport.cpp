@@ -5,8 +5,8 @@
 
 #include "tests/client/FakeNode.h"
 #include "tests/load/HeldRequests.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 using namespace dsmsg;
 

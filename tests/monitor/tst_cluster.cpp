@@ -10,8 +10,8 @@
 #include "app/monitor/cluster/EachNode.h"
 #include "app/monitor/cluster/Requests.h"
 #include "tests/monitor/Aim.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 #include "tests/support/process/ClusterTest.h"
 
 namespace dsmsg::monitor {

@@ -11,8 +11,8 @@
 
 #include "app/monitor/embedded/EmbeddedCluster.h"
 #include "core/client/Client.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 namespace dsmsg::monitor {
 

@@ -15,8 +15,8 @@
 #include "app/monitor/embedded/OwnerAccess.h"
 #include "app/monitor/example/Example.h"
 #include "app/monitor/lab/FaultLab.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 namespace dsmsg::monitor {
 

@@ -8,8 +8,8 @@
 
 #include "app/monitor/messages/MessageExport.h"
 #include "tests/client/FakeNode.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 using namespace dsmsg::test;
 using dsmsg::monitor::MessageExport;

@@ -13,8 +13,8 @@
 #include "app/monitor/embedded/EmbeddedCluster.h"
 #include "app/monitor/lab/FaultLab.h"
 #include "core/client/Client.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 namespace dsmsg::monitor {
 

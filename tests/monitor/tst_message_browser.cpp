@@ -16,8 +16,8 @@
 #include "app/monitor/messages/MessageDetail.h"
 #include "app/monitor/messages/MessageTrace.h"
 #include "core/client/Client.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 namespace dsmsg::monitor {
 

@@ -20,8 +20,8 @@
 #include "app/monitor/app/Session.h"
 #include "app/monitor/messages/MessageTrace.h"
 #include "core/client/Client.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 using dsmsg::test::WatchedApplication;
 

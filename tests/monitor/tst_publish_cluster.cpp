@@ -14,8 +14,8 @@
 #include "app/monitor/publish/LoadGenerator.h"
 #include "app/monitor/publish/Publisher.h"
 #include "core/client/Answers.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 namespace dsmsg::monitor {
 

@@ -8,8 +8,8 @@
 
 #include "app/monitor/publish/SendHistory.h"
 #include "app/monitor/publish/TemplateStore.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 using namespace dsmsg;
 using namespace dsmsg::monitor;

@@ -8,8 +8,8 @@
 #include "app/monitor/publish/CurlSend.h"
 #include "app/monitor/publish/SendWorker.h"
 #include "tests/client/FakeNode.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 using namespace dsmsg;
 using namespace dsmsg::monitor;

@@ -12,8 +12,8 @@
 #include "app/monitor/messages/MessageBrowser.h"
 #include "app/monitor/publish/Publisher.h"
 #include "tests/monitor/Aim.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 #include "tests/support/process/ClientProgram.h"
 #include "tests/support/process/ClusterTest.h"
 

@@ -11,8 +11,8 @@
 #include "app/monitor/cluster/Requests.h"
 #include "app/monitor/messages/LogSearch.h"
 #include "tests/client/FakeNode.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 namespace dsmsg::monitor {
 

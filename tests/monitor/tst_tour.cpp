@@ -7,8 +7,8 @@
 #include "app/monitor/cluster/Requests.h"
 #include "app/monitor/tour/Tour.h"
 #include "core/client/Client.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 namespace dsmsg::monitor {
 

@@ -11,8 +11,8 @@
 #include "app/monitor/work/WorkPoll.h"
 #include "app/monitor/work/WorkWatch.h"
 #include "tests/client/FakeNode.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 namespace dsmsg::monitor::work {
 

@@ -5,8 +5,8 @@
 
 #include "core/net/Sizes.h"
 #include "tests/net/PeerLab.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 using namespace dsmsg;
 using namespace dsmsg::net;

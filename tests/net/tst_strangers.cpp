@@ -9,8 +9,8 @@
 #include <QWebSocket>
 
 #include "tests/net/PeerLab.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 using namespace dsmsg;
 using namespace dsmsg::net;

@@ -7,8 +7,8 @@
 #include <algorithm>
 
 #include "tests/net/PeerLab.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 using namespace dsmsg;
 using namespace dsmsg::net;

@@ -10,8 +10,8 @@
 
 #include "core/net/Acceptor.h"
 #include "core/node/Node.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 using namespace dsmsg;
 using namespace dsmsg::replica;

@@ -4,8 +4,8 @@
 #include <QTest>
 
 #include "core/node/FaultController.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 using namespace dsmsg;
 using namespace dsmsg::node;

@@ -13,7 +13,7 @@
 #include <deque>
 #include <optional>
 
-#include "tests/support/Patience.h"
+#include "tests/support/Timeout.h"
 
 namespace dsmsg::test {
 

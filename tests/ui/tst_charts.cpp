@@ -15,7 +15,7 @@
 #include "qml/Ui/chart/Decimation.h"
 #include "qml/Ui/chart/PlotPicture.h"
 #include "qml/Ui/chart/Ticks.h"
-#include "tests/support/Patience.h"
+#include "tests/support/Timeout.h"
 
 using namespace dsmsg::ui;
 

@@ -13,7 +13,7 @@
 #include <QTranslator>
 
 #include "app/monitor/app/Session.h"
-#include "tests/support/Patience.h"
+#include "tests/support/Timeout.h"
 
 using namespace dsmsg::monitor;
 

@@ -17,7 +17,7 @@
 #include "app/monitor/scope/ScopePulses.h"
 #include "app/monitor/scope/ScopeTrack.h"
 #include "tests/monitor/scope/CannedCluster.h"
-#include "tests/support/Patience.h"
+#include "tests/support/Timeout.h"
 
 using namespace dsmsg;
 using namespace dsmsg::monitor;

@@ -10,7 +10,7 @@
 
 #include "app/monitor/scope/ScopeView.h"
 #include "tests/monitor/scope/CannedCluster.h"
-#include "tests/support/Patience.h"
+#include "tests/support/Timeout.h"
 
 using namespace dsmsg;
 using namespace dsmsg::monitor;

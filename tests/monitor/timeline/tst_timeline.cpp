@@ -16,8 +16,8 @@
 #include "app/monitor/timeline/Past.h"
 #include "app/monitor/timeline/Timeline.h"
 #include "app/monitor/timeline/TimelineMarkers.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 
 using namespace dsmsg::monitor;
 

@@ -5,7 +5,7 @@
 #include <QDBusMessage>
 #include <QTest>
 
-#include "tests/support/Patience.h"
+#include "tests/support/Timeout.h"
 
 namespace dsmsg::test {
 

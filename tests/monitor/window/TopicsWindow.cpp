@@ -79,7 +79,7 @@ QByteArray MqttDevice::read(int type)
 
 bool TopicsWindow::start(int nodes)
 {
-    nodes_.emplace(patient({.nodes = nodes}));
+    nodes_.emplace(withSlowElections({.nodes = nodes}));
     return nodes_->start() && nodes_->awaitLeader() >= 0 && connectTo(nodes_->url(0)) &&
            await([&] { return window().session().cluster()->reachable() == nodes; });
 }

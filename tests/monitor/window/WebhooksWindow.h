@@ -72,7 +72,7 @@ public:
 private:
     bool hasItem(const QStringList& parts);
 
-    ProcessCluster nodes_{patient()};
+    ProcessCluster nodes_{withSlowElections()};
     QProcess deliverer_;
     QString root_;
 };

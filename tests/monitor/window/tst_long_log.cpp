@@ -63,7 +63,7 @@ void TestLongLog::initTestCase()
 {
     warnings_.emplace();
     QAccessible::setActive(true);
-    QVERIFY(startCluster(breakable(patient())));
+    QVERIFY(startCluster(breakable(withSlowElections())));
     first_ = cluster().awaitLeader();
     QVERIFY(first_ >= 0);
     NodeClient& leader = cluster().client(first_);

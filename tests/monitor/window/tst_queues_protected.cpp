@@ -94,7 +94,7 @@ private Q_SLOTS:
     void initTestCase()
     {
         QVERIFY(runClient({u"certs"_s, folder_.path(), u"localhost,127.0.0.1"_s}).ok());
-        ClusterOptions options = patient();
+        ClusterOptions options = withSlowElections();
         options.arguments += {u"--tls-cert="_s + folder_.filePath(u"localhost.pem"_s),
                               u"--tls-key="_s + folder_.filePath(u"localhost-key.pem"_s)};
         cluster_.emplace(options);

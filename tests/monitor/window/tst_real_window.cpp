@@ -13,8 +13,8 @@
 
 #include "tests/monitor/window/ScreenReader.h"
 #include "tests/support/Paths.h"
-#include "tests/support/Patience.h"
 #include "tests/support/Suite.h"
+#include "tests/support/Timeout.h"
 #include "tests/support/process/ClusterTest.h"
 
 namespace dsmsg::test {

@@ -8,7 +8,7 @@
 #include <QThread>
 
 #include "core/base/Clock.h"
-#include "tests/support/Patience.h"
+#include "tests/support/Timeout.h"
 
 namespace dsmsg::test {
 

@@ -15,7 +15,7 @@
 #include <vector>
 
 #include "core/base/Clock.h"
-#include "tests/support/Patience.h"
+#include "tests/support/Timeout.h"
 
 namespace dsmsg::test {
 

@@ -8,7 +8,7 @@
 #include <optional>
 #include <vector>
 
-#include "tests/support/Patience.h"
+#include "tests/support/Timeout.h"
 #include "tests/support/process/HttpClient.h"
 
 namespace dsmsg::test {

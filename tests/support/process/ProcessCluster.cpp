@@ -30,7 +30,7 @@ ClusterOptions forwarding(ClusterOptions options)
     return options;
 }
 
-ClusterOptions patient(ClusterOptions options)
+ClusterOptions withSlowElections(ClusterOptions options)
 {
     options.arguments << QStringLiteral("--election-timeout-min") << QStringLiteral("3000")
                       << QStringLiteral("--election-timeout-max") << QStringLiteral("4000");

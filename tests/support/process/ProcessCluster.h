@@ -34,7 +34,7 @@ ClusterOptions breakable(ClusterOptions options = {});
 /// Nodes that forward writes to the leader instead of redirecting the client.
 ClusterOptions forwarding(ClusterOptions options = {});
 /// Nodes with an election timeout of three seconds, so that a busy machine causes no change of leader.
-ClusterOptions patient(ClusterOptions options = {});
+ClusterOptions withSlowElections(ClusterOptions options = {});
 
 /// For the main thread.
 class ProcessCluster

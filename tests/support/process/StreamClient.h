@@ -11,7 +11,7 @@
 
 #include "core/base/Clock.h"
 #include "tests/support/EventText.h"
-#include "tests/support/Patience.h"
+#include "tests/support/Timeout.h"
 
 namespace dsmsg::test {
 

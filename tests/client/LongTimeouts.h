@@ -7,12 +7,12 @@
 #include <utility>
 
 #include "core/client/Client.h"
-#include "tests/support/Patience.h"
+#include "tests/support/Timeout.h"
 
 namespace dsmsg::test {
 
 /// For a client that gives up on no node before the test does.
-inline client::Client::Options patientOptions(QList<QUrl> endpoints)
+inline client::Client::Options withLongTimeouts(QList<QUrl> endpoints)
 {
     constexpr Milliseconds patience(patienceMs);
     client::Client::Options options;
