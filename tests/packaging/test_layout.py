@@ -3,6 +3,7 @@
 
 import re
 import unittest
+from collections import Counter
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -23,10 +24,19 @@ MAY_COMPARE = {
     "storage/log/LogRecovery.cpp storage/log/LogStore.cpp storage/repair/Salvage.cpp "
     "storage/snapshots/Backup.cpp "
     "storage/snapshots/SnapshotInstall.cpp storage/sqlite/Migrations.cpp",
-    "the reader of a snapshot": "messaging/Snapshot.h messaging/SnapshotSource.h",
+    "the reader of a snapshot": "state/snapshots/Snapshot.h state/snapshots/SnapshotSource.h",
     "what a leader writes and answers": "replica/Leadership.cpp "
-    "replica/queues/QueueReads.cpp replica/sessions/Sessions.cpp",
+    "queues/QueueRequests.h replica/sessions/Sessions.cpp",
 }
+# A flag that is named after an upgrade or a release, or a check of a release as an argument.
+RELEASE_AS_BOOL = re.compile(
+    r"\bbool (is|has|was|for|runs|all)\w*(Upgraded|Release|(Earlier|Later|Old|New)Version)_?\b(?!\()"
+    r"|[,{]\s*!?allKnow\(|\w\(!?allKnow\(|(\.\w+|\w_) =\s+!?allKnow\("
+    r"|[,{]\s*[\w.]+ [<>=!]=? (Release::\w+|thisRelease|oldestMember)"
+)
+# The kinds themselves, and the values whose fields are on the wire or on disk.
+MAY_NAME_KINDS = ("dispatch/kinds/", "QueueTraits.", "QueueRights.", "QueueRequests.",
+                  "QueueQueries.", "state/QueueHead.")
 
 
 def code_in(*folders):
@@ -49,6 +59,41 @@ class Layout(unittest.TestCase):
         found = {path for path, code in code_in("core").items() if COMPARISON.search(code)}
         allowed = {f"core/{path}" for paths in MAY_COMPARE.values() for path in paths.split()}
         self.assertEqual(found, allowed)
+
+    def test_no_release_is_passed_as_a_bool(self):
+        for bad in ("bool isUpgraded = true;", "void f(bool forEarlierVersion);",
+                    "return {now, allKnow(Release::V1_2, engine_)};", "f(allKnow(next, engine))",
+                    "f(now, release >= Release::V1_2)", "time.isNew = allKnow(next, engine);"):
+            self.assertRegex(bad, RELEASE_AS_BOOL)
+        self.assertEqual([path for path, code in code_in("core", "app").items()
+                          if RELEASE_AS_BOOL.search(code)], [])
+
+    def test_general_code_of_queues_names_no_kind(self):
+        found = [path for path, code in code_in("core/queues", "core/replica/queues").items()
+                 if re.search(r"(?i)endpoint|share(?!d_ptr|d<)", code)
+                 and not path.removeprefix("core/queues/").startswith(MAY_NAME_KINDS)]
+        self.assertEqual(found, [])
+
+    def test_a_layer_includes_no_later_one(self):
+        layers = re.findall(r"add_subdirectory\((\w+)", (ROOT / "core/CMakeLists.txt").read_text())
+        found = [(path, other) for path, code in code_in("core").items()
+                 for other in re.findall(r'#include "core/(\w+)/', code)
+                 if layers.index(other) > layers.index(path.split("/")[1])]
+        self.assertEqual(found, [])
+
+    def test_no_class_has_more_than_1000_lines(self):
+        """Counts its definition, and each whole source in which most functions are its own."""
+        lines = Counter()
+        for path, code in code_in("core", "app", "qml").items():
+            layer = "/".join(path.split("/")[:2])
+            text = (ROOT / path).read_text()
+            for body, name in re.findall(r"(?ms)^((?:class|struct) (\w+)[^;{]*\n{.*?^};)", text):
+                lines[layer, name] += body.count("\n") + 1
+            defined = Counter(re.findall(r"(?m)^(?=\w)[^\n(=]*?\b([A-Z]\w+)::[\w:~]+\(", code))
+            for name, _ in defined.most_common(1 if path.endswith(".cpp") else 0):
+                lines[layer, name] += text.count("\n")
+        large = {key: count for key, count in lines.items() if count > 1000}
+        self.assertEqual({layer for layer, _ in large} - {"app/sim"}, {"core/raft"}, large)
 
     def test_the_monitor_builds_no_url(self):
         first_levels = {path.split("/")[1] for _, _, path in routes_of_the_node()} - {""}
