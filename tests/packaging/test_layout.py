@@ -74,6 +74,16 @@ class Layout(unittest.TestCase):
                  and not path.removeprefix("core/queues/").startswith(MAY_NAME_KINDS)]
         self.assertEqual(found, [])
 
+    def test_the_page_on_queues_names_functions_that_exist(self):
+        page = (ROOT / "core/queues/README.md").read_text()
+        steps = re.findall(r"(?m)^\| (HTTP|Raft|apply) \| `(\S+)` ", page)
+        self.assertGreater(len(steps), 15)
+        folders = {"HTTP": ("core/api", "core/front"), "Raft": ("core/replica",),
+                   "apply": ("core/queues",), "any": ("core",)}
+        code = {thread: "".join(code_in(*names).values()) for thread, names in folders.items()}
+        steps += [("any", name) for name in re.findall(r"`([A-Z]\w+::\w+)`", page)]
+        self.assertEqual([name for thread, name in steps if f" {name}(" not in code[thread]], [])
+
     def test_a_layer_includes_no_later_one(self):
         layers = re.findall(r"add_subdirectory\((\w+)", (ROOT / "core/CMakeLists.txt").read_text())
         found = [(path, other) for path, code in code_in("core").items()
