@@ -4,7 +4,7 @@ dsmsg_layer(front HEADERS dsmsg_precompiled_gateway
           Failure.h Front.cpp Front.h InboxCensus.cpp InboxCensus.h InboxLags.cpp InboxLags.h Limits.h Logins.cpp
           PendingRequests.cpp PendingRequests.h ReportingReader.h SlotTable.h SubmissionQueue.cpp SubmissionQueue.h
           access/Audit.cpp access/Audit.h access/Authenticator.cpp access/Authenticator.h access/GuardedReader.h access/Lobby.cpp access/Lobby.h
-          access/Operation.h access/PasswordHash.cpp access/PasswordHash.h access/Passwords.cpp access/Passwords.h
+          access/Intent.cpp access/Intent.h access/Operation.h access/PasswordHash.cpp access/PasswordHash.h access/Passwords.cpp access/Passwords.h
           access/Principal.cpp access/Principal.h access/RefusalPacer.cpp access/RefusalPacer.h access/Tickets.cpp access/Tickets.h
           feed/Feed.cpp feed/Feed.h feed/FeedNotices.cpp feed/FeedNotices.h feed/FeedRing.cpp feed/FeedRing.h feed/LongPolls.cpp feed/LongPolls.h
           shares/Accounts.cpp shares/Accounts.h shares/CursorAllowance.cpp shares/CursorAllowance.h shares/FairAdmission.cpp shares/FairAdmission.h

@@ -1,83 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A client's requests for the leader: the operation and the name of each, and how they reach the leader.
+// Checks a client's requests for the leader, and passes them on.
 #include <algorithm>
 
 #include "core/front/Drafts.h"
 #include "core/front/Front.h"
+#include "core/front/access/Intent.h"
 #include "core/front/access/PasswordHash.h"
 
 namespace dsmsg::front {
 
 namespace {
-
-/// What the name of a request stands for.
-enum class Subject : std::uint8_t
-{
-    Other,
-    Inbox,
-    Endpoint,
-    Queue
-};
-
-struct Intent
-{
-    Operation operation;
-    std::string name{};
-    Subject subject = Subject::Other;
-    Code refused = Code::Conflict; ///< for Error::Kind::Refused
-};
-
-// clang-format off
-/// A request without its own overload needs an administrator.
-Intent intentOf(const auto&) { return {operations::administerCluster}; }
-template <queues::ChangesQueues Request>
-Intent intentOf(const Request& request) { return {operations::manage, request.queue, Subject::Queue}; }
-Intent intentOf(const queues::TakeJobs& request) { return {operations::consume, request.queue, Subject::Queue}; }
-Intent intentOf(const queues::SettleJobs& request) { return {operations::consume, request.queue, Subject::Queue}; }
-Intent intentOf(const queues::ShowQueues& request) { return {request.queue ? operations::inspectQueue : operations::listQueues, request.queue.value_or(""), Subject::Queue}; }
-template <queues::ReadsQueues Request>
-Intent intentOf(const Request& request) { return {operations::inspectQueue, request.queue, Subject::Queue}; }
-Intent intentOf(const queues::ShowJob& request) { return {operations::followJob, request.queue, Subject::Queue}; }
-Intent intentOf(const replica::AckInbox& request) { return {operations::consume, request.cursor.recipient, Subject::Inbox}; }
-Intent intentOf(const replica::SetInbox& request) { return {operations::manage, request.order.recipient, Subject::Inbox}; }
-Intent intentOf(const replica::ChangeToken& request) { return {request.order.token ? operations::createToken : operations::administerCluster}; }
-Intent intentOf(const replica::NoteBridge& request) { return {request.order.bridge && !request.order.bridge->acceptsLoss ? operations::consume : operations::manage, request.order.name, Subject::Other, Code::Unavailable}; }
-Intent intentOf(const replica::SetRetention&) { return {.operation = operations::administerCluster, .refused = Code::Unavailable}; }
-Intent intentOf(const replica::PreviewRetention&) { return {.operation = operations::previewRetention, .refused = Code::Unavailable}; }
-Intent intentOf(const replica::ForceDelivery&) { return {.operation = operations::administerCluster, .refused = Code::Unavailable}; }
-Intent intentOf(const replica::TransferLeadership&) { return {.operation = operations::administerCluster, .refused = Code::Unavailable}; }
-// clang-format on
-
-/// A queue that drops done jobs removes messages, for all their readers.
-Intent intentOf(const queues::ChangeQueue& request)
-{
-    return {request.rule.values.keepDone ? operations::administerCluster : operations::manage, request.queue,
-            Subject::Queue};
-}
-
-/// A node may ask to join the cluster, and for no other change.
-Intent intentOf(const replica::ChangeMembers& request)
-{
-    const auto adds = [](const raft::MemberChange& change) {
-        return change.kind == raft::MemberChange::Kind::Add;
-    };
-    const bool onlyAdds = std::ranges::all_of(request.changes, adds);
-    return {.operation = onlyAdds ? operations::addMember : operations::administerCluster,
-            .refused = Code::Unavailable};
-}
-
-/// The queue of an endpoint needs the right to that endpoint.
-Intent forEndpoints(Intent intent)
-{
-    if (intent.subject == Subject::Queue && intent.operation.right != Right::Administer &&
-        intent.name.starts_with(messaging::endpointPrefix)) {
-        intent.operation.right = Right::Endpoint;
-        intent.name.erase(0, messaging::endpointPrefix.size());
-        intent.subject = Subject::Endpoint;
-    }
-    return intent;
-}
 
 /// The filter that a request gives to a queue or an inbox; null: none.
 const messaging::TopicFilter* filterIn(const replica::LeaderRequest& request)
@@ -147,8 +80,7 @@ Then<replica::LeaderAnswer> withFailures(Code refused, Then<replica::LeaderAnswe
 
 void Client::toLeader(replica::LeaderRequest request, Then<replica::LeaderAnswer> then) const
 {
-    const Intent intent =
-        forEndpoints(std::visit([](const auto& typed) { return intentOf(typed); }, request));
+    const Intent intent = intentOfRequest(request);
     std::optional<Failure> failure = check(intent.operation, intent.name);
     if (!failure)
         failure = checkName(intent, front_.limits_);
