@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Decides when the takes that wait at an empty queue are repeated. The takes themselves wait in the Raft
-// thread (replica::PendingRequests), which is told the names of the queues that have news.
+// thread (replica::UnansweredRequests), which is told the names of the queues that have news.
 #pragma once
 
 #include <map>

@@ -75,7 +75,7 @@ bool QueueBatcher::hasTickToSend()
 
 void QueueBatcher::wakeTakers(const std::string& queue)
 {
-    const PendingRequests::Takers& takers = requests_.waitingTakers();
+    const UnansweredRequests::Takers& takers = requests_.waitingTakers();
     if (!takers.contains(queue))
         return;
     for (std::size_t n = 0; n < takersPerNews && takers.contains(queue); ++n)

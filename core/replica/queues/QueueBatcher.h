@@ -111,7 +111,7 @@ private:
     Timekeeper& time_;
     const Settings& settings_;
     const Sequencing sequencing_;
-    PendingRequests requests_{engine_, settings_};
+    UnansweredRequests requests_{engine_, settings_};
     QueueOffers offers_{engine_, leadership_, requests_};
     QueueReads reads_{engine_, leadership_, settings_};
     BatchLinger linger_;

@@ -10,14 +10,14 @@
 
 #include "core/replica/Leadership.h"
 #include "core/replica/queues/Offering.h"
-#include "core/replica/queues/PendingRequests.h"
+#include "core/replica/queues/UnansweredRequests.h"
 
 namespace dsmsg::replica {
 
 class QueueOffers final : public Offering
 {
 public:
-    QueueOffers(Engine& engine, Leadership& leadership, PendingRequests& requests)
+    QueueOffers(Engine& engine, Leadership& leadership, UnansweredRequests& requests)
         : engine_(engine)
         , leadership_(leadership)
         , requests_(requests)
@@ -67,7 +67,7 @@ private:
 
     Engine& engine_;
     Leadership& leadership_;
-    PendingRequests& requests_;
+    UnansweredRequests& requests_;
     /// The offers whose entries are not applied yet, in the order of the log.
     std::deque<Offered> offered_;
     /// The last entry that may have given a queue a ready job or a limit, by a hash of its name. A take gets

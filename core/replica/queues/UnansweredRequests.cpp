@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/replica/queues/PendingRequests.h"
+#include "core/replica/queues/UnansweredRequests.h"
 
 #include <algorithm>
 
@@ -7,7 +7,7 @@
 
 namespace dsmsg::replica {
 
-std::optional<Error> PendingRequests::noRoomFor(const messaging::TokenPtr& principal) const
+std::optional<Error> UnansweredRequests::noRoomFor(const messaging::TokenPtr& principal) const
 {
     const messaging::Stock stock{count_, settings_.queueRequestsWaitingMax};
     if (stock.free() == 0)
@@ -20,8 +20,8 @@ std::optional<Error> PendingRequests::noRoomFor(const messaging::TokenPtr& princ
     return std::nullopt;
 }
 
-void PendingRequests::add(queues::QueueRequest request, PendingRequest::Respond respond,
-                          std::size_t sentBytes)
+void UnansweredRequests::add(queues::QueueRequest request, PendingRequest::Respond respond,
+                             std::size_t sentBytes)
 {
     const messaging::TokenPtr principal = principalOf(request);
     const Instant now = engine_.now();
@@ -35,7 +35,7 @@ void PendingRequests::add(queues::QueueRequest request, PendingRequest::Respond 
     engine_.wake();
 }
 
-void PendingRequests::answer(const PendingRequest& pending, queues::QueueAnswer&& result)
+void UnansweredRequests::answer(const PendingRequest& pending, queues::QueueAnswer&& result)
 {
     --count_;
     if (pending.principal && --countByToken_[pending.principal->name] == 0)
@@ -43,7 +43,7 @@ void PendingRequests::answer(const PendingRequest& pending, queues::QueueAnswer&
     pending.respond(std::move(result));
 }
 
-std::vector<PendingRequest> PendingRequests::takeAll()
+std::vector<PendingRequest> UnansweredRequests::takeAll()
 {
     std::vector<PendingRequest> all;
     std::ranges::move(std::exchange(ready_, {}), std::back_inserter(all));
@@ -52,7 +52,7 @@ std::vector<PendingRequest> PendingRequests::takeAll()
     return all;
 }
 
-PendingRequest PendingRequests::takeReady()
+PendingRequest UnansweredRequests::takeReady()
 {
     PendingRequest first = std::move(ready_.front());
     ready_.pop_front();
@@ -60,7 +60,7 @@ PendingRequest PendingRequests::takeReady()
 }
 
 /// A request that needs exclusive use of its queue goes first: behind busy workers it would starve.
-void PendingRequests::askAgain(PendingRequest pending)
+void UnansweredRequests::askAgain(PendingRequest pending)
 {
     if (std::holds_alternative<queues::TakeJobs>(pending.request) ||
         std::holds_alternative<queues::SettleJobs>(pending.request))
@@ -70,14 +70,14 @@ void PendingRequests::askAgain(PendingRequest pending)
 }
 
 /// A request that makes progress does not time out.
-void PendingRequests::continueWith(PendingRequest pending, queues::QueueRequest rest)
+void UnansweredRequests::continueWith(PendingRequest pending, queues::QueueRequest rest)
 {
     pending.request = std::move(rest);
     pending.deadline = engine_.now() + settings_.writeTimeout;
     askAgain(std::move(pending));
 }
 
-void PendingRequests::refuseSenders(const Error& why)
+void UnansweredRequests::refuseSenders(const Error& why)
 {
     for (PendingRequest& pending : std::exchange(ready_, {})) {
         if (pending.sentBytes > 0)
@@ -87,20 +87,20 @@ void PendingRequests::refuseSenders(const Error& why)
     }
 }
 
-void PendingRequests::expireReady(Instant now)
+void UnansweredRequests::expireReady(Instant now)
 {
     while (!ready_.empty() && ready_.front().deadline <= now)
         answer(takeReady(),
                Error{Error::Kind::Busy, "the leader is overloaded, or has no quorum; ask again"});
 }
 
-void PendingRequests::park(PendingRequest take)
+void UnansweredRequests::park(PendingRequest take)
 {
     std::deque<PendingRequest>& takers = waitingTakers_[queueOf(take.request)];
     takers.push_back(std::move(take));
 }
 
-PendingRequest PendingRequests::unpark(const std::string& queue)
+PendingRequest UnansweredRequests::unpark(const std::string& queue)
 {
     const auto waiting = waitingTakers_.find(queue);
     PendingRequest first = std::move(waiting->second.front());
@@ -110,7 +110,7 @@ PendingRequest PendingRequests::unpark(const std::string& queue)
     return first;
 }
 
-void PendingRequests::expireTakers(Instant now)
+void UnansweredRequests::expireTakers(Instant now)
 {
     for (auto queue = waitingTakers_.begin(); queue != waitingTakers_.end();) {
         const auto isOver = [now](const PendingRequest& pending) {

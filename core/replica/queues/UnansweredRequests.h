@@ -34,10 +34,10 @@ struct PendingRequest
     }
 };
 
-class PendingRequests
+class UnansweredRequests
 {
 public:
-    PendingRequests(Engine& engine, const Settings& settings)
+    UnansweredRequests(Engine& engine, const Settings& settings)
         : engine_(engine)
         , settings_(settings)
     {
