@@ -30,6 +30,7 @@ class Architecture(unittest.TestCase):
         named = [name.split("::") for name in QUOTED if re.fullmatch(r"[a-z]+::\w+", name)]
         self.assertGreater(len(named), 20)
         layers = {layer: words_in("core/" + layer) for layer, _ in named}
+        layers["messaging"] |= words_in("core/state")  # they have one namespace
         self.assertEqual([f"{layer}::{name}" for layer, name in named if name not in layers[layer]],
                          [])
 

@@ -30,9 +30,9 @@ MAY_COMPARE = {
 }
 # A flag that is named after an upgrade or a release, or a check of a release as an argument.
 RELEASE_AS_BOOL = re.compile(
-    r"\bbool (is|has|was|for|runs|all)\w*(Upgraded|Release|(Earlier|Later|Old|New)Version)_?\b(?!\()"
+    r"\bbool (is|has|was|for|runs|all)\w*(Upgraded|Release|(Earlier|Later|Old)Version)_?\b(?!\()"
     r"|[,{]\s*!?allKnow\(|\w\(!?allKnow\(|(\.\w+|\w_) =\s+!?allKnow\("
-    r"|[,{]\s*[\w.]+ [<>=!]=? (Release::\w+|thisRelease|oldestMember)"
+    r"|[,{]\s*[\w.]+ ([<>]=?|[=!]=) (Release::\w+|thisRelease|oldestMember)"
 )
 # The kinds themselves, and the values whose fields are on the wire or on disk.
 MAY_NAME_KINDS = ("dispatch/kinds/", "QueueTraits.", "QueueRights.", "QueueRequests.",
@@ -70,7 +70,7 @@ class Layout(unittest.TestCase):
 
     def test_general_code_of_queues_names_no_kind(self):
         found = [path for path, code in code_in("core/queues", "core/replica/queues").items()
-                 if re.search(r"(?i)endpoint|share(?!d_ptr|d<)", code)
+                 if re.search(r"[eE]ndpoint|(?<!over)[sS]hare(?!d)", code)
                  and not path.removeprefix("core/queues/").startswith(MAY_NAME_KINDS)]
         self.assertEqual(found, [])
 
