@@ -11,7 +11,7 @@ ROOT = Path(__file__).resolve().parents[2]
 COMPARISON = re.compile(
     r"\b(allKnow|formats(In|Of|At))\(|\b(thisRelease|oldestMember)\b"
     r"|\bversion (<|>|==|!=|<=|>=) (?!mqtt::|Version::|\"HTTP)|(<|>|<=|>=) \*?version\b"
-    r"|(\.|configuration->)level (<|>|<=|>=) "
+    r"|(\.|configuration->)level (<|>|<=|>=) | ([<>]=?|[=!]=) Release::"
 )
 # A new feature does not belong here: its fields name their release, and the gate does the rest.
 MAY_COMPARE = {
@@ -19,14 +19,18 @@ MAY_COMPARE = {
     "the level in the log and on a link": "net/PeerHub.cpp raft/Configuration.cpp "
     "raft/Configuration.h raft/Follower.cpp raft/Formation.cpp raft/Membership.cpp "
     "raft/Snapshot.cpp",
-    "the codec of a format": "messaging/Command.cpp messaging/Command.h "
+    "the codec of a format": "messaging/Command.cpp messaging/Command.h messaging/Properties.cpp "
+    "replica/compat/RecordPlaces.h state/StateMachine.cpp api/hooks/Delivery.cpp "
     "state/snapshots/Snapshot.cpp storage/directory/DirectoryIdentity.cpp "
     "storage/log/LogRecovery.cpp storage/log/LogStore.cpp storage/repair/Salvage.cpp "
     "storage/snapshots/Backup.cpp "
     "storage/snapshots/SnapshotInstall.cpp storage/sqlite/Migrations.cpp",
-    "the reader of a snapshot": "state/snapshots/Snapshot.h state/snapshots/SnapshotSource.h",
+    "the reader of a snapshot": "state/snapshots/Snapshot.h state/snapshots/SnapshotSource.h "
+    "state/snapshots/SnapshotSource.cpp",
     "what a leader writes and answers": "replica/Leadership.cpp "
     "queues/QueueRequests.h replica/sessions/Sessions.cpp",
+    "the answer of a leader of 1.1": "api/routes/QueueWork.cpp front/sessions/Sessions.cpp "
+    "replica/sessions/Uplink.cpp",
 }
 # A flag that is named after an upgrade or a release, or a check of a release as an argument.
 RELEASE_AS_BOOL = re.compile(
