@@ -39,6 +39,9 @@ struct EarlyEnd
     QString text;
 };
 
+/// Every page, by its name in Pages.qml, in the order of the rail.
+const QStringList& pageNames();
+
 /// `arguments` begins with the program's name. An EarlyEnd for --help, --version and wrong usage.
 std::optional<EarlyEnd> readCommandLine(const QStringList& arguments, CommandLine& line);
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/monitor/window/QueuesWindow.h"
 
-#include <QDir>
 #include <QJsonDocument>
 
 #include "app/monitor/queues/PolledRows.h"
@@ -11,16 +10,14 @@ namespace dsmsg::test {
 
 QueuesWindow::QueuesWindow()
 {
-    window_.emplace(QSize(1280, 800));
+    warnings_.emplace();
+    openWindow(QSize(1280, 800));
 }
 
 QueuesWindow::~QueuesWindow()
 {
-    window_->session().embedded()->wipe();
-    await([this] { return !window_->session().embedded()->busy(); });
-    window_.reset();
-    if (const QStringList warnings = warnings_.take(); !warnings.isEmpty())
-        QTest::qFail(qPrintable(warnings.join(u'\n')), __FILE__, __LINE__);
+    wipeEmbedded();
+    closeWindow();
 }
 
 QJsonObject QueuesWindow::ask(const char* method, const QString& path, QString json)
@@ -68,17 +65,11 @@ void QueuesWindow::kill(const QString& queue, const QJsonArray& jobs, const QStr
         QString::fromUtf8(QJsonDocument(QJsonObject{{u"results"_s, results}}).toJson()));
 }
 
-void QueuesWindow::open(const QString& json)
+void QueuesWindow::open(const QString& json, const QString& page)
 {
     QTest::mouseMove(&window_->window(), QPoint(5, 5));
-    window_->goTo(u"queues"_s,
-                  QJsonDocument::fromJson(QString(json).replace(u'\'', u'"').toUtf8()).toVariant());
+    window_->goTo(page, QJsonDocument::fromJson(QString(json).replace(u'\'', u'"').toUtf8()).toVariant());
     await([this] { return window_->shell().property("pageArguments").toMap().isEmpty(); });
-}
-
-bool QueuesWindow::shows(const QString& text)
-{
-    return await([&] { return screen().shows(text); });
 }
 
 bool QueuesWindow::hides(const QString& text)
@@ -121,11 +112,18 @@ bool QueuesWindow::fill(const QString& field, const QString& text)
     return true;
 }
 
-void QueuesWindow::keep(const QString& name)
+void QueuesWindow::keepLooks(const QString& name)
 {
-    const QString folder = qEnvironmentVariable("DSMSG_PICTURES");
-    if (!folder.isEmpty() && window_->settle())
-        window_->picture().save(QDir(folder).filePath(name + u".png"_s));
+    if (qEnvironmentVariableIsEmpty("DSMSG_PICTURES"))
+        return;
+    for (const auto theme : {monitor::Settings::DarkTheme, monitor::Settings::LightTheme}) {
+        for (const QSize size : {QSize(1024, 700), QSize(1440, 900)}) {
+            window().wear(theme);
+            window().resize(size);
+            keep(u"%1-%2-%3"_s.arg(name, theme == monitor::Settings::DarkTheme ? u"dark"_s : u"light"_s)
+                     .arg(size.width()));
+        }
+    }
 }
 
 } // namespace dsmsg::test

@@ -17,15 +17,12 @@ namespace dsmsg::test {
 
 using namespace Qt::StringLiterals;
 
-class QueuesWindow
+class QueuesWindow : public WindowFixture
 {
 public:
     QueuesWindow();
     /// Fails the test if QML has warned.
     ~QueuesWindow();
-
-    MonitorWindow& window() { return *window_; }
-    Screen screen() { return Screen(window_->window()); }
 
     /// The answer of the cluster; fails the test when it refuses. `json` may have ' for ".
     QJsonObject ask(const char* method, const QString& path, QString json = {});
@@ -37,20 +34,16 @@ public:
     void kill(const QString& queue, const QJsonArray& jobs, const QStringList& reasons);
 
     /// Opens the page with these arguments, and takes the pointer off it.
-    void open(const QString& json);
+    void open(const QString& json, const QString& page = u"queues"_s);
     /// These wait for their condition.
-    bool shows(const QString& text);
     bool hides(const QString& text);
     bool click(const QString& control);
     /// Clicks the topmost text that contains this.
     bool clickText(const QString& text);
     /// Replaces the text of a field.
     bool fill(const QString& field, const QString& text);
-    void keep(const QString& name);
-
-private:
-    monitor::WarningCatcher warnings_;
-    std::optional<MonitorWindow> window_;
+    /// With DSMSG_PICTURES: leaves pictures in two themes and two sizes.
+    void keepLooks(const QString& name);
 };
 
 } // namespace dsmsg::test

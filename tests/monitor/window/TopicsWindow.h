@@ -62,8 +62,6 @@ public:
     void awaitValues(const QMap<QString, QString>& wanted);
     /// The visible item with that accessible name; null: none.
     QQuickItem* item(const QString& name);
-    /// With DSMSG_PICTURES: leaves pictures in two themes and two sizes.
-    void keepLooks(const QString& name);
 
 private:
     std::optional<ProcessCluster> nodes_;

@@ -5,7 +5,6 @@
 #include <cstdio>
 
 #include <QFile>
-#include <QJsonDocument>
 #include <QMessageAuthenticationCode>
 #include <QTcpSocket>
 
@@ -98,14 +97,6 @@ bool WebhooksWindow::connectAs(const QString& name, const QString& token)
                       (cluster.identity()->customer() ||
                        (cluster.leader() != nullptr && cluster.reachable() == 3));
            });
-}
-
-void WebhooksWindow::visit(const QString& json)
-{
-    QTest::mouseMove(&window().window(), QPoint(5, 5));
-    window().goTo(u"webhooks"_s,
-                  QJsonDocument::fromJson(QString(json).replace(u'\'', u'"').toUtf8()).toVariant());
-    await([this] { return window().shell().property("pageArguments").toMap().isEmpty(); });
 }
 
 bool WebhooksWindow::choose(const QString& text)

@@ -55,7 +55,7 @@ public:
     bool connectAsRoot() { return connectAs(u"root"_s, root_); }
 
     /// Opens the page with these arguments, and takes the pointer off it.
-    void visit(const QString& json);
+    void visit(const QString& json) { open(json, u"webhooks"_s); }
     /// Clicks the text that is exactly this: a choice, an entry of a menu, or a cell.
     bool choose(const QString& text);
     /// Waits for a row or a figure whose accessible name contains all of these.

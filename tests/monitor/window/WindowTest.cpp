@@ -33,22 +33,46 @@ int runWindowTest(int argc, char** argv, const std::function<std::unique_ptr<QOb
     return result;
 }
 
-const QStringList& pageNames()
-{
-    static const QStringList names{
-        QStringLiteral("overview"), QStringLiteral("queues"),   QStringLiteral("webhooks"),
-        QStringLiteral("messages"), QStringLiteral("topics"),   QStringLiteral("publish"),
-        QStringLiteral("nodes"),    QStringLiteral("raft"),     QStringLiteral("timeline"),
-        QStringLiteral("clocks"),   QStringLiteral("ordering"), QStringLiteral("faults"),
-        QStringLiteral("access"),   QStringLiteral("storage"),  QStringLiteral("settings")};
-    return names;
-}
-
 bool startEmbedded(MonitorWindow& window, int nodes)
 {
     const auto* cluster = window.session().cluster();
     window.session().embedded()->start(nodes);
     return await([&] { return cluster->leader() != nullptr && cluster->reachable() == nodes; });
+}
+
+bool WindowFixture::shows(const QString& text)
+{
+    return await([&] { return screen().shows(text); });
+}
+
+void WindowFixture::keep(const QString& name)
+{
+    const QString folder = qEnvironmentVariable("DSMSG_PICTURES");
+    if (folder.isEmpty())
+        return;
+    window_->settle();
+    window_->picture().save(QDir(folder).filePath(name + QStringLiteral(".png")));
+}
+
+bool WindowFixture::openWindow(QSize size)
+{
+    window_.reset();
+    window_ = std::make_unique<MonitorWindow>(size);
+    return window_->isOpen();
+}
+
+void WindowFixture::closeWindow()
+{
+    window_.reset();
+    const QStringList warnings = warnings_->take();
+    warnings_.reset();
+    QVERIFY2(warnings.isEmpty(), qPrintable(warnings.join(u'\n')));
+}
+
+bool WindowFixture::wipeEmbedded()
+{
+    session().embedded()->wipe();
+    return await([this] { return !session().embedded()->busy(); });
 }
 
 } // namespace dsmsg::test

@@ -5,16 +5,13 @@
 // are left there.
 #include <QAccessible>
 #include <QApplication>
-#include <QDir>
 #include <QLineEdit>
 #include <QQmlEngine>
 #include <QTemporaryDir>
 #include <QTest>
 #include <QWidget>
-#include <optional>
 
 #include "app/monitor/cluster/Identity.h"
-#include "tests/monitor/window/Screen.h"
 #include "tests/monitor/window/WindowTest.h"
 #include "tests/support/process/ClusterTest.h"
 
@@ -22,7 +19,7 @@ namespace dsmsg::test {
 
 using monitor::ClusterMonitor;
 
-class TestAccessPage : public ClusterTest
+class TestAccessPage : public ClusterTest, protected WindowFixture
 {
     Q_OBJECT
 
@@ -47,11 +44,6 @@ private Q_SLOTS:
 
 private:
     ClusterMonitor& monitor() { return *window_->session().cluster(); }
-    Screen screen() { return Screen(window_->window()); }
-    bool shows(const QString& text)
-    {
-        return await([&] { return screen().shows(text); });
-    }
     bool isWho(const QString& token)
     {
         return await([&] { return monitor().connected() && monitor().identity()->name() == token; });
@@ -68,10 +60,7 @@ private:
         window_->session().settings()->overrideLanguage(language);
         qmlEngine(&window_->window())->retranslate(); // as the program does
     }
-    void keep(const QString& name);
 
-    std::optional<monitor::WarningCatcher> warnings_;
-    std::unique_ptr<MonitorWindow> window_;
     QString admin_;
     QString watcher_;
 };
@@ -82,8 +71,7 @@ void TestAccessPage::initTestCase()
     QAccessible::setActive(true);
     QVERIFY(startCluster());
     QVERIFY(cluster().awaitLeader() >= 0);
-    window_ = std::make_unique<MonitorWindow>(QSize(1024, 700));
-    QVERIFY(window_->isOpen());
+    QVERIFY(openWindow(QSize(1024, 700)));
     auto& session = window_->session();
     QCOMPARE(session.profiles()->save(-1, QStringLiteral("shops"), cluster().url(0), 0, {}), QString());
     QCOMPARE(session.connectToProfile(0), QString());
@@ -93,17 +81,8 @@ void TestAccessPage::initTestCase()
 void TestAccessPage::cleanupTestCase()
 {
     window_->session().profiles()->remove(0); // and its token from the keyring
-    window_.reset();
-    QCOMPARE(warnings_->take(), QStringList());
-    warnings_.reset();
+    closeWindow();
     ClusterTest::cleanup();
-}
-
-void TestAccessPage::keep(const QString& name)
-{
-    const QString folder = qEnvironmentVariable("DSMSG_PICTURES");
-    if (!folder.isEmpty())
-        window_->picture().save(QDir(folder).filePath(name + QStringLiteral(".png")));
 }
 
 void TestAccessPage::theFirstTokenClosesTheCluster()
@@ -304,7 +283,7 @@ void TestAccessPage::everyLook()
     window_->wear(monitor::Settings::Theme(theme));
     QVERIFY(screen().click(german ? QStringLiteral("Neues Token…") : QStringLiteral("New token…")));
     const QString last = german ? QStringLiteral("Token ausstellen") : QStringLiteral("Make the token");
-    QVERIFY(await([&] { return screen().shows(last); }));
+    QVERIFY(shows(last));
     keep(QStringLiteral("new-") + QString::fromLatin1(QTest::currentDataTag()));
     screen().press(Qt::Key_Escape);
     QVERIFY(await([&] { return !screen().shows(last); }));

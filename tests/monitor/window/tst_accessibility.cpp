@@ -5,9 +5,7 @@
 #include <QAccessible>
 #include <QSet>
 #include <QTest>
-#include <optional>
 
-#include "tests/monitor/window/Screen.h"
 #include "tests/monitor/window/WindowTest.h"
 
 namespace dsmsg::test {
@@ -39,7 +37,7 @@ QString described(const QList<QQuickItem*>& items)
 
 } // namespace
 
-class TestAccessibility : public QObject
+class TestAccessibility : public QObject, protected WindowFixture
 {
     Q_OBJECT
 
@@ -56,17 +54,13 @@ private:
     void eachPage();
     bool open(const QString& page);
     QList<QQuickItem*> controls() const;
-
-    std::optional<monitor::WarningCatcher> warnings_; ///< after QTest's own
-    std::unique_ptr<MonitorWindow> window_;
 };
 
 void TestAccessibility::initTestCase()
 {
     warnings_.emplace();
     QAccessible::setActive(true);
-    window_ = std::make_unique<MonitorWindow>(QSize(1280, 800));
-    QVERIFY(window_->isOpen());
+    QVERIFY(openWindow(QSize(1280, 800)));
     QVERIFY(QTest::qWaitForWindowActive(&window_->window()));
     QVERIFY(startEmbedded(*window_, 3));
 }

@@ -9,7 +9,6 @@
 #include <QTemporaryDir>
 #include <QTest>
 #include <algorithm>
-#include <optional>
 
 #include "tests/monitor/window/Screen.h"
 #include "tests/monitor/window/WindowTest.h"
@@ -18,7 +17,7 @@ namespace dsmsg::test {
 
 using monitor::ClusterMonitor;
 
-class TestApplication : public QObject
+class TestApplication : public QObject, protected WindowFixture
 {
     Q_OBJECT
 
@@ -38,29 +37,21 @@ private:
     /// The control's position in the window.
     QPointF placeOf(const QString& control) { return screen().control(control)->mapToScene({0, 0}); }
     ClusterMonitor& cluster() { return *window_->session().cluster(); }
-    Screen screen() { return Screen(window_->window()); }
-
-    std::optional<monitor::WarningCatcher> warnings_; ///< after QTest's own
-    std::unique_ptr<MonitorWindow> window_;
 };
 
 void TestApplication::init()
 {
     warnings_.emplace();
     QAccessible::setActive(true);
-    window_ = std::make_unique<MonitorWindow>(QSize(1280, 800));
-    QVERIFY(window_->isOpen());
+    QVERIFY(openWindow(QSize(1280, 800)));
     QVERIFY(QTest::qWaitForWindowActive(&window_->window()));
     QVERIFY(window_->settle());
 }
 
 void TestApplication::cleanup()
 {
-    window_->session().embedded()->wipe();
-    QVERIFY(await([this] { return !window_->session().embedded()->busy(); }));
-    window_.reset();
-    QCOMPARE(warnings_->take(), QStringList());
-    warnings_.reset();
+    QVERIFY(wipeEmbedded());
+    closeWindow();
 }
 
 void TestApplication::threeClicksToTheFirstMessage()
@@ -90,7 +81,7 @@ void TestApplication::aKilledLeaderIsReplacedOnTheScreen()
     QVERIFY2(await([&] { return screen().shows(now + QStringLiteral(" leads term")); }),
              qPrintable(screen().texts().join(QLatin1Char('\n'))));
     QVERIFY(await([&] { return !screen().shows(old + QStringLiteral(" leads term")); }));
-    QVERIFY(await([&] { return screen().shows(QStringLiteral("2 of 3 nodes")); }));
+    QVERIFY(shows(QStringLiteral("2 of 3 nodes")));
 }
 
 void TestApplication::numberKeysOpenPages()

@@ -90,7 +90,7 @@ bool isLarge(const QQuickItem* text)
 
 } // namespace
 
-class TestContrast : public QObject
+class TestContrast : public QObject, protected WindowFixture
 {
     Q_OBJECT
 
@@ -103,14 +103,11 @@ private Q_SLOTS:
 private:
     /// The texts that cannot be read well, in words.
     QStringList faintTexts();
-
-    std::unique_ptr<MonitorWindow> window_;
 };
 
 void TestContrast::initTestCase()
 {
-    window_ = std::make_unique<MonitorWindow>(QSize(1280, 800));
-    QVERIFY(window_->isOpen());
+    QVERIFY(openWindow(QSize(1280, 800)));
     QVERIFY(startEmbedded(*window_, 3));
 }
 

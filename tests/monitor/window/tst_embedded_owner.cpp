@@ -11,7 +11,7 @@
 
 namespace dsmsg::test {
 
-class TestEmbeddedOwner : public QObject
+class TestEmbeddedOwner : public QObject, protected WindowFixture
 {
     Q_OBJECT
 
@@ -62,14 +62,8 @@ private Q_SLOTS:
     }
 
 private:
-    monitor::Session& session() { return window_->session(); }
     monitor::ClusterMonitor& cluster() { return *session().cluster(); }
-    bool startMonitor()
-    {
-        window_.reset();
-        window_ = std::make_unique<MonitorWindow>(QSize(1024, 700));
-        return window_->isOpen() && startEmbedded(*window_, 3);
-    }
+    bool startMonitor() { return openWindow(QSize(1024, 700)) && startEmbedded(*window_, 3); }
     bool isWho(const QString& name)
     {
         return await([&] { return cluster().leader() != nullptr && cluster().identity()->name() == name; });
@@ -106,8 +100,6 @@ private:
                await([form] { return form->receipt()->state() == monitor::Receipt::Done; }) &&
                form->receipt()->severity() == QLatin1String("good");
     }
-
-    std::unique_ptr<MonitorWindow> window_;
 };
 
 } // namespace dsmsg::test

@@ -5,9 +5,7 @@
 // seconds.
 #include <QAccessible>
 #include <QTest>
-#include <optional>
 
-#include "tests/monitor/window/Screen.h"
 #include "tests/monitor/window/WindowTest.h"
 #include "tests/support/process/ClusterTest.h"
 
@@ -16,7 +14,7 @@ namespace dsmsg::test {
 using monitor::ClusterMonitor;
 using monitor::NodeState;
 
-class TestExternal : public ClusterTest
+class TestExternal : public ClusterTest, protected WindowFixture
 {
     Q_OBJECT
 
@@ -29,10 +27,7 @@ private Q_SLOTS:
 
 private:
     ClusterMonitor& monitor() { return *window_->session().cluster(); }
-    QString onScreen() { return Screen(window_->window()).texts().join(QLatin1Char('\n')); }
-
-    std::optional<monitor::WarningCatcher> warnings_; ///< after QTest's own
-    std::unique_ptr<MonitorWindow> window_;
+    QString onScreen() { return screen().texts().join(QLatin1Char('\n')); }
 };
 
 void TestExternal::init()
@@ -41,8 +36,7 @@ void TestExternal::init()
     QAccessible::setActive(true);
     QVERIFY(startCluster());
     QVERIFY(cluster().awaitLeader() >= 0);
-    window_ = std::make_unique<MonitorWindow>(QSize(1280, 800));
-    QVERIFY(window_->isOpen());
+    QVERIFY(openWindow(QSize(1280, 800)));
     QVERIFY(QTest::qWaitForWindowActive(&window_->window()));
     // One address is enough.
     monitor().connectTo({QUrl(cluster().url(0))});
@@ -51,9 +45,7 @@ void TestExternal::init()
 
 void TestExternal::cleanup()
 {
-    window_.reset();
-    QCOMPARE(warnings_->take(), QStringList());
-    warnings_.reset();
+    closeWindow();
     ClusterTest::cleanup();
 }
 
@@ -64,13 +56,11 @@ void TestExternal::everyFigureOfADashboardIsShown()
     QVERIFY(window_->settle());
     const auto status = cluster().status(0);
     QVERIFY(status.has_value());
-    const Screen screen(window_->window());
     for (const QString& text :
          {QStringLiteral("n1"), QStringLiteral("n2"), QStringLiteral("n3"), QStringLiteral("127.0.0.1"),
           QString::number(QUrl(cluster().url(0)).port()), QStringLiteral("sync_quorum"),
           QStringLiteral("Leader"), QStringLiteral("Follower")})
-        QVERIFY2(await([&] { return screen.shows(text); }),
-                 qPrintable(text + QStringLiteral(" is not among:\n") + onScreen()));
+        QVERIFY2(shows(text), qPrintable(text + QStringLiteral(" is not among:\n") + onScreen()));
 }
 
 void TestExternal::aRedirectIsFollowedAndTold()
@@ -83,10 +73,9 @@ void TestExternal::aRedirectIsFollowedAndTold()
     monitor().select(follower);
     window_->goTo(QStringLiteral("overview"));
     QVERIFY(window_->settle());
-    Screen screen(window_->window());
-    QVERIFY2(screen.click(QStringLiteral("Send")), qPrintable(onScreen()));
+    QVERIFY2(screen().click(QStringLiteral("Send")), qPrintable(onScreen()));
     QVERIFY(await([&] { return !monitor().redirectText().isEmpty(); }));
-    QVERIFY2(await([&] { return screen.shows(monitor().redirectText()); }), qPrintable(onScreen()));
+    QVERIFY2(await([&] { return screen().shows(monitor().redirectText()); }), qPrintable(onScreen()));
     QVERIFY(await([&] { return monitor().leader()->figures().committedSeq >= 1; }));
 }
 
@@ -99,8 +88,7 @@ void TestExternal::aKilledNodeIsStaleThenDown()
     QVERIFY(await([&] { return node->link() == NodeState::Link::Down; }));
     QVERIFY(await([&] { return monitor().state() == ClusterMonitor::Partly; }));
     QVERIFY(await([&] { return static_cast<int>(node->freshness()) >= 1; }));
-    const Screen screen(window_->window());
-    QVERIFY2(await([&] { return screen.shows(QStringLiteral("2 of 3 nodes")); }), qPrintable(onScreen()));
+    QVERIFY2(shows(QStringLiteral("2 of 3 nodes")), qPrintable(onScreen()));
 }
 
 } // namespace dsmsg::test

@@ -4,25 +4,18 @@
 #include <QQmlComponent>
 #include <QTest>
 #include <cmath>
-#include <optional>
 
-#include "tests/monitor/window/Screen.h"
 #include "tests/monitor/window/WindowTest.h"
 #include "tests/support/process/ClusterTest.h"
 
 namespace dsmsg::test {
 
-class TestFirstMinute : public ClusterTest
+class TestFirstMinute : public ClusterTest, protected WindowFixture
 {
     Q_OBJECT
 
-    Screen screen() { return Screen(window_->window()); }
-    monitor::Session& session() { return window_->session(); }
     bool press(const char* name) { return window_->settle() && screen().click(QLatin1String(name)); }
-    bool comesToShow(const char* text)
-    {
-        return await([&] { return screen().shows(QLatin1String(text)); });
-    }
+    bool comesToShow(const char* text) { return shows(QLatin1String(text)); }
     QString overlaps()
     {
         window_->settle();
@@ -39,24 +32,17 @@ class TestFirstMinute : public ClusterTest
                                                                                           : QList<QUrl>();
     }
 
-    std::optional<monitor::WarningCatcher> warnings_;
-    std::unique_ptr<MonitorWindow> window_;
-
 private Q_SLOTS:
     void init()
     {
         warnings_.emplace();
-        window_ = std::make_unique<MonitorWindow>(QSize(1360, 800));
-        QVERIFY(window_->isOpen());
+        QVERIFY(openWindow(QSize(1360, 800)));
     }
 
     void cleanup()
     {
-        session().embedded()->wipe();
-        QVERIFY(await([this] { return !session().embedded()->busy(); }));
-        window_.reset();
-        QCOMPARE(warnings_->take(), QStringList());
-        warnings_.reset();
+        QVERIFY(wipeEmbedded());
+        closeWindow();
         ClusterTest::cleanup();
     }
 

@@ -37,15 +37,7 @@ private:
     QStringList overlaps(const QString& name)
     {
         MonitorWindow& window = page_->window();
-        if (qEnvironmentVariableIsSet("DSMSG_PICTURES")) {
-            for (const auto theme : {monitor::Settings::DarkTheme, monitor::Settings::LightTheme}) {
-                window.wear(theme);
-                for (const QSize size : {QSize(1024, 700), QSize(1440, 900)}) {
-                    window.resize(size);
-                    page_->keep(u"%1-%2-%3"_s.arg(name).arg(size.width()).arg(int(theme)));
-                }
-            }
-        }
+        page_->keepLooks(name);
         window.resize(QSize(1024, 700));
         window.settle();
         QStringList found = monitor::collidingTexts(window.window().contentItem());

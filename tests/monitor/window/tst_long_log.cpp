@@ -5,7 +5,6 @@
 #include <QAccessible>
 #include <QRegularExpression>
 #include <QTest>
-#include <optional>
 
 #include "qml/Ui/Format.h"
 #include "tests/monitor/window/Screen.h"
@@ -18,7 +17,7 @@ namespace dsmsg::test {
 using monitor::ClusterMonitor;
 using monitor::NodeState;
 
-class TestLongLog : public ClusterTest
+class TestLongLog : public ClusterTest, protected WindowFixture
 {
     Q_OBJECT
 
@@ -39,12 +38,7 @@ private:
     static constexpr int messages = 100'000;
 
     ClusterMonitor& monitor() { return *window_->session().cluster(); }
-    Screen screen() { return Screen(window_->window()); }
     QByteArray onScreen() { return screen().texts().join(QLatin1Char('|')).toUtf8(); }
-    bool shows(const QString& text)
-    {
-        return await([&] { return screen().shows(text); });
-    }
     bool open(const QString& page)
     {
         window_->goTo(page);
@@ -53,8 +47,6 @@ private:
     /// What a screen reader says of a figure; "" when there is none.
     QString figure(const QString& label);
 
-    std::optional<monitor::WarningCatcher> warnings_; ///< after QTest's own
-    std::unique_ptr<MonitorWindow> window_;
     int first_ = -1; ///< the leader, by whose address the monitor found the others
     NodeState* dead_ = nullptr;
 };
@@ -75,8 +67,7 @@ void TestLongLog::initTestCase()
                    QStringLiteral("batch"), QStringLiteral("--connections"), QStringLiteral("4"),
                    QStringLiteral("--size"), QStringLiteral("16"), QStringLiteral("--quiet")});
     QVERIFY2(filled.ok(), filled.text().constData());
-    window_ = std::make_unique<MonitorWindow>(QSize(1280, 800));
-    QVERIFY(window_->isOpen());
+    QVERIFY(openWindow(QSize(1280, 800)));
     QVERIFY(QTest::qWaitForWindowActive(&window_->window()));
     QCOMPARE(window_->session().connectTo(cluster().url(first_)), QString());
     QVERIFY(await([this] { return monitor().leader() != nullptr && monitor().reachable() == 3; }));
@@ -84,9 +75,7 @@ void TestLongLog::initTestCase()
 
 void TestLongLog::cleanupTestCase()
 {
-    window_.reset();
-    QCOMPARE(warnings_->take(), QStringList());
-    warnings_.reset();
+    closeWindow();
     ClusterTest::cleanup();
 }
 
@@ -165,8 +154,7 @@ void TestLongLog::aNodeThatFailsMakesNoFigureOld()
 
 void TestLongLog::whoRemembersADeadNodeFindsTheOthers()
 {
-    window_.reset();
-    window_ = std::make_unique<MonitorWindow>(QSize(1280, 800));
+    QVERIFY(openWindow(QSize(1280, 800)));
     QCOMPARE(window_->session().connectTo(cluster().url(first_)), QString());
     QVERIFY2(shows(QStringLiteral("2 of 3 nodes")), onScreen());
 }

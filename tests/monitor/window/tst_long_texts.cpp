@@ -6,7 +6,6 @@
 #include <QScopeGuard>
 #include <QTemporaryDir>
 #include <QTest>
-#include <optional>
 
 #include "app/monitor/messages/MessageTrace.h"
 #include "app/monitor/screenshots/PictureCheck.h"
@@ -21,7 +20,7 @@ namespace dsmsg::test {
 
 using monitor::ClusterMonitor;
 
-class TestLongTexts : public QObject
+class TestLongTexts : public QObject, protected WindowFixture
 {
     Q_OBJECT
 
@@ -41,13 +40,6 @@ private:
 
     ClusterMonitor& cluster() { return *window_->session().cluster(); }
     QStringList faults();
-    /// Saves a screenshot if DSMSG_PICTURES names a folder.
-    void keep(const QString& name)
-    {
-        const QString folder = qEnvironmentVariable("DSMSG_PICTURES");
-        if (!folder.isEmpty())
-            window_->picture().save(folder + QLatin1Char('/') + name + QStringLiteral(".png"));
-    }
     /// A visible item of this type; null: there is none.
     QQuickItem* itemOf(const char* type)
     {
@@ -65,8 +57,6 @@ private:
 
     const QTemporaryDir folder_;
     std::vector<std::unique_ptr<NodeProcess>> nodes_;
-    std::optional<monitor::WarningCatcher> warnings_; ///< after QTest's own
-    std::unique_ptr<MonitorWindow> window_;
 };
 
 void TestLongTexts::initTestCase()
@@ -90,8 +80,7 @@ void TestLongTexts::initTestCase()
         nodes_.push_back(std::make_unique<NodeProcess>(std::move(launch)));
         QVERIFY(nodes_.back()->start());
     }
-    window_ = std::make_unique<MonitorWindow>(QSize(1280, 800));
-    QVERIFY(window_->isOpen());
+    QVERIFY(openWindow(QSize(1280, 800)));
     cluster().connectTo({QUrl(urls.front())});
     QVERIFY(await([this] { return cluster().leader() != nullptr && cluster().reachable() == 3; }));
     const ClientRun sent =

@@ -4,7 +4,6 @@
 // of each other's way.
 #include <QQmlComponent>
 #include <QTest>
-#include <optional>
 
 #include "tests/monitor/window/Screen.h"
 #include "tests/monitor/window/WindowTest.h"
@@ -13,11 +12,10 @@ namespace dsmsg::test {
 
 using monitor::Tour;
 
-class TestNewcomer : public QObject
+class TestNewcomer : public QObject, protected WindowFixture
 {
     Q_OBJECT
 
-    Screen screen() { return Screen(window_->window()); }
     Tour& tour() { return *window_->session().tour(); }
     bool press(const QString& name) { return window_->settle() && screen().click(name); }
     /// Waits for the step, and presses the button that its text names between “ and ”.
@@ -41,23 +39,14 @@ class TestNewcomer : public QObject
         return {};
     }
 
-    std::optional<monitor::WarningCatcher> warnings_;
-    std::unique_ptr<MonitorWindow> window_;
-
 private Q_SLOTS:
     void initTestCase()
     {
         warnings_.emplace();
-        window_ = std::make_unique<MonitorWindow>(QSize(1024, 700));
-        QVERIFY(window_->isOpen());
+        QVERIFY(openWindow(QSize(1024, 700)));
     }
 
-    void cleanupTestCase()
-    {
-        window_.reset();
-        QCOMPARE(warnings_->take(), QStringList());
-        warnings_.reset();
-    }
+    void cleanupTestCase() { closeWindow(); }
 
     void theTourWorksAsItIsWritten()
     {

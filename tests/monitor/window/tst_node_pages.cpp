@@ -4,13 +4,10 @@
 // they show, what they do when asked, and what they say of a node that is gone. With DSMSG_PICTURES set to a
 // folder, pictures of what is tested are left there.
 #include <QClipboard>
-#include <QDir>
 #include <QGuiApplication>
 #include <QTest>
-#include <optional>
 
 #include "app/monitor/cluster/EachNode.h"
-#include "tests/monitor/window/Screen.h"
 #include "tests/monitor/window/WindowTest.h"
 
 namespace dsmsg::test {
@@ -18,7 +15,7 @@ namespace dsmsg::test {
 using monitor::ClusterMonitor;
 using monitor::NodeState;
 
-class TestNodePages : public QObject
+class TestNodePages : public QObject, protected WindowFixture
 {
     Q_OBJECT
 
@@ -42,40 +39,20 @@ private Q_SLOTS:
 
 private:
     ClusterMonitor& cluster() { return *window_->session().cluster(); }
-    Screen screen() { return Screen(window_->window()); }
-    bool shows(const QString& text)
-    {
-        return await([&] { return screen().shows(text); });
-    }
-    void keep(const QString& name);
-
-    std::optional<monitor::WarningCatcher> warnings_;
-    std::unique_ptr<MonitorWindow> window_;
 };
 
 void TestNodePages::initTestCase()
 {
     warnings_.emplace();
-    window_ = std::make_unique<MonitorWindow>(QSize(1280, 800));
-    QVERIFY(window_->isOpen());
+    QVERIFY(openWindow(QSize(1280, 800)));
     QVERIFY(startEmbedded(*window_, 3));
     QVERIFY(await([this] { return cluster().reachable() == 3; }));
 }
 
 void TestNodePages::cleanupTestCase()
 {
-    window_->session().embedded()->wipe();
-    QVERIFY(await([this] { return !window_->session().embedded()->busy(); }));
-    window_.reset();
-    QCOMPARE(warnings_->take(), QStringList());
-    warnings_.reset();
-}
-
-void TestNodePages::keep(const QString& name)
-{
-    const QString folder = qEnvironmentVariable("DSMSG_PICTURES");
-    if (!folder.isEmpty())
-        window_->picture().save(QDir(folder).filePath(name + QStringLiteral(".png")));
+    QVERIFY(wipeEmbedded());
+    closeWindow();
 }
 
 void TestNodePages::theTableShowsEveryNode()

@@ -4,16 +4,14 @@
 // may not see is called hidden.
 #include <QSignalSpy>
 #include <QTest>
-#include <optional>
 
 #include "app/monitor/cluster/ApiCall.h"
 #include "tests/monitor/Aim.h"
-#include "tests/monitor/window/Screen.h"
 #include "tests/monitor/window/WindowTest.h"
 
 namespace dsmsg::test {
 
-class TestOverview : public QObject
+class TestOverview : public QObject, protected WindowFixture
 {
     Q_OBJECT
 
@@ -30,7 +28,6 @@ class TestOverview : public QObject
         return call.answer();
     }
     monitor::ClusterMonitor& cluster() { return *window_->session().cluster(); }
-    Screen screen() { return Screen(window_->window()); }
     /// Without auto-refresh, F5 asks about the work at once. That saves the wait for the next poll.
     bool shows(const char* text)
     {
@@ -76,25 +73,16 @@ class TestOverview : public QObject
                await([this] { return cluster().leader() != nullptr && cluster().reachable() == 3; });
     }
 
-    std::optional<monitor::WarningCatcher> warnings_;
-    std::unique_ptr<MonitorWindow> window_;
-
 private Q_SLOTS:
     void initTestCase()
     {
         warnings_.emplace();
-        window_ = std::make_unique<MonitorWindow>(QSize(1024, 700));
-        QVERIFY(window_->isOpen());
+        QVERIFY(openWindow(QSize(1024, 700)));
         QVERIFY(startEmbedded(*window_, 3));
         QVERIFY(shows("Nothing is wrong with queues"));
     }
 
-    void cleanupTestCase()
-    {
-        window_.reset();
-        QCOMPARE(warnings_->take(), QStringList());
-        warnings_.reset();
-    }
+    void cleanupTestCase() { closeWindow(); }
 
     void deadJobsAreSaidEverywhereAndOneClickAway()
     {

@@ -6,13 +6,11 @@
 #include <QDir>
 #include <QTemporaryDir>
 #include <QTest>
-#include <optional>
 
 #include "app/monitor/cluster/ApiCall.h"
 #include "app/monitor/storage/BackupJob.h"
 #include "core/storage/snapshots/Backup.h"
 #include "tests/monitor/Aim.h"
-#include "tests/monitor/window/Screen.h"
 #include "tests/monitor/window/WindowTest.h"
 #include "tests/support/process/ClientProgram.h"
 #include "tests/support/process/FreePort.h"
@@ -24,7 +22,7 @@ namespace dsmsg::test {
 using monitor::BackupJob;
 using monitor::ClusterMonitor;
 
-class TestProtected : public QObject
+class TestProtected : public QObject, protected WindowFixture
 {
     Q_OBJECT
 
@@ -35,8 +33,7 @@ private Q_SLOTS:
         QAccessible::setActive(true);
         QVERIFY(
             runClient({QStringLiteral("certs"), folder_.path(), QStringLiteral("localhost,127.0.0.1")}).ok());
-        window_ = std::make_unique<MonitorWindow>(QSize(1024, 700));
-        QVERIFY(window_->isOpen());
+        QVERIFY(openWindow(QSize(1024, 700)));
         token_ = window_->session().newToken();
         QCOMPARE(window_->session().saveToken(QUrl::fromLocalFile(file("first.token")), token_), QString());
         address_ = freeAddress();
@@ -72,10 +69,10 @@ private Q_SLOTS:
         QVERIFY(type(QStringLiteral("Name of the recipient"), QStringLiteral("logs")));
         QVERIFY(type(QStringLiteral("Maximum age"), QStringLiteral("7")));
         QVERIFY(type(QStringLiteral("Maximum number of messages"), QStringLiteral("2")));
-        keep("rule");
+        keep(QStringLiteral("rule"));
         screen().press(Qt::Key_Return);
         QVERIFY(shows(QStringLiteral("Messages that it removes now: 3 ")));
-        keep("preview");
+        keep(QStringLiteral("preview"));
         QVERIFY(use(QStringLiteral("Set the rule")));
         QVERIFY(shows(QStringLiteral("age: 7 days, messages: 2")));
         QVERIFY(use(QStringLiteral("Remove the rule for logs")));
@@ -100,7 +97,7 @@ private Q_SLOTS:
         QVERIFY(await([job] { return !job->running(); }));
         job->start(path);
         QVERIFY(shows(QStringLiteral("The backup is verified")));
-        keep("backup");
+        keep(QStringLiteral("backup"));
         const auto totals = storage::verifyBackup(path.toLocalFile());
         QVERIFY(totals.ok() && totals->messages >= 2);
         job->start(path);
@@ -124,12 +121,7 @@ private Q_SLOTS:
 
 private:
     ClusterMonitor& cluster() { return *window_->session().cluster(); }
-    Screen screen() { return Screen(window_->window()); }
     QString file(const char* name) const { return folder_.filePath(QLatin1String(name)); }
-    bool shows(const QString& text)
-    {
-        return await([&] { return screen().shows(text); });
-    }
     bool focus(const QString& name)
     {
         if (!await([&] { return screen().control(name) != nullptr; }))
@@ -173,17 +165,9 @@ private:
             .arguments = arguments, .logFile = folder_.filePath(id + QStringLiteral(".log"))}));
         return nodes_.back()->start();
     }
-    void keep(const char* name)
-    {
-        const QString folder = qEnvironmentVariable("DSMSG_PICTURES");
-        if (!folder.isEmpty())
-            window_->picture().save(QDir(folder).filePath(QLatin1String(name) + QStringLiteral(".png")));
-    }
 
     const QTemporaryDir folder_;
     std::vector<std::unique_ptr<NodeProcess>> nodes_;
-    std::optional<monitor::WarningCatcher> warnings_; ///< after QTest's own
-    std::unique_ptr<MonitorWindow> window_;
     QString token_;
     QString address_;
 };

@@ -6,9 +6,7 @@
 #include <QDir>
 #include <QTemporaryDir>
 #include <QTest>
-#include <optional>
 
-#include "tests/monitor/window/Screen.h"
 #include "tests/monitor/window/WindowTest.h"
 
 namespace dsmsg::test {
@@ -19,7 +17,7 @@ using monitor::MessageForm;
 using monitor::Publisher;
 using monitor::Receipt;
 
-class TestPublishPage : public QObject
+class TestPublishPage : public QObject, protected WindowFixture
 {
     Q_OBJECT
 
@@ -28,8 +26,7 @@ private Q_SLOTS:
     {
         warnings_.emplace();
         QAccessible::setActive(true);
-        window_ = std::make_unique<MonitorWindow>(QSize(1280, 800));
-        QVERIFY(window_->isOpen());
+        QVERIFY(openWindow(QSize(1280, 800)));
         QVERIFY(QTest::qWaitForWindowActive(&window_->window()));
         QVERIFY(startEmbedded(*window_, 3));
         window_->goTo(QStringLiteral("publish"));
@@ -38,21 +35,19 @@ private Q_SLOTS:
 
     void cleanupTestCase()
     {
-        window_->session().embedded()->wipe();
-        QVERIFY(await([this] { return !window_->session().embedded()->busy(); }));
-        window_.reset();
-        QCOMPARE(warnings_->take(), QStringList());
+        QVERIFY(wipeEmbedded());
+        closeWindow();
     }
 
     void anEmptyMessageIsAskedAbout()
     {
         QVERIFY(screen().click(QStringLiteral("Send")));
-        QVERIFY(await([this] { return screen().shows(QStringLiteral("The message is empty")); }));
+        QVERIFY(shows(QStringLiteral("The message is empty")));
         QCOMPARE(form().receipt()->state(), Receipt::None);
         const qreal place = screen().control(QStringLiteral("Send it empty"))->mapToScene({0, 0}).y();
         QVERIFY(screen().click(QStringLiteral("Send it empty")));
         QVERIFY(answered());
-        QVERIFY(await([this] { return screen().shows(QStringLiteral("is stored")); }));
+        QVERIFY(shows(QStringLiteral("is stored")));
         QVERIFY(window_->settle());
         // The receipt does not push the button away.
         QVERIFY(qAbs(screen().control(QStringLiteral("Send"))->mapToScene({0, 0}).y() - place) < 3);
@@ -68,7 +63,7 @@ private Q_SLOTS:
         QVERIFY(await([this] { return screen().shows(QStringLiteral("Next: \"Hello, number 1\"")); }));
         screen().press(Qt::Key_Return, Qt::ControlModifier);
         QVERIFY(answered());
-        QVERIFY(await([this] { return screen().shows(QStringLiteral("is stored")); }));
+        QVERIFY(shows(QStringLiteral("is stored")));
         QVERIFY(!form().text().contains(QLatin1Char('\n')));
         QVERIFY(screen().shows(QStringLiteral("On disk on")));
         keep("stored");
@@ -78,7 +73,7 @@ private Q_SLOTS:
     {
         form().setJson(true);
         form().setText(QStringLiteral("{\n  \"order\": {{random 1000 9999}},\n  \"item\": bolt\n}"));
-        QVERIFY(await([this] { return screen().shows(QStringLiteral("Line 3")); }));
+        QVERIFY(shows(QStringLiteral("Line 3")));
         QVERIFY(screen().control(QStringLiteral("Send")) == nullptr || !isEnabled(QStringLiteral("Send")));
         keep("broken");
         QVERIFY(screen().click(QStringLiteral("Go there")));
@@ -103,7 +98,7 @@ private Q_SLOTS:
         window_->wear(monitor::Settings::LightTheme);
         QVERIFY(focus(QStringLiteral("Sent messages")));
         screen().press(Qt::Key_Return);
-        QVERIFY(await([this] { return screen().shows(QStringLiteral("Put into the form")); }));
+        QVERIFY(shows(QStringLiteral("Put into the form")));
         keep("history-menu");
         screen().press(Qt::Key_Escape);
     }
@@ -111,11 +106,11 @@ private Q_SLOTS:
     void optionsAndVariables()
     {
         QVERIFY(screen().click(QStringLiteral("Options")));
-        QVERIFY(await([this] { return screen().shows(QStringLiteral("Time to live")); }));
+        QVERIFY(shows(QStringLiteral("Time to live")));
         keep("options");
         QVERIFY(screen().click(QStringLiteral("Options")));
         QVERIFY(screen().click(QStringLiteral("Variables")));
-        QVERIFY(await([this] { return screen().shows(QStringLiteral("{{pick a|b|c}}")); }));
+        QVERIFY(shows(QStringLiteral("{{pick a|b|c}}")));
         keep("variables");
         screen().press(Qt::Key_Escape);
     }
@@ -123,14 +118,14 @@ private Q_SLOTS:
     void templates()
     {
         QVERIFY(openTab(1));
-        QVERIFY(await([this] { return screen().shows(QStringLiteral("Sensor reading")); }));
+        QVERIFY(shows(QStringLiteral("Sensor reading")));
         QVERIFY(screen().click(QStringLiteral("Take template Sensor reading")));
         QVERIFY(await([this] { return form().recipient() == QLatin1String("plant"); }));
         keep("templates");
         QVERIFY(focus(QStringLiteral("Name of a new template")));
         screen().type(QStringLiteral("Mine"));
         screen().press(Qt::Key_Return);
-        QVERIFY(await([this] { return screen().shows(QStringLiteral("Mine")); }));
+        QVERIFY(shows(QStringLiteral("Mine")));
     }
 
     void import()
@@ -143,7 +138,7 @@ private Q_SLOTS:
         slip.write("Recepient,payload\nbilling,hi\n");
         slip.close();
         import.read(QUrl::fromLocalFile(slip.fileName()));
-        QVERIFY(await([this] { return screen().shows(QStringLiteral("did you mean recipient?")); }));
+        QVERIFY(shows(QStringLiteral("did you mean recipient?")));
         keep("import-refused");
         QFile file(folder_.filePath(QStringLiteral("orders.csv")));
         QVERIFY(file.open(QIODevice::WriteOnly));
@@ -154,7 +149,7 @@ private Q_SLOTS:
         file.close();
         import.read(QUrl::fromLocalFile(file.fileName()));
         QVERIFY(await([&] { return import.state() == DraftImport::Ready; }));
-        QVERIFY(await([this] { return screen().shows(QStringLiteral("5 lines are left out")); }));
+        QVERIFY(shows(QStringLiteral("5 lines are left out")));
         QVERIFY(screen().shows(QStringLiteral("4 of 395 messages")));
         keep("import-ready");
         window_->wear(monitor::Settings::DarkTheme);
@@ -188,7 +183,7 @@ private Q_SLOTS:
         window_->resize(QSize(1280, 800));
         QVERIFY(screen().click(QStringLiteral("Stop")));
         QVERIFY(await([&] { return load.state() == LoadGenerator::Done; }));
-        QVERIFY(await([this] { return screen().shows(QStringLiteral("Start again")); }));
+        QVERIFY(shows(QStringLiteral("Start again")));
         keep("load-done");
     }
 
@@ -210,18 +205,17 @@ private Q_SLOTS:
         QVERIFY(window_->settle());
         keep("no-leader");
         QVERIFY(publisher().send(&form()));
-        QVERIFY(await([this] { return screen().shows(QStringLiteral("Sending")); }));
+        QVERIFY(shows(QStringLiteral("Sending")));
         keep("sending");
         QVERIFY(screen().click(QStringLiteral("Cancel")));
         QVERIFY(answered());
-        QVERIFY(await([this] { return screen().shows(QStringLiteral("Cancelled")); }));
+        QVERIFY(shows(QStringLiteral("Cancelled")));
         keep("cancelled");
     }
 
 private:
     Publisher& publisher() { return *window_->session().publisher(); }
     MessageForm& form() { return *publisher().form(); }
-    Screen screen() { return Screen(window_->window()); }
 
     bool answered()
     {
@@ -262,8 +256,6 @@ private:
     }
 
     QTemporaryDir folder_;
-    std::optional<monitor::WarningCatcher> warnings_; ///< after QTest's own
-    std::unique_ptr<MonitorWindow> window_;
 };
 
 } // namespace dsmsg::test

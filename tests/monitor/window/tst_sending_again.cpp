@@ -4,7 +4,6 @@
 // nor its script disturbs the window. With DSMSG_PICTURES set to a folder, pictures are left there.
 #include <QAccessible>
 #include <QClipboard>
-#include <QDir>
 #include <QTest>
 #include <QTextLayout>
 #include <optional>
@@ -13,12 +12,11 @@
 #include "app/monitor/publish/FormFields.h"
 #include "qml/Ui/Format.h"
 #include "tests/monitor/window/GuiThreadMeter.h"
-#include "tests/monitor/window/Screen.h"
 #include "tests/monitor/window/WindowTest.h"
 
 namespace dsmsg::test {
 
-class TestSendingAgain : public QObject
+class TestSendingAgain : public QObject, protected WindowFixture
 {
     Q_OBJECT
 
@@ -27,8 +25,7 @@ private Q_SLOTS:
     {
         warnings_.emplace();
         QAccessible::setActive(true);
-        window_ = std::make_unique<MonitorWindow>(QSize(1440, 900));
-        QVERIFY(window_->isOpen());
+        QVERIFY(openWindow(QSize(1440, 900)));
         QVERIFY(QTest::qWaitForWindowActive(&window_->window()));
         QVERIFY(startEmbedded(*window_, 1));
         client::Client::Options options;
@@ -41,9 +38,7 @@ private Q_SLOTS:
     void cleanupTestCase()
     {
         client_.reset();
-        window_.reset();
-        QCOMPARE(warnings_->take(), QStringList());
-        warnings_.reset();
+        closeWindow();
     }
 
     void everyFieldComesAlong()
@@ -62,10 +57,10 @@ private Q_SLOTS:
         QVERIFY(openAgain(draft));
         QVERIFY(screen().shows(draft.key));
         QCOMPARE(monitor::sendBody(sendForm()), monitor::sendBody(draft));
-        keep("again");
+        keep(QStringLiteral("again"));
         screen().control(QStringLiteral("Options"))->forceActiveFocus();
         screen().press(Qt::Key_Space);
-        keep("options");
+        keep(QStringLiteral("options"));
         screen().press(Qt::Key_Space);
     }
 
@@ -86,7 +81,7 @@ private Q_SLOTS:
         QVERIFY(screen().shows(QStringLiteral("Too large to edit here")));
         QVERIFY(sendForm().payload == payload);
         QVERIFY2(stayedLive(), qPrintable(meter().summary()));
-        keep("large");
+        keep(QStringLiteral("large"));
     }
 
     void aLargePasteIsKeptWhole()
@@ -104,7 +99,7 @@ private Q_SLOTS:
         QVERIFY(sendForm().payload == "\"a" + large().toLatin1() + "b\"");
         screen().control(QStringLiteral("To"))->forceActiveFocus();
         screen().press(Qt::Key_V, Qt::ControlModifier);
-        QVERIFY(await([this] { return screen().shows(QStringLiteral("The rest is left out.")); }));
+        QVERIFY(shows(QStringLiteral("The rest is left out.")));
         QVERIFY2(stayedLive(), qPrintable(meter().summary()));
 
         screen().control(QStringLiteral("Remove the text"))->forceActiveFocus();
@@ -161,7 +156,6 @@ private Q_SLOTS:
 private:
     static QString large() { return {1'000'000, QLatin1Char('x')}; }
     static MeteredApplication& meter() { return MeteredApplication::instance(); }
-    Screen screen() { return Screen(window_->window()); }
     monitor::MessageForm& form() { return *window_->session().publisher()->form(); }
 
     /// The aim is 50 ms. The bound leaves room for slow machines; a text that reaches a layout takes seconds.
@@ -216,15 +210,6 @@ private:
         return isNew ? monitor::draftOf(*stored) : client::Draft();
     }
 
-    void keep(const char* name)
-    {
-        const QString folder = qEnvironmentVariable("DSMSG_PICTURES");
-        if (!folder.isEmpty() && window_->settle())
-            window_->picture().save(QDir(folder).filePath(QLatin1String(name) + QStringLiteral(".png")));
-    }
-
-    std::optional<monitor::WarningCatcher> warnings_; ///< after QTest's own
-    std::unique_ptr<MonitorWindow> window_;
     std::unique_ptr<client::Client> client_;
 };
 
