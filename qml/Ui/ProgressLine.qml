@@ -10,7 +10,6 @@ Rectangle {
 
     property real value: 0
     property bool indeterminate: false
-    property color barColor: Theme.accent
     property string name: qsTr("Progress")
 
     Accessible.name: root.indeterminate ? root.name : root.name + ": " + Format.percent(root.value)
@@ -27,7 +26,7 @@ Rectangle {
     Rectangle {
         id: bar
 
-        color: root.barColor
+        color: Theme.accent
         height: parent.height
         radius: parent.radius
         width: root.indeterminate ? parent.width * 0.3 : parent.width * Math.min(1, Math.max(0, root.value))

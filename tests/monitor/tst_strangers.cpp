@@ -17,7 +17,6 @@
 namespace dsmsg::monitor {
 
 using test::FakeNode;
-using test::FakeReply;
 using test::FakeRequest;
 using Link = NodeState::Link;
 

@@ -132,8 +132,7 @@ public:
     /// The language is another one: whatever has words says them anew.
     void retranslate();
 
-    /// What would remain without this node, in words, for who is about to stop or remove it.
-    Q_INVOKABLE QString ifStopped(dsmsg::monitor::NodeState* node) const;
+    /// What would remain without this node, in words, for who is about to remove it.
     Q_INVOKABLE QString ifRemoved(dsmsg::monitor::NodeState* node) const;
 
     NodeModel* nodes() { return &nodes_; }

@@ -4,7 +4,6 @@
 pragma ComponentBehavior: Bound
 
 import QtQuick
-import QtQuick.Layouts
 import Dsmsg.Model
 import Dsmsg.Monitor
 import Dsmsg.Ui

@@ -11,7 +11,6 @@ Popover {
 
     /// The entries and whatever stands between them.
     default property alias entries: column.data
-    property real listWidth: Theme.drawer
 
     /// What the window has room for.
     readonly property real limit: root.parent && root.parent.Window.window ? root.parent.Window.window.height - 3 * Theme.control : column.implicitHeight
@@ -35,7 +34,7 @@ Popover {
     y: parent ? parent.height + Theme.s1 : 0
     padding: Theme.s1
     closePolicy: T.Popup.CloseOnEscape | T.Popup.CloseOnPressOutsideParent
-    implicitWidth: root.listWidth
+    implicitWidth: Theme.drawer
     contentHeight: column.implicitHeight
     implicitHeight: Math.min(contentHeight + 2 * padding, root.limit)
 
