@@ -16,11 +16,12 @@ set -u -o pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/sending/loads.sh"
 
 rows=(128x256 4096x256 128x1 65536x1 65536x256 jobs-1 jobs-64 day day-100 day-1000 send mqtt)
-systems=(dsmsg nats rabbitmq disk) rounds=3 seconds=1 day_seconds=2 builds=() built_loads='' nats_program='' rabbitmq_program=''
+systems=(dsmsg nats rabbitmq disk) rounds=3 seconds=1 day_seconds=2 job_way=turn
+builds=() built_loads='' nats_program='' rabbitmq_program=''
 usage() {
     cat <<END
 usage: tests/bench/table.sh [--programs NAME=DIR]... [--rows ROW,ROW...] [--systems NAME,NAME...] [--rounds N] [--seconds N]
-                            [--day-seconds N] [--loads DIR] [--nats-server FILE] [--rabbitmq-server FILE]
+                            [--day-seconds N] [--job-way WAY] [--loads DIR] [--nats-server FILE] [--rabbitmq-server FILE]
 
 Three local nodes of each system acknowledge what is on the disks of a majority. The systems take turns in each row. Every
 measurement has new nodes of dsmsg, or a new stream or queue of the others, whose nodes idle between their turns.
@@ -39,6 +40,8 @@ measurement has new nodes of dsmsg, or a new stream or queue of the others, whos
   --seconds N          length of a measurement, after its warm-up; for jobs-N it multiplies the number of jobs (1).
                        It is doubled from 8 MiB in flight on
   --day-seconds N      the same for a day (2)
+  --job-way WAY        how the workers of jobs-N settle: turn or ahead, as queues/shift.h explains (turn). With
+                       unanswered, those of NATS await no answer, and the others work ahead
   --loads DIR          take the load programs from DIR, and build nothing; needs --programs for dsmsg
   --nats-server, --rabbitmq-server FILE
                        measure these instead of Debian's. NATS must be 2.15 or later, and is otherwise taken from the PATH
@@ -52,6 +55,7 @@ while [ $# -gt 0 ]; do
         --rounds) rounds=${2:?} && shift ;;
         --seconds) seconds=${2:?} && shift ;;
         --day-seconds) day_seconds=${2:?} && shift ;;
+        --job-way) job_way=${2:?} && shift ;;
         --loads) built_loads=${2:?} && shift ;;
         --nats-server) nats_program=${2:?} && shift ;;
         --rabbitmq-server) rabbitmq_program=${2:?} && shift ;;
@@ -68,6 +72,7 @@ done
 for work in "${rows[@]}"; do
     [[ $work =~ ^(${whole}x$whole|jobs-$whole|day(-$whole)?|send|mqtt(-spread)?)$ ]] || usage_error "there is no row '$work'."
 done
+[[ $job_way =~ ^(turn|ahead|unanswered)$ ]] || usage_error "there is no way '$job_way'."
 for named in "${builds[@]}"; do
     [[ $named =~ ^[[:alnum:]._-]+= && -x ${named#*=}/dsmsg-node && -x ${named#*=}/dsmsg ]] ||
         usage_error "'$named' is not NAME=DIR with dsmsg-node and dsmsg in DIR."
@@ -139,12 +144,13 @@ run_sending() {
 
 # run_row SYSTEM ROW: leaves the figures in $bench_dir/figures.
 run_row() {
-    local nodes=("$(joined "${node_ports[@]}")" "$(joined "${node_pids[@]}")") number=${2#*-} step
+    local nodes=("$(joined "${node_ports[@]}")" "$(joined "${node_pids[@]}")") number=${2#*-} way=$job_way step
     case "$2" in
         *x*) run_sending "$1" "${2%x*}" "${2#*x}" ;;
         jobs-*)
+            [ "$1" = nats ] || way=${way/unanswered/ahead}
             for step in fill work; do
-                run_program "queue_$1" "$step" "${nodes[@]}" "$((seconds * (number == 1 ? 4000 : 30000)))" 20 "$number" turn || return
+                run_program "queue_$1" "$step" "${nodes[@]}" "$((seconds * (number == 1 ? 4000 : 30000)))" 20 "$number" "$way" || return
             done
             ;;
         day*)

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# The loads of tests/bench/queues.sh, which builds them.
+# The loads of tests/bench/table.sh, which builds them.
 add_library(queue_shift STATIC EXCLUDE_FROM_ALL shift.cpp shift.h)
 target_link_libraries(queue_shift PUBLIC bench_figures)
 foreach(system IN ITEMS dsmsg nats rabbitmq)

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# What the loads beside other systems share. compare.sh and queues.sh build them: they need packages that nothing else does.
+# What the loads beside other systems share. compare.sh and table.sh build them: they need packages that nothing else does.
 add_library(bench_figures STATIC EXCLUDE_FROM_ALL figures.cpp figures.h)
 target_link_libraries(bench_figures PUBLIC dsmsg_compile)
 foreach(system IN ITEMS nats rabbitmq)
