@@ -21,17 +21,7 @@ usage: tests/bench/catch_up.sh [--messages N] [--connections N] [--seconds N] [-
   --programs DIR   measure the programs in DIR instead of building them
 END
 }
-while [ $# -gt 0 ]; do
-    case "$1" in
-        --messages) messages=$2 && shift ;;
-        --connections) connections=$2 && shift ;;
-        --seconds) window=$2 && shift ;;
-        --programs) programs=$2 && shift ;;
-        -h | --help) usage && exit 0 ;;
-        *) usage_error "unknown argument '$1'." ;;
-    esac
-    shift
-done
+read_options "messages connections seconds=window programs" "$@"
 
 milliseconds() { printf '%s\n' "$((${EPOCHREALTIME/[.,]/} / 1000))"; }
 

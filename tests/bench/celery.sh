@@ -4,12 +4,8 @@
 # Measures Celery on dsmsg beside Celery on RabbitMQ's quorum queues, in one run; see --help. Not a test.
 set -u -o pipefail
 
-# shellcheck source=tests/bench/bench.sh
-. "$(dirname "${BASH_SOURCE[0]}")/bench.sh"
 # shellcheck source=tests/bench/servers.sh
 . "$(dirname "${BASH_SOURCE[0]}")/servers.sh"
-# shellcheck source=tests/bench/servers/rabbitmq.sh
-. "$(dirname "${BASH_SOURCE[0]}")/servers/rabbitmq.sh"
 
 systems=(dsmsg rabbitmq) rounds=3 tasks=3000 programs='' rabbitmq_program=''
 usage() {
@@ -26,18 +22,7 @@ Three local nodes of each system, one system at a time, in turns.
   --rabbitmq-server FILE  measure this instead of Debian's
 END
 }
-while [ $# -gt 0 ]; do
-    case "$1" in
-        --systems) IFS=, read -r -a systems <<<"$2" && shift ;;
-        --rounds) rounds=$2 && shift ;;
-        --tasks) tasks=$2 && shift ;;
-        --programs) programs=$2 && shift ;;
-        --rabbitmq-server) rabbitmq_program=$2 && shift ;;
-        -h | --help) usage && exit 0 ;;
-        *) usage_error "unknown argument '$1'." ;;
-    esac
-    shift
-done
+read_options "systems rounds tasks programs rabbitmq-server=rabbitmq_program" "$@"
 
 measure() {
     local broker
@@ -59,7 +44,6 @@ prepare "$programs"
 
 heading "$rounds rounds"
 trap end_all EXIT
-trap 'exit 130' INT # rabbitmqctl survives Ctrl+C, and bash would go on
 for ((round = 0; round < rounds; ++round)); do
     for system in "${systems[@]}"; do measure "$system"; done
 done

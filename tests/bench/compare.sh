@@ -5,14 +5,8 @@
 # test: but each load fails when its system has not stored every message that it acknowledged.
 set -u -o pipefail
 
-# shellcheck source=tests/bench/bench.sh
-. "$(dirname "${BASH_SOURCE[0]}")/bench.sh"
 # shellcheck source=tests/bench/servers.sh
 . "$(dirname "${BASH_SOURCE[0]}")/servers.sh"
-# shellcheck source=tests/bench/servers/nats.sh
-. "$(dirname "${BASH_SOURCE[0]}")/servers/nats.sh"
-# shellcheck source=tests/bench/servers/rabbitmq.sh
-. "$(dirname "${BASH_SOURCE[0]}")/servers/rabbitmq.sh"
 # shellcheck source=tests/bench/sending/loads.sh
 . "$(dirname "${BASH_SOURCE[0]}")/sending/loads.sh"
 
@@ -36,21 +30,7 @@ system, one system at a time, in turns. Installs what is missing but the servers
                      measure these instead of Debian's. NATS must be 2.15 or later, and is otherwise taken from the PATH
 END
 }
-while [ $# -gt 0 ]; do
-    case "$1" in
-        --systems) IFS=, read -r -a systems <<<"$2" && shift ;;
-        --in-flight) IFS=, read -r -a levels <<<"$2" && shift ;;
-        --size) IFS=, read -r -a sizes <<<"$2" && shift ;;
-        --rounds) rounds=$2 && shift ;;
-        --seconds) seconds=$2 && shift ;;
-        --programs) programs=$2 && shift ;;
-        --nats-server) nats_program=$2 && shift ;;
-        --rabbitmq-server) rabbitmq_program=$2 && shift ;;
-        -h | --help) usage && exit 0 ;;
-        *) usage_error "unknown argument '$1'." ;;
-    esac
-    shift
-done
+read_options "systems in-flight=levels size=sizes rounds seconds programs nats-server=nats_program rabbitmq-server=rabbitmq_program" "$@"
 
 for number in "${levels[@]}" "${sizes[@]}" "$rounds" "$seconds"; do
     [[ $number =~ ^[1-9][0-9]*$ ]] || usage_error "'$number' is not a whole number from 1 on."
@@ -157,7 +137,6 @@ prepare_systems
 
 heading "$rounds rounds; messages a second, p50 and p99 in ms, processor time of servers and load in us a message, kB that the others write for it"
 trap end_all EXIT
-trap 'exit 130' INT # rabbitmqctl survives Ctrl+C, and bash would go on
 rm -rf "$bench_dir"
 for ((round = 0; round < rounds; ++round)); do
     measure_parts

@@ -4,12 +4,8 @@
 # Measures the MQTT broker beside Mosquitto and RabbitMQ's plug-in, on the same work in one run; see --help. Not a test.
 set -u -o pipefail
 
-# shellcheck source=tests/bench/bench.sh
-. "$(dirname "${BASH_SOURCE[0]}")/bench.sh"
 # shellcheck source=tests/bench/servers.sh
 . "$(dirname "${BASH_SOURCE[0]}")/servers.sh"
-# shellcheck source=tests/bench/servers/rabbitmq.sh
-. "$(dirname "${BASH_SOURCE[0]}")/servers/rabbitmq.sh"
 
 systems=(dsmsg mosquitto rabbitmq) rounds=3 programs='' rabbitmq_program=''
 usage() {
@@ -25,17 +21,7 @@ Mosquitto. Then 1000 and 10 000 clients of dsmsg return together. Clients are sp
   --rabbitmq-server FILE  measure this instead of Debian's
 END
 }
-while [ $# -gt 0 ]; do
-    case "$1" in
-        --systems) IFS=, read -r -a systems <<<"$2" && shift ;;
-        --rounds) rounds=$2 && shift ;;
-        --programs) programs=$2 && shift ;;
-        --rabbitmq-server) rabbitmq_program=$2 && shift ;;
-        -h | --help) usage && exit 0 ;;
-        *) usage_error "unknown argument '$1'." ;;
-    esac
-    shift
-done
+read_options "systems rounds programs rabbitmq-server=rabbitmq_program" "$@"
 
 # load SYSTEM WORK CLIENTS: adds a result.
 load() {
@@ -53,10 +39,7 @@ start_mosquitto() {
         "log_type error" >"$bench_dir/0.conf"
     start_server "$bench_dir/0.log" "$server_files/mosquitto/usr/sbin/mosquitto" -c "$bench_dir/0.conf"
     node_pids=("${server_pids[@]}")
-    until port_busy "${node_ports[0]}"; do
-        kill -0 "${node_pids[0]}" 2>/dev/null || fail "Mosquitto did not start: $(tail -n 1 "$bench_dir/0.log")"
-        sleep 0.1
-    done
+    await_ports
 }
 
 measure() {
@@ -85,7 +68,6 @@ targets=(mqtt_load)
 stage "Packages" install_packages build run queues mqtt
 prepare_systems
 trap end_all EXIT
-trap 'exit 130' INT # rabbitmqctl survives Ctrl+C, and bash would go on
 for ((round = 0; round < rounds; ++round)); do
     for system in "${systems[@]}"; do measure "$system"; done
 done

@@ -21,18 +21,7 @@ usage: tests/bench/send.sh [--seconds N] [--stored N] [--connections N,N...] [--
   --               what follows goes to dsmsg bench, for example: -- --transport batch --batch 500
 END
 }
-while [ $# -gt 0 ]; do
-    case "$1" in
-        --seconds) seconds=$2 && shift ;;
-        --stored) stored=$2 && shift ;;
-        --connections) IFS=, read -r -a connections <<<"$2" && shift ;;
-        --programs) programs=$2 && shift ;;
-        --) shift && options=("$@") && break ;;
-        -h | --help) usage && exit 0 ;;
-        *) usage_error "unknown argument '$1'." ;;
-    esac
-    shift
-done
+read_options "seconds stored connections programs --" "$@"
 
 table() {
     heading "$1"

@@ -2,7 +2,16 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # variables are shared with the scripts that source this
 #
 # Three nodes of another system on this machine, for the comparisons: where the programs come from, how they are
-# started, and how they end. servers/ has a file for each system. Sourced after bench.sh.
+# started, and how they end. servers/ has a file for each system. Sourced, never run.
+
+# shellcheck source=tests/bench/bench.sh
+. "$(dirname "${BASH_SOURCE[0]}")/bench.sh"
+# shellcheck source=tests/bench/servers/nats.sh
+. "$(dirname "${BASH_SOURCE[0]}")/servers/nats.sh"
+# shellcheck source=tests/bench/servers/rabbitmq.sh
+. "$(dirname "${BASH_SOURCE[0]}")/servers/rabbitmq.sh"
+
+trap 'exit 130' INT # rabbitmqctl survives Ctrl+C, and bash would go on
 
 load_programs=$DSMSG_ROOT/build/release/bin
 server_files=$DSMSG_STATE/bench-servers # unpacked there and not installed: an installed server starts as a service
@@ -83,7 +92,7 @@ stop_servers() {
 # await_ports: until clients can connect to every node.
 await_ports() {
     local i deadline=$((SECONDS + 30))
-    for i in 0 1 2; do
+    for i in "${!node_ports[@]}"; do
         until port_busy "${node_ports[i]}"; do
             kill -0 "${node_pids[i]}" 2>/dev/null || fail "node $i did not stay up: $(tail -n 1 "$bench_dir/$i.log")"
             [ "$SECONDS" -lt "$deadline" ] || fail "node $i did not open its port: $(tail -n 1 "$bench_dir/$i.log")"

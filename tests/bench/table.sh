@@ -4,14 +4,8 @@
 # Measures lone messages, jobs, MQTT and a user's day, for several builds of dsmsg beside NATS and RabbitMQ; see --help. Not a test.
 set -u -o pipefail
 
-# shellcheck source=tests/bench/bench.sh
-. "$(dirname "${BASH_SOURCE[0]}")/bench.sh"
 # shellcheck source=tests/bench/servers.sh
 . "$(dirname "${BASH_SOURCE[0]}")/servers.sh"
-# shellcheck source=tests/bench/servers/nats.sh
-. "$(dirname "${BASH_SOURCE[0]}")/servers/nats.sh"
-# shellcheck source=tests/bench/servers/rabbitmq.sh
-. "$(dirname "${BASH_SOURCE[0]}")/servers/rabbitmq.sh"
 # shellcheck source=tests/bench/sending/loads.sh
 . "$(dirname "${BASH_SOURCE[0]}")/sending/loads.sh"
 
@@ -221,7 +215,6 @@ unset DSMSG_TOKEN
 run_dir=$bench_dir-$$ peer_pids=() failed=()
 bench_dir=$run_dir/turn
 trap end_run EXIT
-trap 'exit 130' INT # rabbitmqctl survives Ctrl+C, and bash would go on
 mkdir -p "$run_dir"
 for system in nats rabbitmq; do ! measures "$system" || start_peer "$system"; done
 say "A second, p50 and p99 in ms, processor time of servers and load in us each, kB that the servers write for each."

@@ -20,18 +20,7 @@ usage: tests/bench/tls.sh [--seconds N] [--rounds N] [--connections N] [--progra
   --               what follows goes to dsmsg bench
 END
 }
-while [ $# -gt 0 ]; do
-    case "$1" in
-        --seconds) seconds=$2 && shift ;;
-        --rounds) rounds=$2 && shift ;;
-        --connections) connections=$2 && shift ;;
-        --programs) programs=$2 && shift ;;
-        --) shift && options=("$@") && break ;;
-        -h | --help) usage && exit 0 ;;
-        *) usage_error "unknown argument '$1'." ;;
-    esac
-    shift
-done
+read_options "seconds rounds connections programs --" "$@"
 
 prepare "$programs"
 with_tls

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # shellcheck shell=bash disable=SC2034,SC2154 # variables are shared with the scripts that source this
 #
-# Three nodes of NATS on this machine. Sourced after servers.sh.
+# Three nodes of NATS on this machine. Sourced by servers.sh.
 
 # find_nats [PROGRAM]: that one, or else the one on the PATH.
 find_nats() {
