@@ -2,7 +2,6 @@
 """Incoming bridges while a node runs a version without headers. A relay gives its answers."""
 
 import json
-import unittest
 
 from bridged import BridgeTest
 from cluster import await_that
@@ -77,7 +76,3 @@ class TestOutbox(PostgresTest):
         self.assertEqual(self.await_headers(1), [[]])
         relay.intercept = lambda data: None
         self.assertEqual(self.await_headers(3), [[], [("trace", "1")], []])
-
-
-if __name__ == "__main__":
-    unittest.main()

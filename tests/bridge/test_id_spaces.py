@@ -2,7 +2,6 @@
 """Messages of different id spaces have the same id, and each crosses to PostgreSQL and NATS."""
 
 import re
-import unittest
 
 from bridged import BridgeTest
 from cluster import await_that
@@ -60,7 +59,3 @@ class TestNats(SingleServerTest):
         headers = "".join(message[1] for message in self.server.messages("S"))
         written = [id.replace("%", "%25") for id in IDS]
         self.assertEqual(re.findall(r"Nats-Msg-Id: (\S+)", headers), written)
-
-
-if __name__ == "__main__":
-    unittest.main()

@@ -50,7 +50,3 @@ class TestSettings(unittest.TestCase):
         self.assert_ends(self.create(name="my archive"), 2, "rename the bridge")
         self.assert_ends(self.create(topic="dsmsg-bridge-archive"), 2, "the bridge's position")
         self.assert_ends(self.create(topic="__consumer_offsets"), 2, "Kafka's own")
-
-
-if __name__ == "__main__":
-    unittest.main()

@@ -151,7 +151,3 @@ class TestNats(Kills, ThreeServersTest):
         self.await_forgotten_ids()
         self.start_bridge()
         self.await_last("jobs", 22)
-
-
-if __name__ == "__main__":
-    unittest.main()

@@ -1,15 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The kills of test_nats in the mode async. A separate suite, so that both can run at once."""
 
-import unittest
-
 from bridged import ASYNC
 from test_nats import Kills, ThreeServersTest
 
 
 class TestNatsInAsync(Kills, ThreeServersTest):
     options = ASYNC
-
-
-if __name__ == "__main__":
-    unittest.main()

@@ -156,7 +156,3 @@ class TestNatsTroubles(SingleServerTest):
             self.await_log("b: does not work")
             self.await_log("c: does not work")
         self.assert_stream_gets([0])
-
-
-if __name__ == "__main__":
-    unittest.main()

@@ -1,8 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Headers cross to NATS and from it. None of them steers the stream or stops a message."""
 
-import unittest
-
 from bridged import HEADERS
 from cluster import await_that
 from nats_single import SingleServerTest
@@ -97,7 +95,3 @@ class TestHeaders(SingleServerTest):
         self.assertEqual(plain, [("a", "1")])
         await_that(lambda: self.log.read_text().count("omits headers of message S/1@") == 1)
         self.assertEqual(self.set_aside(), [])
-
-
-if __name__ == "__main__":
-    unittest.main()

@@ -1,8 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The bridge from NATS skips and repeats nothing, whatever happens to stream and position."""
 
-import unittest
-
 from cluster import await_that
 from dsmsg import Draft
 from nats_single import BUCKET, POSITION, SingleServerTest
@@ -169,7 +167,3 @@ class TestNatsSource(SingleServerTest):
         self.serve()
         self.configure(*self.lines("from", "typo.{recipient}"))
         self.await_trouble("takes only s.>, and nothing of typo.>")
-
-
-if __name__ == "__main__":
-    unittest.main()

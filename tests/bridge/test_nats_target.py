@@ -2,7 +2,6 @@
 """The bridge to NATS skips and repeats nothing, and no message stops it."""
 
 import json
-import unittest
 
 from dsmsg import Draft
 from nats import Connection
@@ -199,7 +198,3 @@ class TestNatsTarget(SingleServerTest):
             subscriber.request((subscriber.reply, "", text) for text in (reply, stored % number))
         self.await_position(last=3, steps=[])
         self.assertEqual(self.set_aside(), [])
-
-
-if __name__ == "__main__":
-    unittest.main()

@@ -3,7 +3,6 @@
 
 import json
 import threading
-import unittest
 
 from bridged import ASYNC
 from cluster import await_that
@@ -211,7 +210,3 @@ class TestWiderQuorum(PostgresTest):
         self.insert("('taken', 'bob', '2')", columns="msg_id, recipient, payload")
         await_that(lambda: "does not work" in self.log.read_text())
         self.assertEqual(self.server.number("SELECT count(*) FROM dsmsg_outbox"), 1)
-
-
-if __name__ == "__main__":
-    unittest.main()

@@ -1,8 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Messages cross the bridge once and in order, whichever process is killed."""
 
-import unittest
-
 from bridged import ASYNC, MESSAGES
 from cluster import await_that
 from postgresql import PostgresTest
@@ -31,7 +29,3 @@ class TestKills(PostgresTest):
 
 class TestKillsInAsync(TestKills):
     options = ASYNC
-
-
-if __name__ == "__main__":
-    unittest.main()

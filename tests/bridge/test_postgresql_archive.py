@@ -4,7 +4,6 @@
 import json
 import re
 import subprocess
-import unittest
 import urllib.request
 from pathlib import Path
 
@@ -274,7 +273,3 @@ class TestArchive(PostgresTest):
         self.client.send(2, "bob", msg_id="next")
         await_that(lambda: self.ids("s.log"))
         self.assertEqual(self.ids("s.log"), ["next"])
-
-
-if __name__ == "__main__":
-    unittest.main()

@@ -3,7 +3,6 @@
 
 import json
 import re
-import unittest
 
 from bridged import HEADERS
 from cluster import await_that
@@ -84,7 +83,3 @@ class TestHeaders(PostgresTest):
         self.await_rows("dsmsg_outbox", len(wrong))
         self.server.ask("""UPDATE dsmsg_outbox SET headers = '{"a":"1"}', refused = NULL""")
         self.assertEqual(self.await_headers(10)[4:], [[("a", "1")]] * len(wrong))
-
-
-if __name__ == "__main__":
-    unittest.main()

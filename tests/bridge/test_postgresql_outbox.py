@@ -225,7 +225,3 @@ class TestOutbox(PostgresTest):
         complaint = self.refusal(*self.outbox(url=f"postgresql://guarded:se%zcret@{hosts}/a"))
         self.assertRegex(complaint, "^2 .*line 2: database must be")
         self.assertNotIn("cret", complaint)
-
-
-if __name__ == "__main__":
-    unittest.main()
