@@ -9,7 +9,6 @@ import hashlib
 import resource
 import socket
 import statistics
-import subprocess
 import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -18,7 +17,7 @@ from pathlib import Path
 TESTS = Path(__file__).resolve().parents[1]
 sys.path += [str(TESTS / folder) for folder in ("support/python", "teams", "mqtt")]
 
-from cluster import await_that  # noqa: E402
+from migration import mosquitto  # noqa: E402
 from ports import free_port  # noqa: E402
 from teams import SharedCluster  # noqa: E402
 from wire import Device, packet, sized  # noqa: E402
@@ -93,11 +92,6 @@ def rate(ports):
     return total
 
 
-def listens(port):
-    with socket.socket() as probe:
-        return probe.connect_ex(("127.0.0.1", port)) == 0
-
-
 def unstored():
     with SharedCluster(election_ms=USUAL_ELECTIONS) as cluster:
         cluster.find_leader()
@@ -105,12 +99,8 @@ def unstored():
         port, settings = free_port(), cluster.folder / "mosquitto.conf"
         settings.write_text(f"listener {port} 127.0.0.1\nallow_anonymous true\n"
                             "max_queued_messages 0\nlog_type error\n")
-        with subprocess.Popen(["mosquitto", "-c", settings]) as mosquitto:
-            try:
-                await_that(lambda: listens(port))
-                rates = [(rate([one.port for one in cluster.nodes]), rate([port])) for _ in "123"]
-            finally:
-                mosquitto.terminate()
+        with mosquitto(cluster.folder, port):
+            rates = [(rate([one.port for one in cluster.nodes]), rate([port])) for _ in "123"]
         for name, figures in zip(("dsmsg", "Mosquitto"), zip(*rates, strict=True), strict=True):
             print(f"{name}: {statistics.median(figures):.0f} messages a second")
 

@@ -6,7 +6,7 @@
 # changed. The load is `dsmsg bench`.
 set -u -o pipefail
 
-# shellcheck source=bench.sh
+# shellcheck source=tests/bench/bench.sh
 . "$(dirname "${BASH_SOURCE[0]}")/bench.sh"
 
 seconds=20 stored=0 connections=(1 64 256) programs='' options=()

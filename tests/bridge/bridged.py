@@ -31,22 +31,26 @@ class BridgeTest(ClusterTest):
     def set_up_bridge(self, server):
         """`server` has crash() and start()."""
         self.server = server
-        folder = tempfile.TemporaryDirectory()
-        self.addCleanup(folder.cleanup)
-        self.file = Path(folder.name) / "bridge.toml"
-        self.log = Path(folder.name) / "log"
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.file = folder / "bridge.toml"
+        self.log = folder / "log"
         self.bridge = None
 
     def write(self, *lines):
         self.file.write_text("\n".join([f'nodes = "{self.cluster.addresses}"', *lines]))
 
-    def configure(self, *lines):
-        """Creates what is missing and starts the bridge. Returns what was created."""
+    def create(self, *lines):
+        """Runs --create with this configuration. Returns what was created."""
         self.write(*lines)
         created = self.run_bridge("--create")
         self.assertEqual(created.returncode, 0, created.stderr)
-        self.begin(*lines)
         return created.stdout
+
+    def configure(self, *lines):
+        """Like create(), and starts the bridge."""
+        created = self.create(*lines)
+        self.begin(*lines)
+        return created
 
     def begin(self, *lines):
         self.write(*lines)

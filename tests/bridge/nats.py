@@ -12,7 +12,7 @@ import uuid
 from pathlib import Path
 
 from cluster import await_that
-from ports import free_port
+from ports import free_port, listens
 
 PROGRAM = shutil.which("nats-server") or shutil.which("nats-server", path="/usr/sbin")
 AT_ONCE = 1000
@@ -118,11 +118,7 @@ class Server:
         self._processes[0].send_signal(signal.SIGCONT)
 
     def await_listening(self):
-        def listens():
-            with socket.socket() as probe:
-                return probe.connect_ex(("127.0.0.1", self.ports[0])) == 0
-
-        await_that(listens)
+        await_that(lambda: listens(self.ports[0]))
 
     def crash(self):
         """Crashes one server, a different one at each call."""

@@ -35,10 +35,6 @@ class SingleServerTest(BridgeTest):
         place = f'servers = "{servers}"', 'stream = "S"', f'subject = "{subject}"'
         return "[b]", f'{way} = "nats"', *place
 
-    def create(self, *lines):
-        self.write(*lines)
-        self.assertEqual(self.run_bridge("--create").returncode, 0)
-
     def value(self, subject):
         """The value of a key in the bucket."""
         found = self.server.ask(f"STREAM.MSG.GET.{BUCKET}", last_by_subj=subject)

@@ -119,12 +119,6 @@ class PostgresTest(BridgeTest):
         url = url or self.server.address
         return ["[archive]", 'to = "postgresql"', f'database = "{url}"', *more]
 
-    def create(self, *lines):
-        """Runs --create with this configuration, and does not start the bridge."""
-        self.write(*lines)
-        created = self.run_bridge("--create")
-        self.assertEqual(created.returncode, 0, created.stderr)
-
     def refusal(self, *lines):
         """Exit code and complaint of --create."""
         self.write(*lines)

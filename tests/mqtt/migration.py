@@ -7,13 +7,13 @@ import hashlib
 import json
 import os
 import shutil
-import socket
 import subprocess
 import tempfile
 import unittest
 from pathlib import Path
 
 from cluster import PROGRAMS, await_that, environment_in
+from ports import listens
 from wire import MqttTest
 
 MOSQUITTO = shutil.which("mosquitto") or shutil.which("mosquitto", path="/usr/sbin")
@@ -34,16 +34,11 @@ def passwords(*names):
 def mosquitto(folder, port):
     """Runs with the mosquitto.conf of `folder`, which names `port` last."""
     folder.chmod(0o755)  # Mosquitto gives up the rights of root
-
-    def listens():
-        with socket.socket() as probe:
-            return probe.connect_ex(("127.0.0.1", port)) == 0
-
     log = folder / "mosquitto.log"
     command = [MOSQUITTO, "-c", "mosquitto.conf"]
     with log.open("w") as out, subprocess.Popen(command, cwd=folder, stderr=out) as process:
         try:
-            await_that(listens, log.read_text)
+            await_that(lambda: listens(port), log.read_text)
             yield
         finally:
             process.kill()

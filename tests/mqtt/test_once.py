@@ -13,7 +13,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import wire
 from cluster import Cluster
-from wire import Device, port_of
+from wire import Device
 
 MESSAGES = int(os.environ.get("DSMSG_TEST_MESSAGES", "10000"))
 PUBLISHERS, WINDOW = 100, 5
@@ -28,7 +28,7 @@ class OnceTest(unittest.TestCase):
         while not self.failed.is_set():
             device = None
             try:
-                device = Device(port_of(self.cluster, chance.randrange(3)), name, lasts=3600)
+                device = Device(chance.choice(self.cluster.nodes).port, name, lasts=3600)
                 if device.code == 0:
                     self.assertTrue(device.resumed or not was_there, name)
                     was_there = True

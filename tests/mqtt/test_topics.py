@@ -1,10 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Filters over HTTP: pages, streams, queues, inboxes, retention and rights."""
 
-import subprocess
 import threading
 
-from cluster import PROGRAMS, await_that
+from cluster import await_that
 from dsmsg import Client, Draft
 from teams import TeamsTest
 
@@ -27,17 +26,6 @@ class TopicsTest(TeamsTest):
         results = [{"lease": job["lease"], "do": "done"} for job in jobs]
         self.root.ok("POST", f"/queue/{queue}/settle", {"results": results})
         return [job["recipient"] for job in jobs]
-
-    def dsmsg(self, *arguments):
-        environment = {"DSMSG_NODES": self.cluster.addresses, "DSMSG_TOKEN": self.root.secret}
-        return subprocess.run(
-            [PROGRAMS / "dsmsg", *arguments],
-            env=environment,
-            check=True,
-            capture_output=True,
-            text=True,
-            timeout=60,
-        ).stdout
 
     def test_an_empty_page_passes_other_messages_on_request(self):
         self.send("skip/a/1", "skip/b/1", "skip/b/2")

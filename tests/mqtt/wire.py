@@ -7,7 +7,7 @@ import struct
 import unittest
 from typing import NamedTuple
 
-from cluster import await_that
+from cluster import TIMEOUT_SECONDS, await_that
 from teams import SharedCluster
 
 CONNACK, PUBLISH, PUBACK, PUBREC, PUBREL, PUBCOMP = range(2, 8)
@@ -16,7 +16,6 @@ EXPIRY, CONTENT_TYPE, RESPONSE_TOPIC, CORRELATION, SUBSCRIPTION_ID = 2, 3, 8, 9,
 SESSION_EXPIRY, ASSIGNED_ID, WILL_DELAY, REASON_STRING, RECEIVE_MAX = 17, 18, 24, 31, 33
 ALIAS, USER, PACKET_MAX = 35, 38, 39
 _WIDTHS = {1: 1, 2: 4, 17: 4, 19: 2, 24: 4, 33: 2, 34: 2, 35: 2, 39: 4}
-TIMEOUT_SECONDS = 60
 
 
 def sized(text):
@@ -237,10 +236,6 @@ class Device:
         self.expect(PINGRESP)
 
 
-def port_of(cluster, node):
-    return cluster.nodes[node].port
-
-
 class MqttTest(unittest.TestCase):
     """The tests of a class share one open cluster, so each uses names of its own."""
 
@@ -254,7 +249,7 @@ class MqttTest(unittest.TestCase):
         cls.root = cls.cluster.root
 
     def attempt(self, node, *name, **more):
-        device = Device(port_of(self.cluster, node), *name, **more)
+        device = Device(self.cluster.nodes[node].port, *name, **more)
         self.addCleanup(device.close)
         return device
 

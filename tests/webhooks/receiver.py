@@ -93,9 +93,7 @@ class Bridge:
     """Has the name of its queue. Without a `url` it serves the endpoints. `start` runs it."""
 
     def __init__(self, test, principal, queue, url, *lines):
-        folder = tempfile.TemporaryDirectory()
-        test.addCleanup(folder.cleanup)
-        self.folder = Path(folder.name)
+        self.folder = Path(test.enterContext(tempfile.TemporaryDirectory()))
         self.secret_file, self.log = self.folder / "secret", self.folder / "log"
         self.secret_file.write_text(SECRET)
         self._file = self.folder / "bridge.toml"

@@ -7,13 +7,12 @@ controller, so one of them may be down at a time.
 
 import contextlib
 import shutil
-import socket
 import subprocess
 import tempfile
 from pathlib import Path
 
 from cluster import await_that
-from ports import free_port
+from ports import free_port, listens
 from relay import Relay
 
 from .tool import Tool
@@ -124,11 +123,10 @@ class Brokers:
         for number in range(3):
             self.start(number)
         for number, process in enumerate(self._processes):
-            def listens():
+            def is_up():
                 assert process.poll() is None, self.logged(number)
-                with socket.socket() as probe:
-                    return probe.connect_ex(("127.0.0.1", self._ports[number]["OPEN"])) == 0
-            await_that(listens, lambda: self.logged(number), seconds=180)
+                return listens(self._ports[number]["OPEN"])
+            await_that(is_up, lambda: self.logged(number), seconds=180)
         await_that(lambda: len(self.tool.ask("brokers")) == 3)
 
     def consume(self, *arguments):

@@ -21,3 +21,8 @@ def free_port() -> int:
                 probe.bind(("127.0.0.1", port))
                 reservation.detach()
                 return port
+
+
+def listens(port: int) -> bool:
+    with socket.socket() as probe:
+        return probe.connect_ex(("127.0.0.1", port)) == 0
