@@ -14,6 +14,19 @@
 
 namespace dsmsg::test {
 
+/// Message `seq`, with the id "id<seq>".
+inline messaging::StoredMessage numberedMessage(std::uint64_t seq, std::string sender, std::string recipient,
+                                                std::string payload)
+{
+    messaging::StoredMessage stored;
+    stored.message.msgId = "id" + std::to_string(seq);
+    stored.message.sender = std::move(sender);
+    stored.message.recipient = std::move(recipient);
+    stored.message.payload = std::move(payload);
+    stored.seq = Seq(seq);
+    return stored;
+}
+
 /// Faults of a node that accepts every command. Used in the HTTP thread while a test waits for the answer.
 struct FakeFaults
 {

@@ -21,12 +21,8 @@ namespace {
 
 messaging::StoredMessage storedFor(std::uint64_t seq, const char* recipient)
 {
-    messaging::StoredMessage message;
-    message.message.msgId = "id" + std::to_string(seq);
-    message.message.sender = "alice";
-    message.message.recipient = recipient;
-    message.message.payload = "\"secret of " + std::string(recipient) + "\"";
-    message.seq = Seq(seq);
+    messaging::StoredMessage message =
+        numberedMessage(seq, "alice", recipient, "\"secret of " + std::string(recipient) + "\"");
     message.term = Term(1);
     message.index = LogIndex(seq);
     return message;

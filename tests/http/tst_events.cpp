@@ -21,14 +21,10 @@ namespace {
 messaging::StoredMessage message(std::uint64_t seq, const char* recipient = "all",
                                  std::string payload = "\"x\"")
 {
-    messaging::StoredMessage stored;
-    stored.message.msgId = "id" + std::to_string(seq);
-    stored.message.sender = seq % 2 == 0 ? "even" : "odd";
-    stored.message.recipient = recipient;
-    stored.message.payload = std::move(payload);
+    messaging::StoredMessage stored =
+        numberedMessage(seq, seq % 2 == 0 ? "even" : "odd", recipient, std::move(payload));
     stored.message.originalTs = UnixTime(1'700'000'000'250'000us);
     stored.message.receiveTs = UnixTime(1'700'000'001'000'000us);
-    stored.seq = Seq(seq);
     stored.term = Term(2);
     stored.index = LogIndex(seq + 5);
     return stored;

@@ -17,13 +17,8 @@ namespace {
 
 messaging::StoredMessage stored(std::uint64_t seq, std::string recipient)
 {
-    messaging::StoredMessage message;
-    message.message.msgId = "id" + std::to_string(seq);
-    message.message.sender = "alice";
-    message.message.recipient = std::move(recipient);
-    message.message.payload = "1";
+    messaging::StoredMessage message = numberedMessage(seq, "alice", std::move(recipient), "1");
     message.message.receiveTs = UnixTime(1'700'000'001'000'000us);
-    message.seq = Seq(seq);
     message.delivery = DeliverySeq(seq);
     return message;
 }

@@ -21,14 +21,9 @@ constexpr std::int64_t epoch = 1'700'000'000;
 /// Sent a second apart.
 messaging::StoredMessage message(std::uint64_t seq, std::uint64_t delivery = 0)
 {
-    messaging::StoredMessage stored;
-    stored.message.msgId = "id" + std::to_string(seq);
-    stored.message.sender = seq % 2 == 0 ? "even" : "odd";
-    stored.message.recipient = "all";
-    stored.message.payload = "\"x\"";
+    messaging::StoredMessage stored = numberedMessage(seq, seq % 2 == 0 ? "even" : "odd", "all", "\"x\"");
     stored.message.originalTs = UnixTime(std::chrono::seconds(epoch + static_cast<std::int64_t>(seq)));
     stored.message.receiveTs = stored.message.originalTs;
-    stored.seq = Seq(seq);
     stored.delivery = DeliverySeq(delivery);
     return stored;
 }

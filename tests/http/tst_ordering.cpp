@@ -17,14 +17,9 @@ namespace {
 
 messaging::StoredMessage stored(std::uint64_t seq, std::uint64_t delivery)
 {
-    messaging::StoredMessage message;
-    message.message.msgId = "id" + std::to_string(seq);
-    message.message.sender = "alice";
-    message.message.recipient = "bob";
-    message.message.payload = "1";
+    messaging::StoredMessage message = numberedMessage(seq, "alice", "bob", "1");
     message.message.originalTs = UnixTime(1'700'000'000'250'000us);
     message.message.receiveTs = UnixTime(1'700'000'001'000'000us);
-    message.seq = Seq(seq);
     message.delivery = DeliverySeq(delivery);
     return message;
 }

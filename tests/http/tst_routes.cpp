@@ -25,16 +25,11 @@ constexpr const char* uuidPattern = "[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[89ab]
 messaging::StoredMessage stored(std::uint64_t seq, const char* sender, const char* recipient,
                                 const char* payload)
 {
-    messaging::StoredMessage message;
-    message.message.msgId = "id" + std::to_string(seq);
-    message.message.sender = sender;
-    message.message.recipient = recipient;
-    message.message.payload = payload;
+    messaging::StoredMessage message = numberedMessage(seq, sender, recipient, payload);
     message.message.originalTs = UnixTime(1'700'000'000'250'000us);
     message.message.receiveTs = UnixTime(1'700'000'001'000'000us);
     message.message.correction.appliedOffset = -50ms;
     message.message.correction.halfWidth = 10ms;
-    message.seq = Seq(seq);
     message.term = Term(2);
     message.index = LogIndex(seq + 5);
     return message;
