@@ -81,6 +81,15 @@ protected:
         return {*this, *this, *this, *this, std::move(outcomes), [] {}};
     }
 
+    void runFor(Replica& replica, Duration time)
+    {
+        constexpr std::chrono::milliseconds step(10);
+        for (const Instant end = clock_.now() + time; clock_.now() < end; clock_.advance(step)) {
+            replica.timePassed();
+            replica.endTurn();
+        }
+    }
+
     SetClock clock_;
 };
 

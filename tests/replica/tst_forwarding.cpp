@@ -50,13 +50,7 @@ public:
         replica_.passed(ServerId(leader), encode(returned));
         replica_.endTurn();
     }
-    void wait(Duration time)
-    {
-        for (const Instant end = clock_.now() + time; clock_.now() < end; clock_.advance(10ms)) {
-            replica_.timePassed();
-            replica_.endTurn();
-        }
-    }
+    void wait(Duration time) { runFor(replica_, time); }
     Replica& replica() { return replica_; }
 
     std::vector<Outcome> outcomes;

@@ -39,13 +39,7 @@ public:
         const raft::ReadIndexRequest& request = asked.at(ServerId(leader));
         hear(leader, raft::ReadIndexReply{request.term, request.id, LogIndex(index)});
     }
-    void wait(Duration time)
-    {
-        for (const Instant end = clock_.now() + time; clock_.now() < end; clock_.advance(10ms)) {
-            replica_.timePassed();
-            replica_.endTurn();
-        }
-    }
+    void wait(Duration time) { runFor(replica_, time); }
 
     std::vector<bool> served;
     std::map<ServerId, raft::ReadIndexRequest> asked;

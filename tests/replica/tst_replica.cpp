@@ -23,13 +23,7 @@ public:
         : replica_({}, {ServerId(1), "n1", "http://n1", {"http://n1"}}, {log, {}, 0, {}}, clock_, 7, ports())
     {
     }
-    void wait(Duration time)
-    {
-        for (const Instant end = clock_.now() + time; clock_.now() < end; clock_.advance(10ms)) {
-            replica_.timePassed();
-            replica_.endTurn();
-        }
-    }
+    void wait(Duration time) { runFor(replica_, time); }
     /// Reports that the state has applied the log up to `index`.
     void report(std::uint64_t index, bool replaced = false)
     {

@@ -49,13 +49,7 @@ public:
     {
         receive(from, ForwardedAnswer{requests.back().id, std::move(told), applied});
     }
-    void wait(Duration time)
-    {
-        for (const Instant end = clock_.now() + time; clock_.now() < end; clock_.advance(10ms)) {
-            replica_.timePassed();
-            replica_.endTurn();
-        }
-    }
+    void wait(Duration time) { runFor(replica_, time); }
     void catchUp(std::uint64_t index)
     {
         StateReport report;
