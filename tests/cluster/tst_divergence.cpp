@@ -104,8 +104,7 @@ void TestDivergence::aNodeWithAnotherStateTakesItselfOut()
 
     LoadClients load(cluster().urls(), {.clients = 8});
     QVERIFY2(cluster().awaitIncarnationAfter(victim, incarnations[victim]), "it begins anew");
-    QVERIFY(
-        cluster().awaitVoters(victim, {QStringLiteral("n1"), QStringLiteral("n2"), QStringLiteral("n3")}));
+    QVERIFY(awaitThreeVoters(victim));
     QVERIFY(load.awaitMore(200));
     const std::vector<Sent> later = load.stop();
     sent.insert(sent.end(), later.begin(), later.end());

@@ -47,11 +47,6 @@ private:
     {
         return cluster().dataDirectory(node) + QLatin1Char('/') + name;
     }
-    bool awaitAllVoters(int node)
-    {
-        return cluster().awaitVoters(node, {QStringLiteral("n1"), QStringLiteral("n2"), QStringLiteral("n3")},
-                                     Milliseconds(patienceMs));
-    }
 };
 
 void TestKeptData::disksThatCannotBeReadCostNothing()
@@ -106,7 +101,7 @@ void TestKeptData::oneWrongByteInAnyFile()
             QVERIFY(QFile::copy(file(victim, QStringLiteral("mark")), path));
         QVERIFY2(flipAByte(path), name);
         QVERIFY2(cluster().restart(victim, Milliseconds(patienceMs)), name);
-        QVERIFY2(awaitAllVoters(victim), name);
+        QVERIFY2(awaitThreeVoters(victim), name);
         QVERIFY2(cluster().awaitEqual(Milliseconds(patienceMs)), name);
     }
     QCOMPARE(verify(cluster(), sent), QStringList());
@@ -139,7 +134,7 @@ void TestKeptData::damagedDataIsKeptUntilTheOthersHaveIt()
     QVERIFY(startAndWait());
 
     QVERIFY(cluster().restart(away));
-    QVERIFY(awaitAllVoters(victim));
+    QVERIFY(awaitThreeVoters(victim));
     QCOMPARE(cluster().setAside(victim).size(), 1);
     QCOMPARE(verify(cluster(), sent), QStringList());
 }
@@ -163,7 +158,7 @@ void TestKeptData::aDeletedDirectoryIsNoticed()
     QVERIFY2(load.awaitMore(50, Milliseconds(patienceMs)), "the others go on");
     cluster().kill(victim);
     QVERIFY(cluster().restart(victim));
-    QVERIFY(awaitAllVoters(victim));
+    QVERIFY(awaitThreeVoters(victim));
     QCOMPARE(verify(cluster(), load.stop()), QStringList());
 }
 

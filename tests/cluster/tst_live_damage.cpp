@@ -86,11 +86,6 @@ private:
     {
         return cluster().dataDirectory(node) + QLatin1Char('/') + database;
     }
-    bool awaitAllVoters(int node)
-    {
-        return cluster().awaitVoters(node,
-                                     {QStringLiteral("n1"), QStringLiteral("n2"), QStringLiteral("n3")});
-    }
 };
 
 void TestLiveDamage::theScrubFindsIt_data()
@@ -118,7 +113,7 @@ void TestLiveDamage::theScrubFindsIt()
     QVERIFY2(damageEarlyMessages(sent, file(victim, database)) > 0,
              "a message lies in the file in one piece");
     QVERIFY2(cluster().awaitIncarnationAfter(victim, before), "the node begins anew");
-    QVERIFY(awaitAllVoters(victim));
+    QVERIFY(awaitThreeVoters(victim));
     QVERIFY(load.awaitMore(50));
     QVERIFY(cluster().process(victim).log().contains("is damaged"));
     QCOMPARE(cluster().setAside(victim).size(), 1);
@@ -144,7 +139,7 @@ void TestLiveDamage::aReadForAFollowerFindsIt()
     QVERIFY(inFiles + damageEarlyMessages(sent, file(leader, QStringLiteral("raft.db"))) > 0);
     QVERIFY(cluster().restart(away));
     QVERIFY2(cluster().awaitIncarnationAfter(leader, before), "the leader begins anew");
-    QVERIFY(awaitAllVoters(leader) && awaitAllVoters(away));
+    QVERIFY(awaitThreeVoters(leader) && awaitThreeVoters(away));
     QCOMPARE(cluster().setAside(leader).size(), 1);
     QCOMPARE(verify(cluster(), sent), QStringList());
 }
@@ -165,7 +160,7 @@ void TestLiveDamage::aReadForAClientFindsIt()
     QCOMPARE(page.status, 500);
     QVERIFY2(page.body.contains("is damaged"), page.body.constData());
     QVERIFY2(cluster().awaitIncarnationAfter(victim, before), "the node begins anew");
-    QVERIFY(awaitAllVoters(victim));
+    QVERIFY(awaitThreeVoters(victim));
     QCOMPARE(verify(cluster(), sent), QStringList());
 }
 

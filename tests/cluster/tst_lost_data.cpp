@@ -64,11 +64,6 @@ private Q_SLOTS:
 
 private:
     quint64 firstLogIndex(int node);
-    bool awaitVoterAgain(int node)
-    {
-        return cluster().awaitVoters(node,
-                                     {QStringLiteral("n1"), QStringLiteral("n2"), QStringLiteral("n3")});
-    }
 };
 
 quint64 TestLostData::firstLogIndex(int node)
@@ -110,7 +105,7 @@ void TestLostData::aWipedNodeComesBack()
         cluster().wipe(victim);
         QVERIFY(load.awaitMore(300));
         QVERIFY(cluster().restart(victim));
-        QVERIFY(awaitVoterAgain(victim));
+        QVERIFY(awaitThreeVoters(victim));
     }
     const std::vector<Sent> sent = load.stop();
     QCOMPARE(verify(cluster(), sent), QStringList());
@@ -151,7 +146,7 @@ void TestLostData::aNodeThatWasSetBackBeginsAnew()
         return !QDir(cluster().dataDirectory(victim)).entryList({QStringLiteral("damaged-*")}).isEmpty();
     };
     QVERIFY(!found || await(isSetAside));
-    QVERIFY(awaitVoterAgain(victim));
+    QVERIFY(awaitThreeVoters(victim));
     QVERIFY(load.awaitMore(200));
     const std::vector<Sent> sent = load.stop();
     QCOMPARE(verify(cluster(), sent), QStringList());
@@ -176,7 +171,7 @@ void TestLostData::aNodeWithADamagedDatabaseComesBack()
     QVERIFY(cluster().stop(victim)); // so that the WAL is in the database, where the damage is done
     damage(cluster().dataDirectory(victim) + QLatin1Char('/') + database);
     QVERIFY(cluster().restart(victim));
-    QVERIFY(awaitVoterAgain(victim));
+    QVERIFY(awaitThreeVoters(victim));
     QVERIFY(cluster().process(victim).log().contains("It is set aside"));
     QVERIFY(!QDir(cluster().dataDirectory(victim)).entryList({QStringLiteral("damaged-*")}).isEmpty());
     const std::vector<Sent> sent = load.stop();

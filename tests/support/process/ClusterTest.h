@@ -21,6 +21,12 @@ protected:
     bool startCluster(ClusterOptions options = {});
     ProcessCluster& cluster() { return *cluster_; }
     void dropCluster() { cluster_.reset(); }
+    /// Waits until `node` shows n1, n2 and n3 as the voters.
+    bool awaitThreeVoters(int node)
+    {
+        return cluster_->awaitVoters(node,
+                                     {QStringLiteral("n1"), QStringLiteral("n2"), QStringLiteral("n3")});
+    }
 
 protected Q_SLOTS:
     void cleanup();
