@@ -27,6 +27,15 @@ InstallSnapshotReply has(std::uint64_t position)
     return {Term(2), position, {}, false};
 }
 
+void leadAndCompactWithoutThird(Subject& leader)
+{
+    leader.win();
+    leader.persist();
+    leader.acknowledge(second, leader.last());
+    leader.apply();
+    leader.step(Compact{LogIndex(2)});
+}
+
 } // namespace
 
 class TestCompaction : public QObject
@@ -51,11 +60,7 @@ private Q_SLOTS:
     void aFollowerBehindTheLogIsAskedHowFarItIs()
     {
         Subject leader;
-        leader.win();
-        leader.persist();
-        leader.acknowledge(second, leader.last());
-        leader.apply();
-        leader.step(Compact{LogIndex(2)});
+        leadAndCompactWithoutThird(leader);
         leader.clear();
         leader.receive(third, AppendEntriesReply{Term(2), false, {}, LogIndex(1), {}, {}, false});
         QCOMPARE(leader.sent<InstallSnapshot>(third), (std::vector{InstallSnapshot{Term(2), 0, {}, {}}}));
@@ -82,11 +87,7 @@ private Q_SLOTS:
     void eachPieceIsReadOnceUnlessItIsLost()
     {
         Subject leader;
-        leader.win();
-        leader.persist();
-        leader.acknowledge(second, leader.last());
-        leader.apply();
-        leader.step(Compact{LogIndex(2)});
+        leadAndCompactWithoutThird(leader);
         leader.receive(third, AppendEntriesReply{Term(2), false, {}, LogIndex(1), {}, {}, false});
         const auto readsAfter = [&](std::uint64_t position) {
             return leader.receive(third, has(position)).snapshotReads.size();
@@ -190,11 +191,7 @@ private Q_SLOTS:
     void aStateThatCouldNotBeReadIsAskedForAgain()
     {
         Subject leader;
-        leader.win();
-        leader.persist();
-        leader.acknowledge(second, leader.last());
-        leader.apply();
-        leader.step(Compact{LogIndex(2)});
+        leadAndCompactWithoutThird(leader);
         leader.receive(third, AppendEntriesReply{Term(2), false, {}, LogIndex(1), {}, {}, false});
         leader.receive(third, has(0));
         leader.clear();
@@ -209,11 +206,7 @@ private Q_SLOTS:
     void roundsForReadsDoNotInterruptATransfer()
     {
         Subject leader;
-        leader.win();
-        leader.persist();
-        leader.acknowledge(second, leader.last());
-        leader.apply();
-        leader.step(Compact{LogIndex(2)});
+        leadAndCompactWithoutThird(leader);
         leader.receive(third, AppendEntriesReply{Term(2), false, {}, LogIndex(1), {}, {}, false});
         leader.clear();
         for (std::uint64_t position = 0; position < 10; ++position) {

@@ -13,6 +13,18 @@ using raft::Event;
 using raft::Role;
 using std::chrono::seconds;
 
+namespace {
+
+void formWithoutNode3(Trio& trio)
+{
+    trio.crash(3);
+    trio.introduce(1, 2);
+    trio.timeout(1);
+    trio.settle();
+}
+
+} // namespace
+
 class ScenariosFormation : public QObject
 {
     Q_OBJECT
@@ -49,10 +61,7 @@ void ScenariosFormation::nobodyFormsAlone()
 void ScenariosFormation::aMajorityFormsWithoutTheAbsentOne()
 {
     Trio trio;
-    trio.crash(3);
-    trio.introduce(1, 2);
-    trio.timeout(1);
-    trio.settle();
+    formWithoutNode3(trio);
     QCOMPARE(trio.role(1), Role::Leader);
     QVERIFY(trio.status(2).configuration.formed());
     QCOMPARE(trio.status(1).configuration.voterSlots(), 3u);
@@ -64,10 +73,7 @@ void ScenariosFormation::aMajorityFormsWithoutTheAbsentOne()
 void ScenariosFormation::aLateNodeIsBound()
 {
     Trio trio;
-    trio.crash(3);
-    trio.introduce(1, 2);
-    trio.timeout(1);
-    trio.settle();
+    formWithoutNode3(trio);
     trio.restart(3);
     trio.introduceAll();
     trio.settle();
@@ -80,10 +86,7 @@ void ScenariosFormation::aLateNodeIsBound()
 void ScenariosFormation::aBoundNodeVotes()
 {
     Trio trio;
-    trio.crash(3);
-    trio.introduce(1, 2);
-    trio.timeout(1);
-    trio.settle();
+    formWithoutNode3(trio);
     trio.restart(3);
     trio.introduceAll();
     trio.settle();
@@ -132,10 +135,7 @@ void ScenariosFormation::aWipedNodeDoesNotFormAnew()
     // PROOF.md, pitfall 1: two clusters out of one.
     // Nodes 1 and 2 formed; node 1 is wiped and meets node 3, which never heard of anything, and node 2.
     Trio trio;
-    trio.crash(3);
-    trio.introduce(1, 2);
-    trio.timeout(1);
-    trio.settle();
+    formWithoutNode3(trio);
     trio.wipe(1);
     trio.restart(1);
     trio.restart(3);
@@ -151,10 +151,7 @@ void ScenariosFormation::aWipedNodeDoesNotFormAnew()
 void ScenariosFormation::aWipedNodeForgetsNoFormedPeerWhenItsLinkBreaks()
 {
     Trio trio;
-    trio.crash(3);
-    trio.introduce(1, 2);
-    trio.timeout(1);
-    trio.settle();
+    formWithoutNode3(trio);
     trio.wipe(1);
     trio.restart(1);
     trio.restart(3);
@@ -201,10 +198,7 @@ void ScenariosFormation::aFormedNodeIsNotOverwrittenAfterAPowerCut()
     // Nodes 1 and 2 hold an acknowledged message. Node 1 loses its disk, node 2 only its power: its log is
     // whole, but it does not know a commit index. Node 3 is blank. One disk is lost, so nothing may be.
     Trio trio;
-    trio.crash(3);
-    trio.introduce(1, 2);
-    trio.timeout(1);
-    trio.settle();
+    formWithoutNode3(trio);
     trio.propose(1, "acknowledged");
     trio.settle();
     const std::string held = trio.durableLog(2);

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include <algorithm>
 #include <array>
 
 #include <QTest>
@@ -24,6 +25,11 @@ constexpr Migration first{1, QLatin1String("CREATE TABLE a (x INTEGER); INSERT I
 constexpr Migration second{2, QLatin1String("ALTER TABLE a ADD COLUMN y INTEGER; UPDATE a SET y = x + 1;")};
 constexpr Migration broken{2, QLatin1String("UPDATE a SET x = 99; INSERT INTO nowhere VALUES (1);")};
 
+constexpr const char* tokenTable = "CREATE TABLE token (name BLOB PRIMARY KEY, token BLOB NOT NULL,"
+                                   " crc INTEGER NOT NULL) WITHOUT ROWID";
+constexpr const char* partTable = "CREATE TABLE part (name BLOB PRIMARY KEY, value BLOB NOT NULL,"
+                                  " crc INTEGER NOT NULL) WITHOUT ROWID";
+
 } // namespace
 
 class MigrationsTest : public QObject
@@ -34,6 +40,13 @@ class MigrationsTest : public QObject
     std::unique_ptr<Database> database_;
 
     std::int64_t value(const char* sql) { return database_->integer(QLatin1String(sql)).value(); }
+    /// Creates state.db with the first schema, and runs `statements` on it.
+    bool writeOldState(std::initializer_list<const char*> statements)
+    {
+        const auto file = Database::open(place_->file("state.db"), {}).value();
+        const auto execute = [&](const char* sql) { return file->execute(QLatin1String(sql)).ok(); };
+        return migrate(*file, stateMigrations().first(1)).ok() && std::ranges::all_of(statements, execute);
+    }
 
 private Q_SLOTS:
     void init()
@@ -92,9 +105,8 @@ private Q_SLOTS:
             members.level = levelOf(release);
             raft::Write write;
             write.hardState = raft::HardState{Term(1), {}};
-            write.entries = {std::make_shared<const raft::Entry>(
-                raft::Entry{Term(1), LogIndex(++index), raft::EntryKind::Configuration,
-                            raft::encodeConfiguration(members)})};
+            write.entries = {
+                makeEntry(++index, 1, raft::encodeConfiguration(members), raft::EntryKind::Configuration)};
             const auto written = LogStore::open(place_->directory()).value()->write({&write, 1});
             const auto file = Database::open(place_->directory().raftDatabase(), {}).value();
             return written ? checkedVersion(*file, known) : written.error();
@@ -107,16 +119,10 @@ private Q_SLOTS:
     /// state.db as the first version with tokens left it.
     void aStoredTokenIsFound()
     {
-        {
-            auto file = Database::open(place_->file("state.db"), {}).value();
-            QVERIFY(migrate(*file, stateMigrations().first(1)).ok());
-            for (const char* sql :
-                 {"CREATE TABLE token (name BLOB PRIMARY KEY, token BLOB NOT NULL,"
-                  " crc INTEGER NOT NULL) WITHOUT ROWID",
-                  "INSERT INTO token VALUES (x'726f6f74', x'8664726f6f744168416b07f68205612a', 3688393262)",
-                  "PRAGMA user_version=4"})
-                QVERIFY(file->execute(QLatin1String(sql)).ok());
-        }
+        QVERIFY(writeOldState(
+            {tokenTable,
+             "INSERT INTO token VALUES (x'726f6f74', x'8664726f6f744168416b07f68205612a', 3688393262)",
+             "PRAGMA user_version=4"}));
         const auto tokens = StateStore::open(place_->directory()).value()->tokens().value();
         QCOMPARE(tokens.size(), std::size_t(1));
         QCOMPARE(tokens[0].name, std::string("root"));
@@ -126,17 +132,8 @@ private Q_SLOTS:
     /// state.db as the first version with queues left it.
     void aStoredPartIsFound()
     {
-        {
-            auto file = Database::open(place_->file("state.db"), {}).value();
-            QVERIFY(migrate(*file, stateMigrations().first(1)).ok());
-            for (const char* sql :
-                 {"CREATE TABLE token (name BLOB PRIMARY KEY, token BLOB NOT NULL,"
-                  " crc INTEGER NOT NULL) WITHOUT ROWID",
-                  "CREATE TABLE part (name BLOB PRIMARY KEY, value BLOB NOT NULL,"
-                  " crc INTEGER NOT NULL) WITHOUT ROWID",
-                  "INSERT INTO part VALUES (x'6b', x'76', 2125886618)", "PRAGMA user_version=5"})
-                QVERIFY(file->execute(QLatin1String(sql)).ok());
-        }
+        QVERIFY(writeOldState({tokenTable, partTable, "INSERT INTO part VALUES (x'6b', x'76', 2125886618)",
+                               "PRAGMA user_version=5"}));
         const auto parts = StateStore::open(place_->directory()).value()->parts().value();
         QCOMPARE(parts, (std::vector<messaging::StatePart>{{"k", "v"}}));
     }
@@ -144,17 +141,8 @@ private Q_SLOTS:
     /// state.db as the first version with marked tombstones left it.
     void aStoreThatMarksTombstonesGoesOnWithIt()
     {
-        {
-            auto file = Database::open(place_->file("state.db"), {}).value();
-            QVERIFY(migrate(*file, stateMigrations().first(1)).ok());
-            for (const char* sql :
-                 {"CREATE TABLE token (name BLOB PRIMARY KEY, token BLOB NOT NULL,"
-                  " crc INTEGER NOT NULL) WITHOUT ROWID",
-                  "CREATE TABLE part (name BLOB PRIMARY KEY, value BLOB NOT NULL,"
-                  " crc INTEGER NOT NULL) WITHOUT ROWID",
-                  "CREATE TABLE marked_remnants (id INTEGER PRIMARY KEY)", "PRAGMA user_version=6"})
-                QVERIFY(file->execute(QLatin1String(sql)).ok());
-        }
+        QVERIFY(writeOldState({tokenTable, partTable, "CREATE TABLE marked_remnants (id INTEGER PRIMARY KEY)",
+                               "PRAGMA user_version=6"}));
         const auto chunk = StateStore::open(place_->directory()).value()->readChunk(Seq(), 1000).value();
         QCOMPARE(chunk.tombstones, messaging::TombstoneForm::Marked);
     }
@@ -162,39 +150,29 @@ private Q_SLOTS:
     /// state.db as the first version with leaves left it: a ledger and its index.
     void aStoreWithLeavesHasItsQueue()
     {
-        {
-            auto file = Database::open(place_->file("state.db"), {}).value();
-            QVERIFY(migrate(*file, stateMigrations().first(1)).ok());
-            for (
-                const char* sql :
-                {"CREATE TABLE token (name BLOB PRIMARY KEY, token BLOB NOT NULL,"
-                 " crc INTEGER NOT NULL) WITHOUT ROWID",
-                 "CREATE TABLE part (name BLOB PRIMARY KEY, value BLOB NOT NULL,"
-                 " crc INTEGER NOT NULL) WITHOUT ROWID",
-                 "CREATE TABLE marked_remnants (id INTEGER PRIMARY KEY)",
-                 "CREATE TABLE leaf (id INTEGER PRIMARY KEY, first_key BLOB NOT NULL, stamp INTEGER NOT NULL,"
-                 " crc INTEGER NOT NULL, end_key BLOB NOT NULL, entries BLOB NOT NULL)",
-                 "CREATE UNIQUE INDEX leaf_order ON leaf (first_key)",
-                 "CREATE INDEX leaf_written ON leaf (stamp) WHERE stamp > 0",
-                 "INSERT INTO leaf VALUES (1, x'4C', 3, 592211955, x'4D', x'07374C0000000001008A617101"
-                 "0503891A01C9C38003F4831A000F42401A009896801A03938700F40018641A000F42400001000100821B"
-                 "00066392A82AC3E7030F174C00000000016A0000000000000001890001010200001AD693A4001B000663"
-                 "92A82AC3E761770F154C00000000016A000000000000000489000201010000001B00066392A82C974B63"
-                 "7768790F084C00000000016D00000000000000000000000000000020')",
-                 "INSERT INTO leaf VALUES (2, x'58', 0, 2178423182, x'59', x'072658000000000100617100F"
-                 "5F4F61B00066392A82AC3E700010101011B000E35FA931A00001B00066392A8291EC20F0058000000000"
-                 "101000000000000000117005800000000010280066392A8291EC20000000000000001170058000000000"
-                 "10280066392A8291EC200000000000000020F005800000000010300000000000000040F0058000000000"
-                 "1040000000000000002100058000000000105FFFFFFFFFFFFFFFE6B170058000000000106800E35FA931"
-                 "A000000000000000000030F125800000000010700000000000000010300F500021B00066392A8291EC20"
-                 "0416B400F125800000000010700000000000000020200F400021B00066392A8291EC200416B400F19580"
-                 "0000000010700000000000000030100F400021B00066392A8291EC21B0007D267EAF0E13E40400F12580"
-                 "0000000010700000000000000040400F501031B00066392A8291EC200404167120058000000000108016"
-                 "B000000000000000001120058000000000108016B0100000000000000020A0858000000000108016B030"
-                 "000000000000001')",
-                 "PRAGMA user_version=7"})
-                QVERIFY(file->execute(QLatin1String(sql)).ok());
-        }
+        QVERIFY(writeOldState(
+            {tokenTable, partTable, "CREATE TABLE marked_remnants (id INTEGER PRIMARY KEY)",
+             "CREATE TABLE leaf (id INTEGER PRIMARY KEY, first_key BLOB NOT NULL, stamp INTEGER NOT NULL,"
+             " crc INTEGER NOT NULL, end_key BLOB NOT NULL, entries BLOB NOT NULL)",
+             "CREATE UNIQUE INDEX leaf_order ON leaf (first_key)",
+             "CREATE INDEX leaf_written ON leaf (stamp) WHERE stamp > 0",
+             "INSERT INTO leaf VALUES (1, x'4C', 3, 592211955, x'4D', x'07374C0000000001008A617101"
+             "0503891A01C9C38003F4831A000F42401A009896801A03938700F40018641A000F42400001000100821B"
+             "00066392A82AC3E7030F174C00000000016A0000000000000001890001010200001AD693A4001B000663"
+             "92A82AC3E761770F154C00000000016A000000000000000489000201010000001B00066392A82C974B63"
+             "7768790F084C00000000016D00000000000000000000000000000020')",
+             "INSERT INTO leaf VALUES (2, x'58', 0, 2178423182, x'59', x'072658000000000100617100F"
+             "5F4F61B00066392A82AC3E700010101011B000E35FA931A00001B00066392A8291EC20F0058000000000"
+             "101000000000000000117005800000000010280066392A8291EC20000000000000001170058000000000"
+             "10280066392A8291EC200000000000000020F005800000000010300000000000000040F0058000000000"
+             "1040000000000000002100058000000000105FFFFFFFFFFFFFFFE6B170058000000000106800E35FA931"
+             "A000000000000000000030F125800000000010700000000000000010300F500021B00066392A8291EC20"
+             "0416B400F125800000000010700000000000000020200F400021B00066392A8291EC200416B400F19580"
+             "0000000010700000000000000030100F400021B00066392A8291EC21B0007D267EAF0E13E40400F12580"
+             "0000000010700000000000000040400F501031B00066392A8291EC200404167120058000000000108016"
+             "B000000000000000001120058000000000108016B0100000000000000020A0858000000000108016B030"
+             "000000000000001')",
+             "PRAGMA user_version=7"}));
         const auto store = StateStore::open(place_->directory()).value();
         queues::QueueState queues(*store);
         QVERIFY(queues.load({}).ok());
