@@ -14,6 +14,7 @@
 #include <QUrlQuery>
 
 #include "RunCli.h"
+#include "tests/support/Files.h"
 #include "tests/support/Paths.h"
 #include "tests/support/Suite.h"
 #include "tests/support/Timeout.h"
@@ -216,13 +217,11 @@ private Q_SLOTS:
         if (QStandardPaths::findExecutable(shell).isEmpty())
             QSKIP(qPrintable(shell + QStringLiteral(" is not installed")));
         QTemporaryDir folder;
-        QFile script(folder.filePath(QStringLiteral("script")));
-        QVERIFY(script.open(QIODevice::WriteOnly));
-        script.write(ran.out.toUtf8());
-        script.close();
+        const QString script = folder.filePath(QStringLiteral("script"));
+        QVERIFY(writeFile(script, ran.out.toUtf8()));
         QProcess process;
         process.setProcessChannelMode(QProcess::MergedChannels);
-        process.start(shell, {QStringLiteral("-n"), script.fileName()});
+        process.start(shell, {QStringLiteral("-n"), script});
         QVERIFY(process.waitForFinished(patienceMs));
         const QByteArray said = process.readAll();
         QVERIFY2(process.exitCode() == 0 && said.isEmpty(), said);
@@ -231,11 +230,9 @@ private Q_SLOTS:
     void bashCompletes()
     {
         QTemporaryDir folder;
-        QFile script(folder.filePath(QStringLiteral("dsmsg.bash")));
-        QVERIFY(script.open(QIODevice::WriteOnly));
-        script.write(run(words("completion bash")).out.toUtf8());
-        script.close();
-        const auto offers = [&](const char* line) { return completedInBash(script.fileName(), words(line)); };
+        const QString script = folder.filePath(QStringLiteral("dsmsg.bash"));
+        QVERIFY(writeFile(script, run(words("completion bash")).out.toUtf8()));
+        const auto offers = [&](const char* line) { return completedInBash(script, words(line)); };
 
         QCOMPARE(offers("dsmsg sta"), QStringList{QStringLiteral("status")});
         QCOMPARE(offers("dsmsg status --role "), words("leader follower candidate"));
@@ -249,8 +246,7 @@ private Q_SLOTS:
         QVERIFY(offers("dsmsg ").contains(QLatin1String("help")));
         QVERIFY(offers("dsmsg help exit").contains(QLatin1String("exit-codes")));
         QVERIFY(offers("dsmsg send --to ").isEmpty());
-        QVERIFY(offers(qPrintable(QStringLiteral("dsmsg verify %1/ds").arg(folder.path())))
-                    .contains(script.fileName()));
+        QVERIFY(offers(qPrintable(QStringLiteral("dsmsg verify %1/ds").arg(folder.path()))).contains(script));
     }
 };
 

@@ -8,6 +8,7 @@
 #include <QTemporaryDir>
 
 #include "tests/cluster/RunProgram.h"
+#include "tests/support/Files.h"
 #include "tests/support/Paths.h"
 #include "tests/support/Suite.h"
 #include "tests/support/process/ClusterTest.h"
@@ -16,12 +17,6 @@ using namespace dsmsg;
 using namespace dsmsg::test;
 
 namespace {
-
-QString readText(const QString& path)
-{
-    QFile file(path);
-    return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
-}
 
 bool writeText(const QString& path, const QString& text)
 {

@@ -11,6 +11,7 @@
 
 #include <unistd.h>
 
+#include "tests/support/Files.h"
 #include "tests/support/Paths.h"
 #include "tests/support/Suite.h"
 #include "tests/support/process/Await.h"
@@ -35,12 +36,6 @@ QString checkRefusal(const Ended& ended, const QByteArray& mentions)
     if (!ended.error.startsWith("dsmsg-node: ") || !ended.error.contains(mentions))
         return QStringLiteral("the line must mention %1: %2").arg(QString::fromUtf8(mentions), shown);
     return {};
-}
-
-bool write(const QString& path, const QByteArray& text)
-{
-    QFile file(path);
-    return file.open(QIODevice::WriteOnly | QIODevice::Truncate) && file.write(text) == text.size();
 }
 
 QStringList words(const char* text)
@@ -249,10 +244,8 @@ void TestOptions::precedence()
 {
     // The file says all four; a variable and the command line each overrule one; spelling does not matter.
     const QString path = folder_.filePath(QStringLiteral("node.toml"));
-    QFile file(path);
-    QVERIFY(file.open(QIODevice::WriteOnly));
-    file.write("id = \"from-file\"\nreplication_mode = \"sync_quorum\"\nquorum = 5\nhost = \"127.0.0.1\"\n");
-    file.close();
+    QVERIFY(writeFile(
+        path, "id = \"from-file\"\nreplication_mode = \"sync_quorum\"\nquorum = 5\nhost = \"127.0.0.1\"\n"));
     QProcessEnvironment variables;
     variables.insert(QStringLiteral("DSMSG_CONFIG"), path);
     variables.insert(QStringLiteral("DSMSG_QUORUM"), QStringLiteral("4"));
@@ -290,14 +283,14 @@ void TestOptions::wrongConfigFile()
     QFETCH(QByteArray, text);
     QFETCH(QByteArray, mentions);
     const QString path = folder_.filePath(QStringLiteral("wrong.toml"));
-    QVERIFY(write(path, text));
+    QVERIFY(writeFile(path, text));
     QCOMPARE(checkRefusal(runToEnd({QStringLiteral("--config"), path}), mentions), QString());
 }
 
 void TestOptions::everyProblemIsNamed()
 {
     const QString path = folder_.filePath(QStringLiteral("mistakes.toml"));
-    QVERIFY(write(path, "id = \"n1\"\nport = 70000\ncolour = 1\nquorum = [1]\n"));
+    QVERIFY(writeFile(path, "id = \"n1\"\nport = 70000\ncolour = 1\nquorum = [1]\n"));
     const Ended ended =
         runToEnd({QStringLiteral("--config"), path, QStringLiteral("--log-level"), QStringLiteral("loud")});
     QCOMPARE(ended.code, std::optional(2));
@@ -310,7 +303,7 @@ void TestOptions::everyProblemIsNamed()
 void TestOptions::checkConfig()
 {
     const QString path = folder_.filePath(QStringLiteral("good.toml"));
-    QVERIFY(write(
+    QVERIFY(writeFile(
         path,
         "id = \"n1\"\nport = 8000\npeers = [\"http://a:1\", \"http://b:1\"]\nfault-injection = true\n"));
     const QString unused = folder_.filePath(QStringLiteral("unused"));
@@ -349,7 +342,7 @@ void TestOptions::exampleConfig()
     }
     QVERIFY2(given.count('\n') > 35, given);
     const QString path = folder_.filePath(QStringLiteral("example.toml"));
-    QVERIFY(write(path, given));
+    QVERIFY(writeFile(path, given));
     const Ended checked = runToEnd(
         {QStringLiteral("--config"), path, QStringLiteral("--id=n1"), QStringLiteral("--check-config")});
     QVERIFY2(checked.code == std::optional(0), checked.error);

@@ -4,11 +4,11 @@
 // these words, with … for what differs. Every category of the log is named, and none that does not exist.
 #include <QDir>
 #include <QDirIterator>
-#include <QFile>
 #include <QRegularExpression>
 #include <QSet>
 #include <algorithm>
 
+#include "tests/support/Files.h"
 #include "tests/support/Paths.h"
 #include "tests/support/Suite.h"
 #include "tests/support/process/ClusterTest.h"
@@ -18,15 +18,9 @@ using namespace dsmsg::test;
 
 namespace {
 
-QString read(const QString& path)
-{
-    QFile file(path);
-    return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
-}
-
 QString manual(const char* name)
 {
-    return read(sourcePath("docs/") + QLatin1String(name));
+    return readText(sourcePath("docs/") + QLatin1String(name));
 }
 
 /// Of what is built: the texts of every program, literals that follow each other as one.
@@ -39,7 +33,7 @@ QString sources()
                            {QStringLiteral("*.cpp"), QStringLiteral("*.h"), QStringLiteral("*.qml")},
                            QDir::Files, QDirIterator::Subdirectories);
         while (files.hasNext())
-            all += read(files.next())
+            all += readText(files.next())
                        .replace(seam, QString())
                        .replace(QStringLiteral("\\\""), QStringLiteral("\""));
     }

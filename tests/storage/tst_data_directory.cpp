@@ -13,27 +13,11 @@
 #include "core/storage/directory/DataDirectory.h"
 #include "core/storage/directory/SystemFiles.h"
 #include "tests/storage/StorageFixtures.h"
+#include "tests/support/Files.h"
 
 using namespace dsmsg;
 using namespace dsmsg::storage;
 using namespace dsmsg::storage::testing;
-
-namespace {
-
-QByteArray contents(const QString& path)
-{
-    QFile file(path);
-    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
-}
-
-void overwrite(const QString& path, const QByteArray& bytes)
-{
-    QFile file(path);
-    QVERIFY(file.open(QIODevice::WriteOnly | QIODevice::Truncate));
-    file.write(bytes);
-}
-
-} // namespace
 
 class DataDirectoryTest : public QObject
 {
@@ -61,13 +45,13 @@ private Q_SLOTS:
         constexpr QFile::Permissions owner = QFile::ReadOwner | QFile::WriteOwner;
         QVERIFY(DataDirectory::open(path_, "n1").ok());
         const QString database = path_ + QStringLiteral("/state.db");
-        overwrite(database, "messages");
+        QVERIFY(test::writeFile(database, "messages"));
         for (const QString& file : {identity(), database})
             QVERIFY(QFile::setPermissions(file, owner | QFile::ReadGroup | QFile::ReadOther));
         QVERIFY(DataDirectory::open(path_, "n1").ok());
         for (const QString& file : {identity(), database})
             QVERIFY(!(QFile::permissions(file) & (QFile::ReadGroup | QFile::ReadOther)));
-        QCOMPARE(contents(database), QByteArray("messages"));
+        QCOMPARE(test::readFile(database), QByteArray("messages"));
     }
 
     void itIsMadeWithItsParentsAndForItsOwnerOnly()
@@ -125,7 +109,7 @@ private Q_SLOTS:
     void aNewerVersionsDirectoryIsRefused()
     {
         QVERIFY(DataDirectory::open(path_, "n1").ok());
-        overwrite(identity(), "dsmsg-data 3\nsomething else altogether\n");
+        QVERIFY(test::writeFile(identity(), "dsmsg-data 3\nsomething else altogether\n"));
         const Error error = refusal();
         QCOMPARE(error.kind, Error::Kind::Refused);
         QVERIFY2(error.text.find("newer version") != std::string::npos, error.text.c_str());
@@ -147,14 +131,14 @@ private Q_SLOTS:
         QFETCH(QByteArray, from);
         QFETCH(QByteArray, to);
         QVERIFY(DataDirectory::open(path_, "n1").ok());
-        overwrite(identity(), contents(identity()).replace(from, to));
+        QVERIFY(test::writeFile(identity(), test::readFile(identity()).replace(from, to)));
         QCOMPARE(refusal().kind, Error::Kind::Corrupt);
     }
 
     void anEmptyIdentityIsRefused()
     {
         QVERIFY(DataDirectory::open(path_, "n1").ok());
-        overwrite(identity(), "");
+        QVERIFY(test::writeFile(identity(), ""));
         QCOMPARE(refusal().kind, Error::Kind::Corrupt);
     }
 
@@ -171,7 +155,7 @@ private Q_SLOTS:
     void aCrashWhileTheIdentityIsMadeLeavesNothingHalf()
     {
         QVERIFY(createDirectory(path_).ok());
-        overwrite(identity() + QStringLiteral(".new"), "dsmsg-da");
+        QVERIFY(test::writeFile(identity() + QStringLiteral(".new"), "dsmsg-da"));
         QVERIFY(DataDirectory::open(path_, "n1").ok());
         QVERIFY(DataDirectory::open(path_, "n1").ok());
     }
@@ -180,7 +164,8 @@ private Q_SLOTS:
     {
         QCOMPARE(refusal("").kind, Error::Kind::Invalid);
         QCOMPARE(refusal("n1\nnode n2").kind, Error::Kind::Invalid);
-        overwrite(temporary_->path() + QStringLiteral("/not"), "a file where a directory should be");
+        QVERIFY(test::writeFile(temporary_->path() + QStringLiteral("/not"),
+                                "a file where a directory should be"));
         QCOMPARE(refusal().kind, Error::Kind::Io);
     }
 };

@@ -19,6 +19,7 @@
 #include "core/storage/state/StateStore.h"
 #include "tests/storage/SmallDisk.h"
 #include "tests/storage/StorageFixtures.h"
+#include "tests/support/Files.h"
 #include "tests/support/Suite.h"
 
 using namespace dsmsg;
@@ -318,10 +319,7 @@ private Q_SLOTS:
         const QByteArray bytes = whole.readAll();
         Random random(4);
         const auto tryOut = [&](const QByteArray& changed) {
-            QFile file(path("c"));
-            QVERIFY(file.open(QIODevice::WriteOnly | QIODevice::Truncate));
-            file.write(changed);
-            file.close();
+            QVERIFY(test::writeFile(path("c"), changed));
             QVERIFY(!verifyBackup(path("c")).ok());
         };
         for (int round = 0; round < 500; ++round) {

@@ -7,6 +7,7 @@
 #include <csignal>
 #include <cstdio>
 
+#include "tests/support/Files.h"
 #include "tests/support/Paths.h"
 
 namespace dsmsg::torture {
@@ -18,12 +19,6 @@ namespace {
 /// Longer than day/main.py waits for what is in flight.
 constexpr Milliseconds roleTimeout{180'000};
 constexpr int workers = 2;
-
-QByteArray contentOf(const QString& path)
-{
-    QFile file(path);
-    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
-}
 
 } // namespace
 
@@ -97,7 +92,7 @@ QByteArray Applications::finish()
             findings_ << u"a worker or the deliverer ended by itself"_s;
         consumer->kill();
     }
-    return contentOf(folder_.filePath(u"ledger"_s));
+    return test::readFile(folder_.filePath(u"ledger"_s));
 }
 
 void Applications::printLogs() const
@@ -106,7 +101,7 @@ void Applications::printLogs() const
     for (const QString& name : folder_.entryList({u"*.log"_s}, QDir::Files)) {
         if (!name.startsWith("restored"_L1))
             std::fprintf(stderr, "--- %s\n%s\n", qPrintable(name),
-                         contentOf(folder_.filePath(name)).right(newest).constData());
+                         test::readFile(folder_.filePath(name)).right(newest).constData());
     }
 }
 
