@@ -13,7 +13,7 @@ namespace dsmsg::client {
 /// With `text` or `base64`, spelled as a node writes it. Only then does the node store the bytes themselves,
 /// and apply its limit to them.
 QByteArray payloadOf(const Body& body);
-/// Any other payload is its own body, of the type application/json.
+/// Unwraps the three forms above. Any other payload is returned unchanged, as application/json.
 Body bodyOf(const QByteArray& payload);
 
 } // namespace dsmsg::client

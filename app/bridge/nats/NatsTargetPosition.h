@@ -76,12 +76,11 @@ private:
     /// The last message of this bridge in the stream.
     struct Trace
     {
-        Position position; ///< without a cluster: the message does not name its bridge either
+        Position position; ///< without a clusterId if an earlier release wrote it, perhaps for another bridge
         quint64 sequence = 0;
 
         bool isBeyond(const NatsTargetRecord& record) const;
-        /// The position of the trace. Without a cluster it takes that of `limit`, and at most the seq of
-        /// `limit`.
+        /// Returns `position` if it has a clusterId; otherwise the clusterId of `limit` with the lower seq.
         Position notBeyond(const Position& limit) const;
     };
 

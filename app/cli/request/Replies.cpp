@@ -45,8 +45,8 @@ QString privateAskerOf(const QString& questionId, const QJsonObject& token)
 {
     const QString prefix = "reply.@"_L1 + textAt(token, "name") + u':';
     QString address = prefix + questionId;
-    // The last colon ends the token's name. Questions may share a tag, because the answer's id tells them
-    // apart.
+    // The TAG of reply.@NAME:TAG may have no colon, so an id with one, or a long one, is hashed. A collision
+    // is harmless: the answer's id names its question.
     if (questionId.contains(u':') || address.toUtf8().size() > addressBytesMax) {
         const QByteArray tag =
             QCryptographicHash::hash(questionId.toUtf8(), QCryptographicHash::Sha256).toHex();

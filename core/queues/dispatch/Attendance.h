@@ -33,7 +33,8 @@ public:
     }
 
 private:
-    /// The first batch or read of this leadership. A queue that is not in `until_` has been idle since then.
+    /// The first batch or read since the election, or since a refused batch. A queue that is not in `until_`
+    /// has been idle since then.
     std::optional<Instant> since_;
     /// By queue, until when a worker was last present. tidy() bounds it by the number of queues.
     std::map<std::string, Instant> until_;

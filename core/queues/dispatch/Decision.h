@@ -35,7 +35,8 @@ struct Decision
     std::set<std::string> suspectsAt;
     /// The highest lease number so far. It begins at that of `head` or `previous`, so numbers only rise.
     std::uint64_t leases = 0;
-    /// The leases that begin and end here. Concurrency and rate add them to the applied counts.
+    /// The jobs that are leased or reopened here, and the leases that end. Concurrency and rate add them to
+    /// the applied counts.
     std::size_t handedOut = 0;
     std::size_t released = 0;
     /// An attempt has failed that may throttle or disable the queue. Its pool skips it until that is applied.

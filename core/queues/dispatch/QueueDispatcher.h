@@ -60,8 +60,8 @@ private:
     QueueState& queues_;
     messaging::MessageReader& reader_;
     const std::shared_ptr<AnswerBudget> budget_;
-    /// The timers of the applied leases. applied() keeps them equal to the ledger, for all queues that are
-    /// adopted.
+    /// The timers of the applied leases. applied() notes each change of the ledger, and the next batch starts
+    /// or ends the timer. OpenBatch::prepare() adds those of earlier leaders.
     RunningLeases leases_;
     Attendance attendance_;
     QueueInspector inspector_;

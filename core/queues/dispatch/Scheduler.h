@@ -26,7 +26,7 @@ private:
 
     OpenBatch& batch_;
     /// The queue and the name of each schedule whose ticks this node cannot compute. It is reported once, and
-    /// then skipped until it is set again.
+    /// then skipped until it is set again, or this object is made anew.
     std::set<std::pair<std::string, std::string>> stuck_;
 };
 

@@ -29,7 +29,7 @@ inline Job failed(const Job& job, const JobTerms& terms, UnixTime now, std::opti
     return waiting(job, now, after.value_or(terms.pauseAfter(job.attempts)), std::move(reason));
 }
 
-/// The pause after a failed attempt. A receiver can only lengthen it.
+/// The pause that the worker asks for, or else the backoff; at least the Retry-After of a webhook's receiver.
 inline Duration pauseFor(const JobResult& result, const JobTerms& terms, std::uint32_t attempt)
 {
     return std::max(result.after.value_or(terms.pauseAfter(attempt)),

@@ -32,8 +32,8 @@ struct Starts
 struct QueueHead
 {
     std::string name;
-    /// The prefix of its rows; 0: it is in LegacyQueues. A purge gives it a new one, which drops all rows at
-    /// once.
+    /// The prefix of its rows; 0: it is in LegacyQueues. A purge of all jobs gives it a new one, which drops
+    /// all rows at once.
     std::uint64_t number = 0;
     QueueRule rule{};
     /// The position: up to here, a message without a Job record is settled. It never goes back.
@@ -43,16 +43,16 @@ struct QueueHead
     /// The highest lease number that is applied. It only rises, also through a purge.
     std::uint64_t leases = 0;
     JobTotals totals{};
-    /// The leases that began within the period of its rate, ascending. They are stored, so a rate holds
-    /// through an election.
+    /// When recent leases began, ascending; readers skip those before the period of the rate. They are
+    /// stored, so a rate holds through an election.
     std::vector<Starts> starts{};
     /// How often `rule.keepDone` has changed since this node loaded the queue. Not stored.
     std::uint64_t keepChanges = 0;
-    /// A later job that is settled without a history was done at its first attempt. Earlier ones were purged,
-    /// or had their attempts under release 1.0. None: no later release has changed the queue.
+    /// After this seq, a settled job without a history was done at its first attempt. Up to it, such a job
+    /// may have been purged, or run under 1.0. None: no release after 1.0 has changed the queue.
     std::optional<Seq> historiesAfter{};
     Seq beganAfter{}; ///< the messages up to here match its filter, but were never its jobs
-    /// Follows each ended attempt, with QueueTraits::listsAttempts. Otherwise it is empty.
+    /// Updated after each attempt if the queue has QueueTraits::listsAttempts; otherwise empty.
     messaging::EndpointHealth health{};
 
     const QueueTraits& traits() const { return traitsOf(name, rule); }

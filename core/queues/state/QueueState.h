@@ -133,7 +133,7 @@ private:
     ScheduleTable schedules_{replicated_};
     JobOptionTable options_{replicated_};
     JobIndex index_{local_};
-    /// See voided(). Each applied JobChange replaces it.
+    /// See voided(). Valid after carryOut() of a JobChange has returned true.
     std::vector<Seq> voided_;
     /// The rules of the command being applied, from beginCommand().
     messaging::CommandRules rules_{false, false, false, false, false, false};

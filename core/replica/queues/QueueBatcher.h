@@ -135,7 +135,8 @@ private:
     /// A batch is needed even without a request: `due_` has come, or the leader, the state or the time has
     /// changed. begin() clears it.
     bool isBatchDue_ = false;
-    /// When timePassed() sets `isBatchDue_`. Each decided batch replaces it, and other events only lower it.
+    /// When timePassed() sets `isBatchDue_`. A batch clears it when it begins, and sets it when it is
+    /// decided.
     Instant due_ = Instant::max();
     /// Whether the applied state has a queue. Without one, `isBatchDue_` begins no batch.
     bool hasQueues_ = false;

@@ -68,7 +68,7 @@ private:
     Engine& engine_;
     Leadership& leadership_;
     UnansweredRequests& requests_;
-    /// The offers whose entries are not applied yet, in the order of the log.
+    /// The offers whose takes have no answer yet, in the order of the log.
     std::deque<Offered> offered_;
     /// The last entry that may have given a queue a ready job or a limit, by a hash of its name. A take gets
     /// an offer only if its Standby::seen is at least that. So a collision only costs an offer.

@@ -130,7 +130,7 @@ Result<void> LeafTable::check(std::string& next, std::size_t bytesMax)
     auto more = exists();
     if (more && *more)
         more = from_.first(rawBlob(from));
-    // The first and the last key of a map are one byte long.
+    // Leaves may leave a gap only between two maps, whose bounds are keys of one byte.
     std::optional<std::string> end = from.empty() ? std::optional<std::string>("") : std::nullopt;
     for (std::size_t bytes = 0; more && *more; more = from_.next()) {
         auto leaf = current(from_);
