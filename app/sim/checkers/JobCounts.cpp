@@ -98,10 +98,10 @@ void JobCounts::onJobReport(const ClusterView&, const queues::JobReport& report)
     const JobModel::History& history = model().all().at(name);
     for (auto state = history.rbegin(); state != history.rend() && state->first >= report.message->index;
          ++state) {
-        messaging::JobHistory history = model().history(report.message->seq, state->first);
+        messaging::JobHistory expected = model().history(report.message->seq, state->first);
         if (report.status != JobStatus::Done)
-            history.result.clear();
-        if (fitsReport(state->second, report) && report.history == history)
+            expected.result.clear();
+        if (fitsReport(state->second, report) && report.history == expected)
             return;
     }
     fail("seq ", report.message->seq, " of ", name, " is shown with the status ",
