@@ -110,7 +110,7 @@ class HooksTest(HookTest):
             200,
         )
         self.assertEqual(self.ids("chat"), [])
-        self.assertEqual(deliver(self.source, "chat", "slack", "Ev1")[:2], (200, ""))
+        self.assertEqual(deliver(self.source, "chat", "slack", "Ev1")[:2], (200, b""))
 
     def test_a_place_with_nothing_is_counted_and_a_field_may_hold_json(self):
         create_hook(self.root, "form", "github", id_from="body:no", key_from="body:payload.a.id")
