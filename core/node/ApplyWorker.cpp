@@ -182,7 +182,7 @@ void ApplyWorker::postMaintenance()
         QTimer::singleShot(maintenancePause, this, &ApplyWorker::maintain);
 }
 
-/// Cached, because it costs a database query. It is refreshed periodically, and after every removal.
+/// The result is cached, because it costs a query. It is refreshed periodically, and after every removal.
 std::uint64_t ApplyWorker::reusableBytes()
 {
     const Instant now = bootTime();
@@ -261,7 +261,7 @@ void ApplyWorker::waitForSpace()
         retryTimer_.start(fullDiskRetry);
 }
 
-/// Handles only a full disk. The store reports any other failure with the next transaction.
+/// Errors other than a full disk are ignored here: the store reports them with the next transaction.
 bool ApplyWorker::reclaimIfShort()
 {
     const bool isShort = isShortOfSpace_ = directory_.freeBytes() < settings_.reserveBytes;

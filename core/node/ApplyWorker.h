@@ -47,7 +47,7 @@ public:
         std::function<void(std::vector<RecentDelivery> recent)> delivered;
         std::function<void(raft::SnapshotRead piece)> pieceRead;
         std::function<void(const replica::StoredPiece& stored)> pieceStored;
-        /// The receiver must call `then`.
+        /// A query to the state has run. The receiver must call its continuation, `then`.
         std::function<void(replica::StatePort::Then then)> answered;
         std::function<void(std::string why)> failed;
     };
@@ -101,7 +101,7 @@ private:
     /// Writes the tail of the state into its database, unless the disk is full.
     void commit();
     void waitForSpace();
-    /// False: there is no room even for a checkpoint.
+    /// Has the store free space if the disk is below its reserve. False: not even a checkpoint has room.
     bool reclaimIfShort();
     Result<storage::SnapshotStaging::Stored> stage(const raft::SnapshotChunk& piece);
     bool discardStaged();

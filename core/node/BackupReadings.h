@@ -20,7 +20,7 @@
 
 namespace dsmsg::node {
 
-/// In the apply thread.
+/// This class is used only in the apply thread.
 class BackupReadings
 {
 public:

@@ -22,7 +22,7 @@ struct ClusterHealth
 {
     ClusterId cluster{};
     std::vector<MemberHealth> members{}; ///< including this node; empty while it is no member
-    /// None: this node does not lead, and hears too few voters to judge the cluster.
+    /// How many more voters may fail. None: this node does not lead, and hears too few voters to tell.
     std::optional<replica::Redundancy> redundancy{};
     bool syncs = false; ///< any voter is set to sync_quorum
     bool isRemoved = false;

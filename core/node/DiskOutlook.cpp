@@ -15,7 +15,7 @@ constexpr std::chrono::seconds sampleEvery{5};
 constexpr std::size_t samplesMax = 121;
 constexpr std::size_t samplesLeast = 7;
 constexpr hours horizon{24 * 365 * 10};
-/// A burst of writes must not cause a warning, unless it fills the disk at once.
+/// How long a trend must last before `soonIfSteady` applies, so that a mere burst causes no early warning.
 constexpr minutes steadyFor{5};
 constexpr hours soonIfSteady{24};
 constexpr minutes soonAnyway{10};
@@ -50,7 +50,7 @@ std::string bytesOption(std::uint64_t bytes)
     return std::to_string(bytes);
 }
 
-/// A rule replaces the one before it, so the command names all of its limits.
+/// The command line that sets `rule`. It names all limits, because a rule replaces the one before it.
 std::string commandFor(const messaging::RetentionLimits& rule)
 {
     std::string command = "dsmsg retention";
@@ -149,8 +149,8 @@ void DiskTrend::note(const DiskLook& look, Instant now)
         samples_.pop_front();
 }
 
-/// Several nodes may share the disk. So a node is the cause as long as it has an eighth of the growth, or
-/// without growth an eighth of the files.
+/// Several nodes may share the disk. So this node counts as what fills it if it causes an eighth of the
+/// growth or, without growth, holds an eighth of the bytes.
 std::string DiskTrend::adviseAboutFiles(const DiskOutlook& outlook, std::uint64_t reserveBytes,
                                         bool isFull) const
 {

@@ -44,7 +44,7 @@ struct DiskOutlook
     std::uint64_t others = 0;   ///< files outside the data directory
 
     double growth = 0;              ///< of the whole file system, in bytes a second
-    std::optional<Duration> fullIn; ///< until the reserve; none: it does not fill
+    std::optional<Duration> fullIn; ///< the time until only the reserve is free; none: not filling
     std::string advice;             ///< with `fullIn`: what grows, and what helps
     std::string command;            ///< the command that `advice` suggests; empty: there is none
     std::string warning;            ///< `fullIn` and `advice` in words; empty unless it is soon
@@ -53,7 +53,7 @@ struct DiskOutlook
 class DiskTrend
 {
 public:
-    /// Samples may come at any rate.
+    /// Adds a sample of the disk's usage. It may be called at any rate.
     void note(const DiskLook& look, Instant now);
     /// `isFull`: the node takes no messages. Then there is advice even without a trend.
     DiskOutlook outlook(const messaging::AppliedState& state, const Keeping& keeping,

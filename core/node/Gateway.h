@@ -31,7 +31,7 @@ public:
     AnswerBudget& answerBudget() const { return *answerBudget_; }
     const std::shared_ptr<UnstoredInbox>& unstored() const { return unstored_; }
 
-    /// Exactly one answer, in the calling thread.
+    /// Sends a request to the node. `answer` is called exactly once, in the calling thread.
     template <class Request>
     void ask(Request request, replica::AnswerTo<Request> answer)
     {

@@ -14,9 +14,9 @@ namespace dsmsg::node {
 namespace {
 
 constexpr std::chrono::milliseconds watchInterval{1000};
-/// Used below the disk reserve, so that a follower that catches up cannot fill the disk between two checks.
+/// How often space is checked below the reserve. A follower that catches up must not fill the disk meanwhile.
 constexpr std::chrono::milliseconds shortWatchInterval{100};
-constexpr std::uint64_t quietBytesMax = 1U << 20; ///< written per second
+constexpr std::uint64_t quietBytesMax = 1U << 20; ///< the bytes per second up to which the log is quiet
 constexpr const char* unreadable = "the log cannot be read";
 
 std::uint64_t bytesOf(const std::vector<raft::Write>& writes)
@@ -139,8 +139,8 @@ void LogWorker::watch()
     maintain();
 }
 
-/// With many writes, which reuse the swept pages, and enough space, one step a second suffices. Otherwise the
-/// next step follows at once, unless this one failed.
+/// Runs one step of the store's maintenance. With enough space and many writes, which reuse the swept pages,
+/// one step a second suffices. Otherwise the next step follows at once, unless this one failed.
 void LogWorker::maintain()
 {
     if (!store_ || !pending_.empty())

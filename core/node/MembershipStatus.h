@@ -42,19 +42,19 @@ struct MembershipStatus
 
 /// "outside", "joining", "member", "removed".
 const char* toString(MembershipStatus::Kind kind);
-/// In hexadecimal; empty while the node belongs to no cluster.
+/// The cluster id in hexadecimal; empty while the node belongs to no cluster.
 std::string clusterIdText(const ClusterId& cluster);
 /// Why the node may not be read, and what to do; empty when it may.
 std::string readRefusal(MembershipStatus::Kind kind);
 /// The refusal for a reader that resumes from a position of the cluster `of`; none: the cluster is unknown.
 std::string readRefusal(MembershipStatus::Kind kind, const std::optional<ClusterId>& of);
 
-/// `announced` as raft::Raft::announcedCluster().
+/// The membership of `self` by the core's status. `announced` is raft::Raft::announcedCluster().
 MembershipStatus membershipOf(const raft::Status& status, ServerId self, const ClusterId& announced);
-/// Also takes into account a removal that the replica has heard of.
+/// The membership of `self` by the replica's core, and by a removal that the replica has heard of.
 MembershipStatus membershipOf(const replica::Replica& replica, ServerId self, Instant now);
 
-/// Written by one thread, read by any.
+/// A MembershipStatus that one thread writes and any thread reads.
 class SharedMembership
 {
 public:

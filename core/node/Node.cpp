@@ -36,7 +36,7 @@ std::string wayToMove(const raft::Configuration& configuration, const NodeOption
            " --i-accept-loss on the one that led last, start it without peers, and let the others join it with empty directories.";
 }
 
-/// A mistyped or forgotten --data-dir would look like lost data.
+/// Warns of nearby data directories with this node's id: a wrong --data-dir would look like lost data.
 void warnOfNamesakes(const storage::DataDirectory& directory)
 {
     for (const QString& other : directory.namesakesNearby())

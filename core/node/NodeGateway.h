@@ -21,7 +21,7 @@ class NodeGateway : public QObject, public Gateway
 {
     Q_OBJECT
 public:
-    /// In the front's thread. All of them outlive the gateway; `faults` is null without fault injection.
+    /// Call it in the front's thread. The arguments outlive the gateway. `faults`: null without injection.
     NodeGateway(RaftDriver& driver, const KeptSeqs& seqs, SharedAccess& access, FaultController* faults,
                 std::shared_ptr<AnswerBudget> budget);
     ~NodeGateway() override;

@@ -14,7 +14,7 @@ std::size_t PieceSizes::next(ServerId follower, Instant now)
     constexpr Duration tooSlow = std::chrono::seconds(2); // the link would soon count as down
     constexpr std::size_t bytesLeast = std::size_t{4} << 10;
     constexpr std::size_t bytesMax = std::size_t{4} << 20;
-    // A longer piece would hold up the heartbeats behind it.
+    // The time that sending one piece may take. A longer piece would hold up the heartbeats behind it.
     constexpr Duration longest = std::chrono::milliseconds(500);
     std::erase_if(transfers_,
                   [now](const auto& known) { return now - known.second.askedAt > forgottenAfter; });

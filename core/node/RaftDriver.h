@@ -45,7 +45,7 @@ public:
         std::optional<replica::TimeNote> time;
     };
 
-    /// In the Raft thread. Clock, workers and `access` outlive the driver's last callback.
+    /// Call it in the Raft thread. Clock, workers and `access` outlive the driver's last callback.
     RaftDriver(NodeOptions options, const raft::Identity& identity, const Found& found, const Clock& clock,
                std::uint64_t seed, Workers workers, SharedAccess& access);
     ~RaftDriver() override;
@@ -138,7 +138,7 @@ private:
     void wakeAt(Instant deadline);
     void followMembers();
     void expectReply();
-    /// In the apply thread, after everything that was given to it before.
+    /// Runs `work` in the apply thread, after all work that was posted there before.
     template <class Work>
     void inApply(Work work);
 

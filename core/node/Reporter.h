@@ -70,7 +70,7 @@ private:
     std::string slowLinks() const; ///< advice on slow links; empty when they are fast enough
     std::string explain(const raft::Status& status) const;
     std::string explainWaiting(const raft::Status& status) const;
-    /// Status, history, metrics and observers take their common figures from this.
+    /// Collects the figures that status, history, metrics and observers have in common.
     void takeSample(Sample& sample) const;
     std::vector<PeerSample> samplePeers(const raft::Status& status) const;
 

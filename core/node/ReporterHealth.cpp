@@ -11,7 +11,7 @@ Q_DECLARE_LOGGING_CATEGORY(lcRaft)
 
 namespace dsmsg::node {
 
-/// The hub goes on dialling a member that has left, so that it learns of its removal.
+/// Leaves out former members, which the hub goes on dialling so that they learn of their removal.
 std::vector<net::PeerLinkStatus> Reporter::links() const
 {
     std::vector<net::PeerLinkStatus> links = hub_.status();
@@ -22,7 +22,7 @@ std::vector<net::PeerLinkStatus> Reporter::links() const
     return links;
 }
 
-/// A busy machine or a single election must not look like a failure.
+/// How long a member may be silent. A busy machine or a single election must not look like a failure.
 Duration Reporter::silenceMax() const
 {
     return std::max<Duration>(std::chrono::seconds(3), 2 * options_.raft.electionTimeoutMax);

@@ -87,7 +87,7 @@ struct ReadState
     using Answer = Result<std::string>;
     Seq after;
     std::uint64_t reading =
-        0; ///< the same for all pieces of a backup; 0: the client is of an earlier version
+        0; ///< an id that all pieces of one backup share; 0: the client is of an earlier version
     bool isFresh = false; ///< fail rather than leave out what a full disk has no room for
 };
 

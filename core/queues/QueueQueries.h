@@ -39,13 +39,13 @@ struct QueueSummary
     std::optional<Duration> oldestAge; ///< since the oldest ready, blocked or leased job became due
     JobTotals totals;
     std::vector<HeldLease> leases; ///< at most ShowQueues::detail
-    std::vector<BusyKey> keys;     ///< at most as many: those with the most blocked jobs
+    std::vector<BusyKey> keys;     ///< the keys with the most blocked jobs; at most ShowQueues::detail
     bool exists = true;            ///< false: the recipient has had no take and no settings
     Duration idle{};               ///< see Attendance; 0 while a job is leased
     messaging::EndpointHealth health{};
     std::uint64_t failedAttempts = 0; ///< of its next few delayed jobs; only with ShowQueues::onlyBusy
 
-    /// Each job that was sent is open, done or dropped.
+    /// The number of jobs that were sent to the queue: each of them is open, done or dropped.
     std::uint64_t sent() const
     {
         return ready + leased + delayed + dead + blocked + totals.done + totals.dropped;
@@ -91,7 +91,7 @@ struct ShowQueues
     /// Only queues that have ready jobs, are not paused, and have been idle for at least so long.
     std::optional<Duration> idle{};
     messaging::TokenPtr principal{};
-    bool onlyEndpoints = false; ///< those that the client may change, and whose queues begin with `search`
+    bool onlyEndpoints = false; ///< only endpoints that the client may change and that match `search`
     /// Only queues with open or dead jobs, and disabled endpoints. A leader before release 1.2 ignores it.
     bool onlyBusy = false;
 };
@@ -117,7 +117,7 @@ struct JobReport
     JobStatus status = JobStatus::Done;
     Job job{};                         ///< all empty if no operation has touched it
     std::optional<UnixTime> due{};     ///< none: it is dead or settled
-    std::optional<UnixTime> expires{}; ///< its lease
+    std::optional<UnixTime> expires{}; ///< when its lease ends
     messaging::JobHistory history{};
 };
 
@@ -127,7 +127,7 @@ struct ShowJob
     std::string queue;
     JobName job;
     messaging::TokenPtr principal{};
-    Milliseconds wait{}; ///< until it is dead, cancelled or done
+    Milliseconds wait{}; ///< how long to wait for the job to be dead, cancelled or done
 };
 
 struct JobPage
@@ -149,8 +149,8 @@ struct ShowJobs
     bool backwards = false; ///< only where the jobs ascend by their seqs
     bool brief = false;     ///< of each message only the seq
     messaging::TokenPtr principal{};
-    /// The page has the last attempts of an endpoint instead, the newest first: each as its job with that one
-    /// attempt.
+    /// Asks for the last attempts of an endpoint instead of its jobs, the newest first. Each is shown as its
+    /// job, with only that attempt in the history.
     enum class Attempts : std::uint8_t
     {
         None,

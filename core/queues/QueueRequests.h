@@ -63,11 +63,11 @@ struct TakeJobs
     std::optional<Duration> lease; ///< none: as the queue says
     std::string takeId;            ///< a repeat with the same id gets the same leases; empty: no id
     std::string worker;            ///< shown in reports
-    Milliseconds wait{};           ///< for the first message
+    Milliseconds wait{};           ///< how long to wait for the first message
     Cancellation cancelled;
     messaging::TokenPtr principal{};
-    /// So many of `max`, the last ones, wait in the worker before they begin. They are never on their last
-    /// attempt, and the end of their first lease costs them none.
+    /// How many of the `max` jobs, the last ones, are prefetched and wait in the worker. Such a job is never
+    /// on its last attempt, and the end of its first lease costs it no attempt.
     std::uint32_t ahead = 0;
 
     bool isCancelled() const { return cancelled != nullptr && cancelled->load(); }
@@ -77,9 +77,9 @@ inline constexpr std::uint32_t takenMax = 1000;
 enum class SettleAction : std::uint8_t
 {
     Done,
-    Extend, ///< for `after`, or as long as it was taken for
+    Extend, ///< renews the lease for `after`, or for as long as it was taken for
     Return, ///< another worker may take it now; the attempt does not count
-    Retry,  ///< after `after`, or as the queue says
+    Retry,  ///< the attempt has failed; the next follows after `after`, or after the backoff
     Dead,
     Check ///< whether the lease could be extended; changes nothing
 };
@@ -110,7 +110,7 @@ struct SettleJobs
     std::optional<TakeJobs> take{};
     messaging::TokenPtr principal{};
 
-    /// It only sends a test event to an endpoint.
+    /// Whether the request only sends a test event to an endpoint.
     bool isTest() const { return results.empty() && !take && queue.starts_with(messaging::endpointPrefix); }
 };
 
@@ -118,9 +118,9 @@ struct SettledJob
 {
     std::optional<JobState> state; ///< none: it is done
     std::string lost;              ///< why the lease was lost; empty: it was valid
-    Instant until{};               ///< of an extended lease, as LeasedMessage has them
+    Instant until{};               ///< with `expires`, the end of an extended lease; see LeasedMessage
     UnixTime expires{};
-    bool isCancelled = false; ///< the cause of `lost`
+    bool isCancelled = false; ///< the lease was lost because the job was cancelled
 };
 
 struct SentMessage
@@ -144,8 +144,8 @@ struct SettledJobs
 struct Sweep
 {
     Seq through;            ///< the last job that it has looked at
-    std::uint64_t jobs = 0; ///< that it has changed
-    Seq end{};              ///< of a replay; later jobs have had no attempt when it began
+    std::uint64_t jobs = 0; ///< the number of jobs that it has changed
+    Seq end{};              ///< where a replay stops; later jobs had had no attempt when it began
 };
 
 struct EndpointChange
@@ -207,7 +207,7 @@ struct ReviveJobs
     {
         Dead,
         Retrying, ///< those that wait for their next attempt
-        Failed,   ///< both
+        Failed,   ///< the dead and the retrying ones
         All       ///< the done ones, too
     };
     Which which = Which::Dead;

@@ -13,7 +13,7 @@ bool isOwnQueue(const messaging::Token& token, std::string_view queue);
 bool mayFollowJobs(const messaging::Token& token, const QueueHead& queue);
 /// Why the token may not read all that the filters of the rule match; empty: it may.
 std::string whyNotReadJobs(const messaging::Token& token, const QueueRule& rule);
-/// The same for the token that owns an endpoint, by its name. An empty name stands for an administrator.
+/// whyNotReadJobs() for the token named `owner`, which owns an endpoint. Empty `owner`: an administrator.
 std::string whyNotOwn(const messaging::Access& access, const std::string& owner, const QueueRule& rule);
 Error noSuchEndpoint(std::string_view queue);
 /// Why the principal may not use this queue: whyNotReadJobs() or noSuchEndpoint().

@@ -68,7 +68,8 @@ void CatchUp::timePassed()
         engine_.run(*held);
 }
 
-/// Below the last reserve the core accepts no piece, so a staged snapshot would keep the disk full for ever.
+/// Drops a staged snapshot below the last reserve. The core then accepts no more pieces, so the snapshot
+/// would keep the disk full for ever.
 void CatchUp::spaceChecked()
 {
     const raft::DiskSpace& space = engine_.space();

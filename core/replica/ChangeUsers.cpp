@@ -26,7 +26,7 @@ Error userError(Error::Kind kind, const std::string& name, std::string_view flaw
     return {kind, "the user \"" + name.substr(messaging::userPrefix.size()) + "\" " + std::string(flaw)};
 }
 
-/// Changed credentials get a new salt, which closes the connections that used the old ones.
+/// The user's token after `change`. New credentials get a new salt, which closes the user's old connections.
 Result<messaging::Token> changedUser(const messaging::TokenPtr& known, const ChangeUsers::User& change,
                                      const std::string& salt, UnixTime now)
 {

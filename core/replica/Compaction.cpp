@@ -61,8 +61,8 @@ void Compaction::compactForSpace()
         compactWhenDurable(*target);
 }
 
-/// A follower that lacks more of the log than the state is large is served better by a snapshot. The entries
-/// of the last half minute stay, for one that restarts.
+/// Shrinks the log to about the size of the state: a follower that lacks more is served better by a snapshot.
+/// The entries of the last half minute stay, for a follower that restarts.
 void Compaction::compactToState()
 {
     constexpr std::chrono::seconds recent{30};

@@ -11,7 +11,7 @@ namespace {
 constexpr std::size_t applyBytesMax = 4u << 20;
 /// The most entries in flight to the state. The rest follows when these are applied.
 constexpr std::uint64_t entriesUnderWayMax = 256;
-/// More entries save nothing by sharing a transaction, and a follower that catches up must not wait.
+/// A follower applies at once when this many entries wait. Gathering more saves nothing, and slows catch-up.
 constexpr std::uint64_t entriesGatheredMax = 32;
 
 } // namespace

@@ -41,11 +41,11 @@ public:
     }
     /// Why this node cannot be asked what only a leader does; none: it leads.
     std::optional<Elsewhere> notLeading() const;
-    /// Also checks that the log takes an entry of that cost.
+    /// As notLeading(), and also refuses if the disk has no room for an entry of that cost.
     std::optional<Elsewhere> cannotServe(raft::Cost cost) const;
     /// Why the disks of this leader or of a majority take no messages; none: they do, or it does not lead.
     std::optional<Unavailable> lackOfRoom() const;
-    /// Also checks that the leader accepts messages.
+    /// As cannotServe(), and also refuses while this leader does not serve yet or may not stamp messages.
     std::optional<Elsewhere> cannotTakeMessages() const;
     /// Why this node cannot propose a command (messaging::Order); none: it can.
     std::optional<std::variant<Redirected, Error>> cannotOrder() const;
@@ -58,23 +58,23 @@ public:
     static Error notServing();
     static Unavailable inWords(raft::Refusal refusal);
 
-    /// The stamp for new messages, and the time that is certainly past (Timekeeper.h).
+    /// The stamp for new messages (Timekeeper.h).
     UnixTime stamp() const { return time_.stamp(engine_.applied().newestReceive); }
     /// Whether this node may stamp messages (Timekeeper.h).
     bool mayStamp() const { return time_.mayStamp(); }
     UnixTime certainNow() const { return time_.certainNow(engine_.applied().newestReceive); }
 
-    /// `taken` is called before any effect of the proposal.
+    /// Receives the new entry or the refusal. It is called before any effect of the proposal.
     using Taken = std::function<void(const std::variant<raft::Proposed, Unavailable>&)>;
     void propose(const std::vector<messaging::Message>& messages, std::span<const messaging::Order> orders,
                  raft::Awaits awaits, const Taken& taken);
-    /// An entry without messages, which moves the watermark at least so far; none: it was refused.
+    /// Proposes an entry without messages, which moves the watermark at least to `watermark`. None: refused.
     std::optional<raft::Proposed> propose(const std::vector<messaging::Order>& orders,
                                           UnixTime watermark = UnixTime::min());
     /// Proposes messages and commands in one entry.
     std::optional<raft::Proposed> propose(const std::vector<messaging::Message>& messages,
                                           const std::vector<messaging::Order>& orders);
-    /// The same, with the reason of a refusal.
+    /// Proposes messages and commands in one entry, and returns the reason if that is refused.
     std::variant<raft::Proposed, Unavailable> offer(const std::vector<messaging::Message>& messages,
                                                     const std::vector<messaging::Order>& orders);
     /// The cluster time from which an entry with only a watermark would deliver a message.

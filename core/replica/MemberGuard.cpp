@@ -21,8 +21,8 @@ std::string_view obstacleAt(const MemberGuard& guard, const raft::Member& member
     return peer != nullptr ? obstacleOf(*peer, guard.silenceMax) : isNotHeard;
 }
 
-/// The voters of `target` if they would not suffice. A cluster that is short of room or of a wide quorum
-/// already may change its members to mend that, as long as a majority is heard.
+/// The redundancy of `target` if its working voters would be too few; otherwise none. A cluster that already
+/// lacks disk space or its configured quorum may change its members to mend that, if a majority is heard.
 std::optional<Redundancy> shortageOf(const MemberGuard& guard, const raft::Configuration& target,
                                      const Obstacle& obstacle)
 {

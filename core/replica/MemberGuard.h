@@ -22,10 +22,10 @@ struct MemberGuard
     /// The time since the command came. A voter that has not answered since may have died just before it.
     std::optional<Duration> waited{};
 
-    /// Refused: the cluster would stop with these members. Busy: that depends on a voter which may answer in
-    /// a moment.
+    /// Why the members must not change to `target`. Refused: the cluster would stop. Busy: that depends on a
+    /// voter which may answer in a moment.
     std::optional<Error> objectionTo(const raft::Configuration& target) const;
-    /// Refused: the cluster would store no messages under that leader.
+    /// Refuses a transfer of leadership if the cluster would store no messages under `successor`.
     std::optional<Error> objectionToLeader(const raft::Member& successor) const;
 };
 

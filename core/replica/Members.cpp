@@ -77,7 +77,8 @@ void Members::change(std::vector<raft::MemberChange> changes, AnswerTo<ChangeMem
     pending_.push_back({std::move(answer), now + settings_.writeTimeout, engine_.core().status(now).last});
 }
 
-/// The wait ends by itself: a voter that stays silent soon counts as not heard.
+/// Begins or refuses the held change once that can be decided. It needs no timeout, because a voter that
+/// stays silent soon counts as not heard.
 void Members::reviewHeld()
 {
     if (!held_)

@@ -27,7 +27,7 @@ std::vector<messaging::IdHash> hashesInAllSpaces(const std::string& id, const me
     return hashes;
 }
 
-/// None: the message is no job of this queue, or the index has not reached it yet.
+/// The message's state as a job of this queue. None: it is no such job, or the index has not reached it yet.
 std::optional<FoundMessage::AsJob> stateAsJob(const queues::QueueState& queues, const queues::QueueHead& head,
                                               Seq seq, UnixTime now)
 {

@@ -45,14 +45,14 @@ struct FindMessages
     static constexpr std::size_t most = 100;
 
     std::vector<Seq> seqs{};
-    /// Looked up in the common space, that of MQTT, and those of all tokens and hooks; "@SPACE/ID" also in
-    /// that space. Empty: none.
+    /// The id to find; empty: none. It is looked up in the common id space, in MQTT's, and in those of all
+    /// tokens and hooks. For "@SPACE/ID", ID is also looked up in SPACE.
     std::string msgId{};
     messaging::TokenPtr
         principal{}; ///< the answer tells nothing of the messages and queues that it may not see
 };
 
-/// An error is a failure of the store.
+/// Answers the request from this node's state. An error is a failure of the store.
 Result<FoundMessages> findMessages(State& state, const FindMessages& request, UnixTime now);
 
 } // namespace dsmsg::replica

@@ -26,7 +26,7 @@ public:
     virtual ~LogPort() = default;
     /// Performs the writes in order and together. Answered by persisted() when they are durable.
     virtual void write(std::vector<raft::Write> writes) = 0;
-    /// Answered by logRead() with the entries.
+    /// Reads entries from the log. Answered by logRead().
     virtual void read(const raft::LogReadRequest& request) = 0;
 };
 
@@ -45,16 +45,16 @@ public:
     virtual ~StatePort() = default;
     /// Applies the next entries. Answered by applied(), perhaps once for several calls.
     virtual void apply(std::vector<raft::EntryPtr> entries) = 0;
-    /// Answered by pieceRead().
+    /// Reads a piece of a snapshot for a follower. Answered by pieceRead().
     virtual void readPiece(const raft::SnapshotReadRequest& request) = 0;
     /// Adds to the snapshot that is staged beside the state, or only asks how far it is. Answered by
     /// pieceStored().
     virtual void storePiece(raft::SnapshotChunk piece) = 0;
-    /// Drops the staged snapshot. `done` is called like a Then, if there was one.
+    /// Drops the staged snapshot. If there was one, `done` then runs in the replica (see Then).
     virtual void dropStaged(std::function<void()> done) = 0;
     /// Replaces the state with the staged snapshot. Answered by applied().
     virtual void install(LogIndex index) = 0;
-    /// Makes the state durable as far as it is applied; `done` is called like a Then.
+    /// Makes the state durable as far as it is applied. `done` then runs in the replica (see Then).
     virtual void sync(std::function<void(const Result<LogIndex>&)> done) = 0;
 
     /// The continuation of a query to the state. It runs in the replica, between two other calls.

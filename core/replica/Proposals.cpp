@@ -77,7 +77,7 @@ bool Proposals::wantsBatch() const
     return awaited < limits_.entriesInFlightMax || (bytes < limits_.bytesInFlightMax && fillsAnEntry());
 }
 
-/// Checks only the first messages, to stay cheap. So only large messages can fill an entry here.
+/// Whether the waiting messages fill an entry. For speed only the first count, so small ones never do.
 bool Proposals::fillsAnEntry() const
 {
     constexpr std::size_t lookedAtMax = 128;
@@ -252,7 +252,7 @@ void Proposals::answerApplied(Entry& entry, std::size_t position, const Facts& f
                             .leaderUrl = facts.leaderUrl});
 }
 
-/// The reply describes the first copy, which is in the store.
+/// Defers the answer to a duplicate until its first copy, which the answer describes, is read from the store.
 void Proposals::awaitFirst(Entry& entry, std::size_t position, const messaging::AppliedMessage& repeat,
                            const Facts& facts, const Holders& holders)
 {

@@ -51,9 +51,9 @@ public:
         std::size_t quorum = 1; ///< effective
         std::size_t voters = 1;
         bool maySkipQuorum =
-            true; ///< false: a voter is set to sync_quorum, so AckLevel::Leader awaits one, too
+            true; ///< false: a voter is set to sync_quorum, so even AckLevel::Leader awaits a quorum
         Constant<std::string> leaderUrl;
-        bool hasTokens = false; ///< then an id that belongs to another recipient's message is denied
+        bool hasTokens = false; ///< with tokens, an id of another recipient's message is denied
     };
 
     explicit Proposals(Limits limits)
@@ -173,7 +173,7 @@ private:
     const Limits limits_;
     std::deque<Queued> queue_;
     std::deque<Entry> pipeline_; ///< taken, in order; proposed ones first
-    /// Answered by the leader alone and not applied: a duplicate is told where its first copy is.
+    /// Unapplied entries that the leader alone has acknowledged. A duplicate finds its first copy here.
     std::deque<Entry> foreseen_;
     std::map<Seq, std::vector<AwaitingFirst>> awaitingFirst_;
     std::vector<Seq> lookups_;

@@ -7,7 +7,7 @@ namespace dsmsg::replica {
 
 namespace {
 
-/// Time for a split vote, and the election after it.
+/// How many election timeouts reads wait for a new leader: one for a split vote, one for the next election.
 constexpr int timeoutsOfElection = 2;
 
 } // namespace
@@ -45,7 +45,7 @@ void Reads::stepped(const raft::Ready& ready)
     }
 }
 
-/// Reads that already have an index ask again, too: it may lie beyond the new leader's log.
+/// Asks a new leader for the index of every waiting read. An earlier index may lie beyond that leader's log.
 void Reads::settle()
 {
     if (!std::exchange(hasNewLeader_, false))

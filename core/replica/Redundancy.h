@@ -24,7 +24,7 @@ struct Redundancy
     bool suffices() const { return working() >= needed; }
     /// The further failures that the cluster survives.
     std::size_t tolerated() const { return suffices() ? working() - needed : 0; }
-    /// Such as "1 of 2 voters can store messages, and it takes 2: n3 is not heard".
+    /// The count in words, such as "1 of 2 voters can store messages, and it takes 2: n3 is not heard".
     std::string text() const;
 };
 
@@ -34,13 +34,13 @@ using Obstacle = std::function<std::string_view(const raft::Member&)>;
 inline constexpr std::string_view isNotHeard = "is not heard";
 inline constexpr std::string_view hasFullDisk = "has a full disk";
 
-/// `quorum`: the setting that counts; 0: a majority.
+/// Counts the voters that can store messages. `quorum`: the configured quorum in force; 0: a majority.
 Redundancy redundancyOf(const raft::Configuration& members, std::size_t quorum, const Obstacle& obstacle);
 
-/// What a leader knows of a follower. It counts as not heard after `silenceMax`.
+/// Why a follower cannot store messages, as its leader sees it. It counts as not heard after `silenceMax`.
 std::string_view obstacleOf(const raft::PeerStatus& peer, Duration silenceMax);
 
-/// Its id, or its URL until that is known.
+/// The member's id, or its URL while the id is unknown.
 inline const std::string& nameOf(const raft::Member& member)
 {
     return member.id.empty() ? member.url : member.id;

@@ -62,7 +62,7 @@ public:
     /// The part in charge answers the request exactly once.
     template <class Request>
     void handle(const Request& request, AnswerTo<Request> answer);
-    /// Why messages that are too old are not removed yet; empty: they are.
+    /// Why the removal of messages by age is delayed; empty: it is not.
     std::string whyRemovalIsLate();
     /// The leader, which has no link to this node, has reported that this node was removed. This holds until
     /// the node hears from a leader.

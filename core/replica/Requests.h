@@ -33,8 +33,8 @@ struct ReadBarrier
     Milliseconds timeout{};
 };
 
-/// Answered with the new members when the change is complete. Busy: another change is in progress, or this
-/// one takes longer than the write timeout; it then continues, and shows in the status.
+/// Changes the members, and answers with the new ones when that is complete. Busy: another change is in
+/// progress, or this one takes longer than the write timeout; it then continues, and shows in the status.
 struct ChangeMembers
 {
     using Answer = FromLeader<raft::Configuration>;
@@ -44,11 +44,11 @@ struct ChangeMembers
         replaced{}; ///< for each change, the id of the member that it replaces; empty: none
     bool isForced = false; ///< also if the cluster would stop (MemberGuard.h)
 
-    /// The changes with those ids looked up. NotFound: no member has one of them.
+    /// The changes, with the ids in `replaced` looked up in `members`. NotFound: an id is unknown.
     Result<std::vector<raft::MemberChange>> resolved(const raft::Configuration& members) const;
 };
 
-/// Answered when another node leads.
+/// Hands the leadership over, and is answered when another node leads.
 struct TransferLeadership
 {
     using Answer = FromLeader<raft::Configuration>;
@@ -103,7 +103,7 @@ struct SetRetention
     Need need() const { return needOf(messaging::RecordView(rule)); }
 };
 
-/// What such a rule would remove now. Changes nothing.
+/// Asks what a retention rule would remove now. Changes nothing.
 struct PreviewRetention
 {
     using Answer = FromLeader<messaging::RetentionEffect>;
@@ -152,7 +152,7 @@ struct AmendToken
     std::string name;
     messaging::Patch<messaging::Token> terms{};
     std::optional<Duration> lifetime{}; ///< from now; 0: it never ends
-    std::optional<Secret> secret{};     ///< the present one becomes the previous one
+    std::optional<Secret> secret{};     ///< a new secret; the present one becomes the previous one
     std::optional<Duration> overlap{};  ///< from now until the previous secret ends
 
     Need need() const

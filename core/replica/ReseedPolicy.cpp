@@ -7,8 +7,8 @@ namespace dsmsg::replica {
 
 namespace {
 
-/// A log may end with entries that no majority had, and that a later leader has replaced: as many as a leader
-/// keeps in flight. If the log is ahead of a leader by more, that leader lacks entries.
+/// The most entries at the end of a log that no majority had, and that a later leader has replaced: as many
+/// as a leader keeps in flight. If the log is ahead of a leader by more, that leader lacks entries.
 constexpr std::uint64_t neverCommittedMax = 256;
 
 bool isBlank(const Promised& own)
@@ -28,7 +28,8 @@ const PeerReport* findLeader(const Promised& own, std::span<const PeerReport> re
     return leader;
 }
 
-/// A candidate that reached no peer is at most one term ahead of the others.
+/// Whether the leader lacks terms or entries that this node had. One term more proves nothing: a candidate
+/// that reached no peer may be that far ahead.
 bool hasForgotten(const PeerReport& leader, const Promised::Log& log)
 {
     return leader.term < log.lastTerm || leader.term.value + 1 < log.term.value ||
@@ -58,7 +59,7 @@ std::string waitsFor(const Promised& own, std::span<const PeerReport> reports)
     if (leader == nullptr)
         return "no leader of its cluster answers";
     const raft::Configuration& members = leader->members;
-    // Not bound: this node was removed, and is added again.
+    // A slot that is bound to no server is fine: this node was removed, and is being added again.
     const raft::Member* slot = members.findUrl(own.url);
     if (own.server && !isBlank(own) && slot->bound() && slot->server != *own.server)
         return "the cluster that " + leader->url + " leads knows another data directory at " + own.url +

@@ -83,7 +83,7 @@ void Retention::handle(const PreviewRetention& preview, AnswerTo<PreviewRetentio
     continuePreview(engine_.now() + longest);
 }
 
-/// One page at a time, so that the state applies entries in between.
+/// Runs the preview until it is complete or until `end`, a page at a time, so entries are applied in between.
 void Retention::continuePreview(Instant end)
 {
     engine_.ports().state.ask([this, end](State& state) -> Result<StatePort::Then> {

@@ -37,7 +37,7 @@ public:
     std::optional<Instant> due() const { return busy_ ? std::nullopt : std::optional(next_); }
     /// The search begins; its result comes with this ticket.
     Ticket begin(Instant now);
-    /// False: the leadership has changed since.
+    /// False if the leadership has changed since begin() gave out the ticket.
     bool isCurrent(Ticket ticket) const { return ticket == ticket_; }
     /// What was found in the state that was applied up to `seen`. True: it is to be proposed now, and
     /// proposed() or refused() follows.

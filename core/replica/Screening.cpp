@@ -28,7 +28,7 @@ std::optional<Error> Screening::denial(const Requester& requester, std::span<con
 {
     using Kind = messaging::Credential::Kind;
     const Kind kind = requester.credential.kind;
-    // The rights of these two do not depend on tokens, so the forwarding node has judged them in full.
+    // The rights of Vouched and Node do not depend on tokens, so the forwarding node has checked them fully.
     if (access_->open() || kind == Kind::Vouched || kind == Kind::Node)
         return std::nullopt;
     const auto token = access_->authenticate(requester.credential, engine_.wall());
@@ -45,7 +45,8 @@ std::optional<Error> Screening::denial(const Requester& requester, std::span<con
     return std::nullopt;
 }
 
-/// Listing queues requires the right to all of them, so that a leader that cannot filter the list refuses it.
+/// Also admits a request for the list of queues from a token that may see only some. The request demands the
+/// right to all of them, so that a leader that cannot filter the list refuses it.
 std::optional<Error> Screening::denial(const Requester& requester, LeaderRequest& request) const
 {
     const auto* show = std::get_if<queues::ShowQueues>(&request);

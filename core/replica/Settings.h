@@ -29,7 +29,7 @@ constexpr ReplicationMode modeOf(bool syncs)
     return syncs ? ReplicationMode::SyncQuorum : ReplicationMode::Async;
 }
 
-/// Fixed at start.
+/// The configuration of a replica, which is fixed at start.
 struct Settings
 {
     ReplicationMode mode = ReplicationMode::Async;
@@ -57,7 +57,7 @@ struct Settings
     std::size_t batchMessagesMax = 2048;
     /// The most entries that are proposed but not committed or answered. Further messages share one entry.
     std::size_t entriesInFlightMax = 3;
-    /// The limit instead once the waiting messages fill an entry, because they gain nothing by waiting.
+    /// Replaces `entriesInFlightMax` once the waiting messages fill an entry, and gain nothing by waiting.
     std::size_t bytesInFlightMax = 4U << 20;
 };
 

@@ -30,7 +30,8 @@ public:
 
     const raft::DiskSpace& judge(const Free& free, Instant now);
     const raft::DiskSpace& space() const { return space_; }
-    /// An eighth of the reserve, but no more than retention can free at once.
+    /// The free space above the reserve at which messages are accepted again. It is capped at what retention
+    /// can free at once.
     std::uint64_t margin() const { return std::min<std::uint64_t>(reserve_ / 8, 16U << 20); }
 
 private:

@@ -45,7 +45,7 @@ struct StateReport
 class State
 {
 public:
-    /// The arguments outlive it. `tail`: see messaging::StateMachine; `reader` must show it.
+    /// The arguments outlive this object. `reader` must also show the `tail` (see messaging::StateMachine).
     State(messaging::Store& store, messaging::MessageReader& reader, const queues::QueueLimits& limits = {},
           std::shared_ptr<AnswerBudget> budget = std::make_shared<AnswerBudget>(),
           messaging::SharedTail* tail = nullptr);
@@ -77,7 +77,7 @@ public:
     /// `mqttKeep`: see Settings. `stamp`: see messaging::RetentionScan.
     Result<Removals> removals(UnixTime now, Duration mqttKeep = Settings().mqttKeep,
                               UnixTime stamp = UnixTime::max());
-    /// Replaces the previous preview.
+    /// Begins to work out what `rule` would remove. It replaces the previous preview.
     void beginPreview(const messaging::RetentionRule& rule, UnixTime now);
     /// Reads one more page; the effect is complete after the last. Busy: no preview was begun on this state.
     Result<messaging::RetentionEffect> continuePreview();
@@ -87,7 +87,7 @@ public:
     /// A piece of the state for a follower, of about `bytes` bytes.
     Result<raft::SnapshotRead> piece(const raft::SnapshotReadRequest& request, std::size_t bytes);
 
-    /// The same for a backup, which cannot begin again. While the disk is full, it lacks the tail.
+    /// A piece of the state for a backup, which cannot begin again. On a full disk it lacks the tail.
     Result<messaging::StateChunk> chunk(std::uint64_t position, std::size_t bytes,
                                         const messaging::SnapshotReader& reader)
     {
@@ -100,7 +100,7 @@ public:
     const messaging::StateMachine& machine() const { return machine_; }
 
 private:
-    /// For work that reads only the store, and can do with an earlier state while the disk is full.
+    /// As commit(), but ignores a full disk. For work that reads the store and can do with an earlier state.
     Result<void> tryToCommit();
     Result<bool> upkeep(std::size_t budget);
     Result<messaging::RetentionScan::Found> findRemovals(UnixTime now, Duration mqttKeep, UnixTime stamp);
@@ -116,7 +116,7 @@ private:
     queues::QueueDispatcher dispatcher_;
     messaging::SnapshotSource snapshots_;
     std::optional<messaging::RetentionPreview> preview_;
-    // Since the last search for removals.
+    // What has arrived since the last search for removals.
     std::uint64_t arrivedMessages_ = 0;
     std::uint64_t arrivedBytes_ = 0;
 

@@ -65,8 +65,8 @@ public:
     Timekeeper(ServerId self, std::string nodeId, const Clock& clock, TimeOptions options, std::uint64_t run,
                std::function<void()> askAll);
 
-    /// Where the kernel's clock is read while a time source keeps it (base/KernelTime.h). Without it no
-    /// source is known.
+    /// Sets the function that reads the kernel's clock while a time source keeps it (base/KernelTime.h).
+    /// Without that function, no time source is known.
     void setKernelTime(std::function<std::optional<UnixTime>()> read) { kernelTime_ = std::move(read); }
     /// Restores the note of the previous run. Call it before the first tick().
     void resume(const timesync::ProvenTime::Note& note, bool sameBoot);

@@ -7,7 +7,7 @@ namespace {
 
 constexpr const char* secretInUse = "another token has this secret; leave token out to get a new one";
 
-/// The previous secret never lives longer than it would have without the rotation.
+/// Rotates the secret, or changes the overlap. A rotation never extends the life of the previous secret.
 void rotate(messaging::Token& token, const messaging::Token& before, const AmendToken& amend, UnixTime now)
 {
     const UnixTime overlapEnds = now + amend.overlap.value_or(Duration::zero());

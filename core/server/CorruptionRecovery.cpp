@@ -22,7 +22,7 @@ namespace {
 constexpr std::chrono::milliseconds askInterval{1000};
 constexpr std::chrono::milliseconds answerTime{3000};
 constexpr qint64 answerBytesMax = 16 << 20;
-constexpr std::chrono::milliseconds sayInterval = std::chrono::minutes(1); ///< for a new reason
+constexpr std::chrono::milliseconds sayInterval = std::chrono::minutes(1); ///< before a new reason is told
 constexpr std::chrono::milliseconds repeatInterval = std::chrono::minutes(15);
 constexpr std::size_t askedMax = 64;
 
@@ -78,7 +78,7 @@ std::string remedyWithoutOthers(const node::NodeOptions& options)
            directory + " --data-dir NEW-DIR --id " + options.id + " --url " + options.advertiseUrl;
 }
 
-/// Null if there is no TLS identity, or it cannot be used: the next start will say why.
+/// Opens the node's TLS identity. Null: it has none, or it is unusable, and the next start will say why.
 std::shared_ptr<net::TlsIdentity> identityOf(const net::TlsFiles& files)
 {
     if (!files.used())
@@ -124,7 +124,7 @@ void CorruptionRecovery::begin()
     examine();
 }
 
-/// Runs in a thread of its own: it reads all files, and the wait for it must be interruptible.
+/// Reads all files again to confirm the damage. A separate thread does it, so that it can be interrupted.
 void CorruptionRecovery::examine()
 {
     qCWarning(lcStart, "%s. The files are read once more before anything is decided.", damage_.c_str());

@@ -146,7 +146,7 @@ void Joiner::answered(QNetworkReply* reply, const QUrl& asked)
     retry_.start(retryInterval);
 }
 
-/// A refusal is worded for clients, so it is replaced by advice for the operator of this node.
+/// Why a request to join has failed. Refusals are worded for clients, so some become advice for the operator.
 QString Joiner::obstacleIn(QNetworkReply& reply) const
 {
     const int status = reply.attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();
@@ -176,7 +176,7 @@ QString Joiner::obstacleIn(QNetworkReply& reply) const
                : said;
 }
 
-/// Remembers several obstacles, because attempts with and without TLS alternate.
+/// Logs an obstacle once. It remembers several, because attempts with and without TLS alternate.
 void Joiner::complain(const QUrl& asked, const QString& obstacle)
 {
     if (complaints_.contains(obstacle))

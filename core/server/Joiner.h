@@ -37,7 +37,7 @@ public:
 private:
     void look();
     void lookAtPeers();
-    /// A request to the address that the host has now.
+    /// Builds a request for `url`, directed to the current address of its host.
     QNetworkRequest requestTo(const QUrl& url) const;
     /// Whether `members`, as a peer has reported them, are all among this node's peers.
     bool arePeers(const QJsonArray& members) const;

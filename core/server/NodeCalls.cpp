@@ -31,14 +31,14 @@ QNetworkRequest NodeCalls::request(const QUrl& url, QUrl located) const
         request.setRawHeader("Authorization", "Bearer " + (showsOld_ ? oldToken_ : token_));
     if (secure) {
         request.setSslConfiguration(tls_->forClient());
-        // Otherwise Qt offers the protocols of browsers, and the peer asks for no certificate.
+        // With HTTP/2 allowed, Qt offers the protocols of browsers, and the peer asks for no certificate.
         request.setAttribute(QNetworkRequest::Http2AllowedAttribute, false);
         request.setPeerVerifyName(url.host(QUrl::FullyEncoded));
     }
     return request;
 }
 
-/// Decides from the request, not the current state, so that several replies to equal requests count as one.
+/// Goes by the secret and scheme that the request used, so several equal failures switch them only once.
 void NodeCalls::learnFrom(const QNetworkReply& reply)
 {
     const int status = reply.attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();

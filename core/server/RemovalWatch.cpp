@@ -17,7 +17,7 @@ namespace dsmsg::server {
 
 namespace {
 
-/// Longer than any election of a healthy cluster.
+/// The pause between two checks for a removal. It is longer than any election of a healthy cluster.
 constexpr std::chrono::milliseconds interval{3000};
 constexpr std::chrono::milliseconds removalAnswerTime{2000};
 constexpr qint64 removalAnswerBytesMax = 1 << 20;

@@ -72,7 +72,7 @@ void WaitingPort::say(std::string why, std::string advice)
     advice_ = std::move(advice);
 }
 
-/// Only the request line counts. The rest is read and dropped, or closing would reset the connection.
+/// Answers a client by its request line. The rest is read and dropped, or closing would reset the connection.
 void WaitingPort::takeClient(QTcpSocket* socket)
 {
     keepBriefly(socket, this);

@@ -71,7 +71,7 @@ void CommittedLog::add(const NodeView& node, const raft::EntryPtr& entry)
     if (!batch)
         return fail("the committed entry ", entry->index, " cannot be decoded: ", batch.error().text);
     std::map<std::string, Seq> yielded;
-    std::map<Seq, Seq> stored; // by their positions
+    std::map<Seq, Seq> stored; // the seq of each stored message, by its position in the entry
     for (const std::string_view encoded : batch->messages) {
         const auto message = messaging::decodeMessage(encoded);
         if (!message)

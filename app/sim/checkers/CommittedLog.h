@@ -40,10 +40,10 @@ public:
     LogIndex last() const { return LogIndex(entries_.size()); }
     const CommittedEntry& at(LogIndex index) const { return entries_[index.value - 1]; }
     Term termAt(LogIndex index) const { return index && index <= last() ? at(index).entry->term : Term{}; }
-    /// Null while no committed entry carries the message. Of several copies the one with `seq`, or else the
-    /// last.
+    /// Where a message is stored; null while no committed entry carries it. If the id has several copies,
+    /// this is the one with `seq`, or else the last.
     const Placed* find(const std::string& msgId, Seq seq = {}) const;
-    /// Once an id has been forgotten, it may have several seqs.
+    /// Whether the id was ever forgotten. Such an id may have several seqs.
     bool wasForgotten(const std::string& msgId) const;
     /// The messages that were stored under a forgotten id.
     std::uint64_t storedAgain() const { return lastSeq_.value - places_.size(); }
@@ -56,7 +56,7 @@ public:
     const std::vector<Seq>& seqsAt(LogIndex index) const { return seqs_[index.value - 1]; }
     const SessionModel& sessions() const { return sessions_; }
     const JobModel& queues() const { return queues_; }
-    /// The open jobs for whose unique name a message with this id was not stored.
+    /// The open jobs that kept a message with this id from being stored, because they had its unique name.
     std::set<Seq> yieldedTo(const std::string& msgId) const;
 
 private:

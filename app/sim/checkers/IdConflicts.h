@@ -30,7 +30,7 @@ public:
 private:
     struct Sent
     {
-        bool withTokens = false; ///< they were in force at its first submission
+        bool withTokens = false; ///< the cluster had tokens when the message was first submitted
         bool contested = false;  ///< a message for another recipient may have got the id first
     };
     void checkAcknowledged(const Address& address);
@@ -39,7 +39,7 @@ private:
     const Removals& removals_;
     const TokenHistory& tokens_;
     std::map<std::string, std::map<std::string, Sent>> sent_;    ///< by id and recipient
-    std::multimap<LogIndex, std::pair<Term, Address>> foreseen_; ///< by an entry that is not committed yet
+    std::multimap<LogIndex, std::pair<Term, Address>> foreseen_; ///< acknowledged, but not committed yet
 };
 
 } // namespace dsmsg::sim

@@ -39,7 +39,7 @@ public:
                        const InboxView& page) override;
 
 private:
-    /// Where the cursor is once the entry is applied, if there is one; later ones follow.
+    /// The values of one cursor, each under the entry from which it holds; none: the cursor does not exist.
     using History = std::map<LogIndex, std::optional<Seq>>;
     static std::optional<Seq> at(const History& history, LogIndex index);
     std::optional<Seq> cursorAt(const std::string& recipient, LogIndex index) const;

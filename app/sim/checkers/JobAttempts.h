@@ -29,7 +29,7 @@ private:
     void checkHistory(const Step& step, const ModelJob& job,
                       std::initializer_list<std::string_view> outcomes);
 
-    /// By the number of the lease, which begins again when a queue is forgotten.
+    /// The reported results of each job, with their lease numbers. These restart when a queue is forgotten.
     std::map<Seq, std::set<std::pair<std::uint64_t, std::string>>> results_;
 };
 

@@ -23,7 +23,7 @@ void JobChecker::onStep(const ClusterView& cluster, const NodeView&)
     }
 }
 
-/// What the leader decided about a job has no effect if a message has replaced the job since.
+/// Passes a change to onChange(), without the jobs that a message has replaced since the leader decided.
 void JobChecker::show(const ClusterView& cluster, const raft::Entry& entry, messaging::JobChange change)
 {
     Step step{entry, change, model().at(change.queue, seen_.previous()), model().at(change.queue, seen_), {}};

@@ -12,13 +12,13 @@ using messaging::JobStatus;
 
 namespace {
 
-/// The lease of an earlier version does not say when its job became due, so nodes may differ on that.
+/// Whether nodes may differ on the job's age: a lease of an earlier version does not say when it became due.
 bool hasUncertainAge(const ModelJob& job)
 {
     return job.is(JobState::Leased) && job.record->due == UnixTime() && job.due != job.firstDue();
 }
 
-/// `reported` gives the age where the log leaves it open.
+/// The summary that the model expects. The oldest age is copied from `reported` if the log leaves it open.
 queues::QueueSummary summaryOf(const ModelQueue& queue, UnixTime now, const queues::QueueSummary& reported)
 {
     queues::QueueSummary summary;
@@ -128,7 +128,7 @@ void JobCounts::onLedger(const ClusterView&, const NodeView& node, const LedgerV
     }
 }
 
-/// The next leader relies on the ledger.
+/// Compares the jobs in a node's ledger with the model. Any node may lead next, and then relies on them.
 void JobCounts::compareJobs(const NodeView& node, const std::string& name, const LedgerView::Queue& queue)
 {
     const LogIndex index = node.state.applied.index;

@@ -25,7 +25,7 @@ bool isNamed(const messaging::Message& message)
     return message.job && !message.job->unique.empty();
 }
 
-/// The value of a history after that entry.
+/// The value that `key` had after the entry `index`; the default value if it had none yet.
 template <class Key, class Value>
 const Value& valueAt(const std::map<Key, std::map<LogIndex, Value>>& all, const Key& key, LogIndex index)
 {
@@ -68,7 +68,7 @@ void changeJobs(ModelQueue& queue, const messaging::JobChange& change)
     if (change.anew) {
         const std::size_t purged =
             std::erase_if(queue.open, [&](const auto& job) { return job.first <= change.through; });
-        totals.dropped += change.sent > 0 ? purged : 0; // not if it was decided before an upgrade
+        totals.dropped += change.sent > 0 ? purged : 0; // a purge from before an upgrade counts none
         std::erase_if(queue.cancelled, [&](Seq seq) { return seq <= change.through; });
     }
     for (const Seq seq : change.settled)
@@ -90,7 +90,7 @@ const ModelJob* ModelQueue::find(Seq seq) const
 
 std::vector<std::pair<const ModelJob*, JobStatus>> ModelQueue::statuses(UnixTime now) const
 {
-    std::set<std::string_view> held; // keys
+    std::set<std::string_view> held; // the keys whose waiting jobs are blocked
     for (const auto& [seq, job] : open) {
         if (job.is(JobState::Leased))
             held.insert(job.message->key);

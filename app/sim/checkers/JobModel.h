@@ -66,7 +66,7 @@ struct ModelQueue
 class JobModel
 {
 public:
-    using History = std::map<LogIndex, ModelQueue>; ///< at the entries that changed it
+    using History = std::map<LogIndex, ModelQueue>; ///< a queue after each entry that changed it
 
     /// The open job whose unique name keeps the message from being stored; 0: none.
     Seq holderOfName(const messaging::Message& message, const messaging::Batch& batch, LogIndex index);
@@ -74,14 +74,14 @@ public:
     void add(messaging::Message message, LogIndex index);
     void applyOrders(const messaging::Batch& batch, LogIndex index);
 
-    /// The state after that entry.
+    /// The state of the queue after the entry `index`.
     const ModelQueue& at(const std::string& queue, LogIndex index) const;
     const std::map<std::string, History>& all() const { return queues_; }
     const messaging::Message& message(Seq seq) const { return messages_[seq.value - 1]; }
     Seq lastSeq() const { return Seq(messages_.size()); }
     /// The entry in which a later job of the same unique name replaced this one; 0: none did.
     LogIndex replacedAt(Seq seq) const;
-    /// Empty after the message is removed.
+    /// The job's history after the entry `index`; empty once its message is removed.
     const messaging::JobHistory& history(Seq seq, LogIndex index) const;
 
 private:
@@ -93,15 +93,15 @@ private:
     void change(const messaging::JobChange& change, LogIndex index);
     void tell(const messaging::JobNote& note, LogIndex index);
     messaging::JobHistory& editHistory(Seq seq, LogIndex index);
-    /// All kept messages of the queue are open again.
+    /// Forgets the queue, so that all its kept messages are open again.
     void forget(const std::string& queue, LogIndex index);
     void remove(Seq seq, LogIndex index);
 
     std::map<std::string, History> queues_;
     std::deque<messaging::Message> messages_; ///< by seq
     std::set<Seq> removed_;
-    /// By recipient, id space and unique name. A job that was found ended stays out when its queue is
-    /// forgotten.
+    /// The jobs that may be open, by recipient, id space and unique name. A job that was found to have ended
+    /// is not listed again when its queue is forgotten.
     std::map<std::array<std::string, 3>, std::set<Seq>> names_;
     std::map<Seq, LogIndex> replacedAt_;
     std::map<Seq, std::map<LogIndex, messaging::JobHistory>> histories_;

@@ -12,7 +12,7 @@ namespace {
 
 constexpr std::string_view effect = "job/";
 
-/// "job/QUEUE/SEQ/..."
+/// The queue and the seq in the id of a follow-up message, which is "job/QUEUE/SEQ/...".
 std::pair<std::string, std::string> jobOf(std::string_view msgId)
 {
     msgId.remove_prefix(effect.size());

@@ -41,11 +41,11 @@ private:
     void checkLeases(const Step& step);
     void checkEnd(const ClusterView& cluster, const LeaseName& lease);
 
-    std::set<std::pair<std::string, std::string>> effects_; ///< queue and seq, as texts
+    std::set<std::pair<std::string, std::string>> effects_; ///< jobs (queue, seq) with a stored follow-up
     std::set<std::string> sent_;
     std::set<std::string> refused_;
     std::set<LeaseName> given_;
-    std::set<LeaseName> done_;                             ///< as reported by workers
+    std::set<LeaseName> done_;                             ///< leases that workers reported as done
     std::map<LeaseName, SimTime> promised_;                ///< the end that the worker was told
     std::map<LeaseName, SimTime> ended_;                   ///< when a leader wrote that it is over
     std::map<std::pair<LogIndex, Term>, SimTime> written_; ///< when each entry was first written

@@ -143,7 +143,7 @@ bool Removals::isStampedAhead(Seq seq, const Written& written) const
            });
 }
 
-/// Judges by any state of the message's queue that the leader may have searched.
+/// Whether the job's `keepDone` was over in any state of its queue that the leader may have searched.
 bool Removals::isDoneLongEnough(const Known& message, Seq seq, const Written& written) const
 {
     constexpr std::uint64_t entriesDuringSearch = 50;

@@ -9,7 +9,7 @@ namespace dsmsg::sim {
 
 namespace {
 
-/// Whether the ttl ends before `at` depends on the clock of the leader.
+/// Whether a leader may refuse the draft for its times. With `at` and a ttl, that depends on its clock.
 bool mayBeInvalid(const replica::Draft& draft)
 {
     constexpr std::chrono::seconds longestDelay{2'000'000'000'000};

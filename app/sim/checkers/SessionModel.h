@@ -26,13 +26,14 @@ public:
         LogIndex until{UINT64_MAX}; ///< exclusive
     };
 
-    /// The entry as a command with just the messages that it stores. Any other entry stays as it is.
+    /// Applies an entry about sessions, and returns it as a command with just the messages that it stores.
+    /// Any other entry is returned unchanged.
     raft::EntryPtr apply(const raft::EntryPtr& entry, Seq lastSeq);
 
-    /// Null: that connection has no session.
+    /// The session of a connection; null: it has none.
     const messaging::FoundSession* sessionOf(Link link) const;
     bool hasEnded(std::uint64_t run) const { return ended_.contains(run); }
-    /// Ignores expired sessions that remain only until their expiry is certain.
+    /// Whether no session is left, apart from expired ones that wait until their expiry is certain.
     bool isEmpty() const
     {
         const auto waits = [this](const auto& named) {
@@ -41,7 +42,7 @@ public:
         };
         return std::ranges::all_of(sessions_, waits);
     }
-    /// By message id.
+    /// When each message was retained, by its id.
     const std::map<std::string, Tenure>& tenures() const { return tenures_; }
     std::uint64_t wills() const { return wills_; }
     std::uint64_t repeatedBatches() const { return repeated_; }
@@ -74,7 +75,7 @@ private:
     void publishWill(Session& session);
     void store(messaging::Message message, bool retains);
 
-    std::map<std::uint64_t, std::uint64_t> lastBatch_; ///< by run, for runs that have not ended
+    std::map<std::uint64_t, std::uint64_t> lastBatch_; ///< the last batch number of each live run
     std::set<std::uint64_t>
         refusing_; ///< runs whose last batch had a refusal, or a step that none may follow
     std::set<std::uint64_t> ended_;

@@ -50,7 +50,7 @@ public:
 
     /// Serves this many more reads; all later ones fail.
     void failReadsAfter(std::uint64_t reads) { readsLeft_ = reads; }
-    /// The same for writes, which include syncs and changes of names.
+    /// Serves this many more writes; all later ones fail. Syncs and changes of names count as writes.
     void failWritesAfter(std::uint64_t writes) { writesLeft_ = writes; }
     /// Lets all files together grow by this many more bytes.
     void leaveBytes(std::uint64_t bytes) { bytesLeft_ = bytes; }
@@ -59,7 +59,7 @@ public:
     // Call before each access; a permitted access is counted.
     bool mayRead() { return take(readsLeft_, 1); }
     bool mayWrite() { return take(writesLeft_, 1); }
-    /// Counts only the bytes by which this write extends the file.
+    /// Whether the disk has room for a write. Only the bytes by which it extends the file count.
     bool mayGrow(const DiskFile& file, std::size_t bytes, std::size_t at);
 
 private:

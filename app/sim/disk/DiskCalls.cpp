@@ -66,7 +66,7 @@ int DiskCalls::truncate(int file, off_t bytes)
     return 0;
 }
 
-/// As a write of zeros, of which a power cut may keep any part.
+/// Simulates punching a hole by writing zeros, so a power cut may keep any part of the hole.
 int DiskCalls::punch(int file, off_t at, off_t bytes)
 {
     const auto inside = std::min(bytes, static_cast<off_t>(open_.at(file)->size()) - at);

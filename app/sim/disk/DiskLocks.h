@@ -19,7 +19,7 @@ class DiskLocks
 public:
     using Holder = const void*;
 
-    /// False: another holder has a conflicting lock.
+    /// Raises the holder's lock to an SQLITE_LOCK_* level. False: another holder has a conflicting lock.
     bool lock(Holder holder, int level);
     void unlock(Holder holder, int level);
     bool isReserved() const;
@@ -27,7 +27,7 @@ public:
     bool lockShared(Holder holder, int first, int count, bool exclusively);
     void unlockShared(Holder holder, int first, int count);
     bool hasRegion(std::size_t number) const { return number < regions_.size(); }
-    /// Null when there is no such region and none is to be added.
+    /// A region of the shared index. Null: it does not exist, and `add` is false.
     void* region(Holder holder, std::size_t number, std::size_t bytes, bool add);
     /// The holder stops using the index, which is freed with its last user.
     void unmap(Holder holder);

@@ -14,7 +14,7 @@ namespace dsmsg::testing {
 class DiskMount
 {
 public:
-    /// `path` is absolute, and of no other mount in this program. `disk` outlives it.
+    /// `path` must be absolute, and not used by another mount in this program. `disk` outlives the mount.
     DiskMount(Disk& disk, QString path);
 
     const QString& path() const { return path_; }

@@ -22,8 +22,8 @@ struct OpenFile
     DiskVfs& vfs;
     Disk::File file;
     std::shared_ptr<DiskLocks> locks;
-    std::string removedAtClose; ///< its name; empty: it stays
-    bool nameIsNew = false;     ///< of a journal or log: to be synced with it
+    std::string removedAtClose; ///< the name to delete on close; empty: the file stays
+    bool nameIsNew = false;     ///< a new journal or log, whose first sync also syncs its name
     int lastError = 0;          ///< errno
 
     Disk& disk() const { return vfs.disk(); }
@@ -119,7 +119,7 @@ int checkReservedLock(sqlite3_file* file, int* held)
 
 int fileControl(sqlite3_file* file, int operation, void* argument)
 {
-    if (operation == storage::punchControl) { // as a write of zeros, of which a power cut may keep any part
+    if (operation == storage::punchControl) { // punches a hole by writing zeros, which a power cut may tear
         const auto& range = *static_cast<const storage::ByteRange*>(argument);
         const std::string zeros(static_cast<std::size_t>(range.bytes), '\0');
         return writeFile(file, zeros.data(), static_cast<int>(range.bytes), range.at);
@@ -208,7 +208,7 @@ DiskVfs& vfsOf(sqlite3_vfs* vfs)
     return *static_cast<DiskVfs*>(vfs->pAppData);
 }
 
-/// The disk holds one directory.
+/// The file name in `path`. The directory is ignored, because the disk holds only one.
 std::string nameIn(const char* path)
 {
     const char* slash = std::strrchr(path, '/');

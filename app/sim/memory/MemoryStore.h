@@ -96,7 +96,7 @@ private:
     /// agree on it.
     struct Mutable
     {
-        std::set<Seq> removed; ///< but not forgotten
+        std::set<Seq> removed; ///< removed messages whose ids are not forgotten
         messaging::SeqSet forgotten;
         std::map<Seq, UnixTime> removedAt;
         std::set<Seq> marked; ///< a subset of `removed`

@@ -173,7 +173,7 @@ void Devices::readRetained()
     });
 }
 
-/// The page must match a state between entry `since` and the present.
+/// Checks a page of retained messages: it must match a state between entry `since` and the present.
 void Devices::judgeRetained(const messaging::RetainedPage& page, LogIndex since)
 {
     const CommittedLog& committed = lab_.judge.committed();

@@ -49,7 +49,7 @@ void FaultPlan::jump()
         });
 }
 
-/// As chrony does to make up for an offset.
+/// Makes one node's wall clock run fast or slow for a while, as chrony does to correct an offset.
 void FaultPlan::slew()
 {
     lab_.coverage.seen(Kind::FaultClockSlew);

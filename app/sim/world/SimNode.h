@@ -49,7 +49,7 @@ public:
     void cutPower();
     /// The data directory is gone; the next start is a new incarnation. The node must be down.
     void wipe();
-    /// Same, and the new data directory never takes part in forming a cluster (storage::setAside).
+    /// As wipe(), but the new data directory never takes part in forming a cluster (storage::setAside).
     void setAside();
     DiskCopy copyDisk() const;
     /// Restores the disk from `copy`. The node must be down.

@@ -212,7 +212,7 @@ void SimProcess::storePiece(raft::SnapshotChunk piece)
         machine_.disk->readDelay());
 }
 
-/// A piece may be refused only if two leaders sent pieces.
+/// The state has refused a piece of a snapshot. That is a violation unless two leaders sent the pieces.
 void SimProcess::refusedPiece(const Error& why)
 {
     lab_.trace.line(nameOfSlot(machine_.view.slot), " drops its snapshot: ", why.text);

@@ -76,7 +76,7 @@ using JobsAnswer = std::function<void(const JobsReply&)>;
 enum class InstallStage : std::uint8_t
 {
     Staging, ///< a piece is staged, more are to come
-    Leaves,  ///< same, and its position is a bookmark of the sender
+    Leaves,  ///< as Staging, and the position reached is a bookmark of the sender
     Staged,  ///< all of it is, and durable
     Reset,   ///< the log begins anew, the state in use is still the old one
     Swapped  ///< done
@@ -128,7 +128,7 @@ struct Machine
     bool readsFail = false;
     Duration readDelayMax{}; ///< of a read of log or state, beyond the disk's own delay
     raft::DiskSpace diskSpace{};
-    std::uint64_t diskBytes = 0; ///< for log, state and a staged snapshot; 0: endless
+    std::uint64_t diskBytes = 0; ///< the capacity for log, state and a staged snapshot; 0: unlimited
     Duration applyDelayMax = std::chrono::milliseconds(2);
     queues::QueueLimits queueLimits{};
     bool tendsQueues = false;
@@ -166,7 +166,7 @@ public:
     void tell(std::function<void(replica::Replica&)> what);
     void freeze() { frozen_ = true; }
     void thaw();
-    /// Call it when the clock or a deadline has changed.
+    /// Sets the timer of the event loop. Call it when the clock or a deadline has changed.
     void armTimer();
     void spaceChanged();
 
@@ -179,7 +179,7 @@ public:
     void setRule(const messaging::RetentionRule& rule, OrderAnswer answer);
     void changeToken(const messaging::SetToken& change, OrderAnswer answer);
     void askQueue(const replica::LeaderRequest& request, const JobsAnswer& answer);
-    /// False when it was refused. The process must not be frozen.
+    /// Gives the replica an administrator's command. False: it was refused. The process must not be frozen.
     template <class Order>
     bool administer(const Order& order);
     /// Performs an occasional action of an operator.
@@ -188,7 +188,7 @@ public:
     // --- the peer link's part in time (SimTime.cpp) ---
     /// The link to this peer is up: it is asked for the time at once.
     void met(ServerId peer);
-    /// The frame is dropped if `connected` says that its connection is gone.
+    /// Delivers a peer's time frame, unless `connected` says that its connection is gone.
     void timeArrived(ServerId from, const TimeFrame& frame, std::function<bool()> connected);
     /// Brings the TimeView up to date.
     void lookAtTime() { lookAtTime(replica_->time().status()); }
@@ -306,7 +306,7 @@ private:
     std::unique_ptr<replica::State> state_;
     std::unique_ptr<replica::Replica> replica_;
 
-    std::deque<Work> inbox_; ///< while it is frozen
+    std::deque<Work> inbox_; ///< events that arrived while the process was frozen
     bool frozen_ = false;
     Instant thawedAt_{Duration::min() / 4};
     std::optional<SimTime> timer_; ///< the earliest armed one
@@ -316,14 +316,14 @@ private:
     SimTime stateHeard_{};                ///< when the last answer of the state arrives
     std::vector<raft::EntryPtr> pending_; ///< to be applied
     bool askedHere_ = false;              ///< a snapshot was begun or resumed in this run
-    Term snapshotTerm_;                   ///< in which the first piece of the staged snapshot came
+    Term snapshotTerm_;                   ///< the term in which the staged snapshot's first piece came
 
     bool upkeepDue_ = false;
     std::uint64_t closings_ = 0; ///< see BatchView
 
     replica::CorrelationId lastToken_ = 0;
     std::map<replica::CorrelationId, Submitted> submitted_;
-    std::pair<SimTime, std::string> lastAck_; ///< of an inbox
+    std::pair<SimTime, std::string> lastAck_; ///< when an inbox was last acknowledged, and which
 
     std::set<ServerId> met_;
     std::map<ServerId, std::deque<Question>> questions_; ///< open, oldest first

@@ -48,7 +48,7 @@ public:
     /// To be called after the store was written to.
     void changed();
     void checkpoint();
-    /// A staged snapshot stays, but not its bookmark. The tail is lost.
+    /// Drops what is lost with the process: the tail, and the bookmark of a staged snapshot, which stays.
     void endProcess();
     void cutPower();
     /// Checks the contents of the product's store after a start.

@@ -64,7 +64,7 @@ void Stranger::tryCredential()
     send(request);
 }
 
-/// Reuses only a committed id, so that a regular client never loses the race for its own id.
+/// Sends a message under a used id. It picks a committed one, so that no regular client loses its own id.
 void Stranger::reuseId()
 {
     const CommittedLog& committed = lab_.judge.committed();

@@ -218,7 +218,7 @@ Result<messaging::StateChunk> TwinStore::readChunk(Seq after, std::size_t bytesM
     return chunk;
 }
 
-/// Compares the common prefix, because removals may end one chunk sooner.
+/// Compares the snapshot chunks of both stores as far as both go: removals may end one of them sooner.
 void TwinStore::compare(const messaging::StateChunk& chunk, const messaging::StateChunk& expected) const
 {
     const auto [segment, other] = std::ranges::mismatch(chunk.segments, expected.segments);

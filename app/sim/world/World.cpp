@@ -76,7 +76,7 @@ replica::Settings drawSettings(Random& random, int nodes)
     return settings;
 }
 
-/// Leaves of a few rows, a cache of a few leaves, and steps of a few jobs.
+/// Draws limits that are mostly tiny: leaves of a few rows, a cache of a few leaves, steps of a few jobs.
 queues::QueueLimits drawQueueLimits(Random& random)
 {
     queues::QueueLimits limits;
@@ -398,7 +398,7 @@ std::string World::unfinishedMembers() const
     return {};
 }
 
-/// Uses the leader's time, because clocks that were wrong when all faults were healed stay wrong.
+/// Names unfinished work in the queues. It goes by the leader's time: wrong clocks stay wrong after healing.
 std::string World::unfinishedJobs() const
 {
     const auto leader = std::ranges::find_if(nodes_, [](const auto& each) { return each->leads(); });

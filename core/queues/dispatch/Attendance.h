@@ -17,7 +17,7 @@ class Attendance
 public:
     /// The first call marks the beginning of the leadership.
     void begin(Instant now) { since_ = since_.value_or(now); }
-    /// `until` lies in the future while a take waits.
+    /// Records that a worker is present at the queue until `until`, which is in the future if a take waits.
     void note(const std::string& queue, Instant until) { until_[queue] = until; }
     /// Drops what it knows of forgotten queues, when those have become many.
     void tidy(const JobLedger& ledger)

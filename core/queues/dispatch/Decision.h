@@ -63,7 +63,7 @@ struct Decision
     {
         return {change.empty() ? When::Now : When::Applied, JobCount{sweep.jobs}};
     }
-    /// The reply to one that goes on as `rest` in a later batch.
+    /// The reply to a request for many jobs that goes on as `rest` in a later batch.
     Reply unfinished(QueueRequest rest) const
     {
         return {change.empty() ? When::NextBatch : When::Applied, {}, std::move(rest)};

@@ -102,7 +102,7 @@ Result<std::vector<SentMessage>> FollowUps::sentBefore(const SettleJobs& request
             return known.error();
         if (const std::optional<Seq> seq = *known)
             sent.push_back({draft.msgId, *seq, true});
-        else if (draft.job && draft.job->yields() && isDone) { // it has left no id if it has yielded
+        else if (draft.job && draft.job->yields() && isDone) { // a yielded message stores no id
             const JobOptionTable& options = batch_.state().options();
             const auto holder =
                 options.next(options.nameOf(draft.job->unique, draft.recipient, draft.idSpace));

@@ -18,9 +18,9 @@ public:
     /// Refuses the request if the cluster has tokens, and an id in `send` belongs to a message for another
     /// recipient.
     Result<std::optional<Error>> idConflict(const SettleJobs& request);
-    /// A job that reuses the forgotten id of an earlier job derives the id of that one's output. This gives
-    /// the output another id in `sent`. Refuses the request if it is not clear to which of its jobs the
-    /// output belongs.
+    /// Gives a job's output another id in `sent` if an earlier output has the derived one: the job is a
+    /// rerun, or reuses the forgotten id of an earlier job. Refuses the request if it is not clear to which
+    /// of its jobs the output belongs.
     Result<std::optional<Error>> staleOutput(const SettleJobs& request, std::vector<SentMessage>& sent);
     /// The messages in `send` that are stored already. If all are, the request is a repeat.
     Result<std::vector<SentMessage>> sentBefore(const SettleJobs& request);

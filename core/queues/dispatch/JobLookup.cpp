@@ -26,8 +26,8 @@ messaging::Headers spacesNamedIn(const std::string& id)
     return readings;
 }
 
-/// A source shows an id without the space of its hook, and a receiver of webhooks sees "@SPACE/ID",
-/// percent-encoded.
+/// People copy ids from two places. The source of a hook shows an id without the hook's id space, and a
+/// receiver of webhooks sees "@SPACE/ID", percent-encoded.
 messaging::Headers QueueInspector::readingsOf(const ShowJob& request) const
 {
     const std::string& id = request.job.msgId;
@@ -66,7 +66,7 @@ Result<std::optional<messaging::StoredMessage>> QueueInspector::find(const ShowJ
     return std::optional<messaging::StoredMessage>();
 }
 
-/// An attempt is a part of the history of its job, and so it goes with the message.
+/// A page of the queue's last attempts. Those of removed messages are missing: their histories are gone.
 Result<JobPage> QueueInspector::attemptPage(const TrackedQueue& queue, const ShowJobs& request)
 {
     constexpr std::size_t readBytesMax = std::size_t{16} << 20;

@@ -23,7 +23,7 @@ public:
         std::string group; ///< served last
         Seq newest;        ///< when the round began
     };
-    /// By suspicion and priority. They outlast the batch.
+    /// The current round of each suspicion and priority. Rounds outlast the batch.
     using Rounds = std::map<std::pair<Suspicion, std::int8_t>, Round>;
     struct Pick
     {
@@ -72,7 +72,7 @@ private:
     int below_ = messaging::priorityMax + 1; ///< the priority that is being served
     std::optional<Seq> earlierRound_;        ///< Round::newest, while that round goes on
     std::optional<JobIndex::Lane> met_;      ///< the last group found; none: all were found
-    std::size_t postponable_ = 1024;         ///< groups; bounds the time of a batch
+    std::size_t postponable_ = 1024;         ///< groups that may still be skipped; bounds a batch's time
     std::deque<Cursor> waiting_;             ///< groups that this batch has served, and may have more
     /// The group and the job that peek() has found; none after pop().
     std::optional<Cursor> next_;

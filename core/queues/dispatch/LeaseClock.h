@@ -28,7 +28,7 @@ public:
         auto operator<=>(const Running&) const = default;
     };
 
-    /// `take`: the hash of the request's take id; 0: it has none. Replaces the lease that the message had.
+    /// Starts a lease, replacing the message's previous one. `take`: the hash of the take id; 0: none.
     void begin(const Running& running, Instant end, std::uint64_t take);
     void end(const Running& running);
     void endAll(std::size_t queue);

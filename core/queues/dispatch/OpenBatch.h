@@ -38,7 +38,7 @@ public:
     OpenBatch(const StateView& machine, QueueState& queues, messaging::MessageReader& reader,
               const AnswerBudget& budget, RunningLeases& leases, RemovalGuard& guard);
 
-    /// `previous`: the entry of the batch before. Those of all earlier batches are applied.
+    /// Begins a batch. `previous`: the entry of the batch before. The entries of earlier batches are applied.
     void begin(const QueueTime& time, LogIndex previous);
     void beginRequest(const QueueRequest& request) { principal_ = principalOf(request); }
     /// Starts the timers of inherited leases in the queues that no request has prepared.
@@ -73,20 +73,20 @@ public:
     /// Why the principal cannot create the queue; none: it exists, or can be created.
     std::optional<Error> whyNotCreate(const std::string& queue) const;
 
-    /// The reference is valid until finish().
+    /// This batch's decision on the queue. The reference is valid until finish().
     Decision& decision(const std::string& queue);
     /// Advances the index of the queue by one step, and adopts its leases. False: the index still lacks some
     /// jobs that operations have touched, so nothing can be handed out.
     Result<bool> prepare(Decision& decision);
     /// Gives a job its next state.
     void record(Decision& decision, Job job);
-    /// Settles a job without its being done.
+    /// Settles a job as dropped instead of done.
     void drop(Decision& decision, Seq seq);
     /// Makes an open job wait until `at`, with all its attempts.
     void revive(Decision& decision, Job job, UnixTime at);
     /// As revive(), for a job that is done or cancelled.
     void reopen(Decision& decision, const messaging::StoredMessage& stored, UnixTime at);
-    /// Without a rule, the queue is forgotten.
+    /// Sets the rule of the queue. Without a rule, the queue is forgotten.
     void setRule(Decision& decision, std::optional<QueueRule> rule);
 
 private:

@@ -13,7 +13,7 @@
 
 namespace dsmsg::queues {
 
-/// The classes that decide, and what each is given.
+/// The open batch and the objects that serve requests in it, wired to each other.
 struct QueueDispatcher::Deciders
 {
     explicit Deciders(QueueDispatcher& owner)

@@ -23,11 +23,11 @@ public:
                     messaging::MessageReader& reader, std::shared_ptr<AnswerBudget> budget);
     ~QueueDispatcher();
 
-    /// `previous`: the entry of the batch before. Those of all earlier batches must be applied. An error is a
-    /// failure of the store; the errors of requests are in their replies.
+    /// Decides one batch. `previous`: the entry of the batch before; all earlier ones must be applied. An
+    /// error is a failure of the store; the errors of requests are in their replies.
     Result<DecidedBatch> serve(const std::vector<QueueRequest>& requests, const QueueTime& time,
                                LogIndex previous = {});
-    /// May be called at any time on a leader.
+    /// Answers a request that only reads. It may be called at any time on a leader.
     template <ReadsQueues Request>
     Result<QueueInspector::Shown<Request>> show(const Request& request, const QueueTime& time)
     {
@@ -53,7 +53,7 @@ private:
     Result<Reply> decide(const QueueRequest& request);
     Result<void> decideUnasked(DecidedBatch& decided);
     void planNextBatch(DecidedBatch& decided);
-    /// The next batch begins from the applied state, as after an election.
+    /// Drops all decisions, so that the next batch begins from the applied state, as after an election.
     void forgetBatches();
 
     const StateView& machine_;

@@ -12,7 +12,7 @@ namespace {
 
 constexpr std::size_t shownBytesMax = std::size_t{4} << 20; // of one page; the first job always fits
 
-/// The lower rank stands first. Queues of equal rank keep the order of their names.
+/// The sort key of a queue in a list, the lowest first. Queues of equal rank keep the order of their names.
 std::pair<std::int64_t, std::int64_t> rankOf(const TrackedQueue& queue, ShowQueues::Sort sort)
 {
     const auto most = [&](JobStatus status) { return -static_cast<std::int64_t>(queue.count(status)); };
@@ -29,7 +29,7 @@ std::pair<std::int64_t, std::int64_t> rankOf(const TrackedQueue& queue, ShowQueu
     return {};
 }
 
-/// A message needs an id to travel between nodes.
+/// A placeholder message with only its seq, and a dummy id, which it needs to travel between nodes.
 messaging::StoredMessage withOnly(Seq seq)
 {
     messaging::StoredMessage bare{};
@@ -108,8 +108,8 @@ Duration QueueInspector::idle(const TrackedQueue& queue) const
     return attendance_.idle(pool.empty() ? queue.name : std::string(pool), time_.now);
 }
 
-/// An election must not hide an idle queue for another `least`. Workers find a new leader within seconds.
-/// After that, the age of the oldest job replaces the idle time from before this leader's election.
+/// Whether the queue has ready jobs, is not paused, and has had no worker for `least`. An election resets the
+/// idle time, so if no worker has found the new leader within seconds, the oldest job's age counts instead.
 bool QueueInspector::lacksWorkers(const TrackedQueue& queue, Duration least) const
 {
     constexpr std::chrono::seconds findingTime(10);

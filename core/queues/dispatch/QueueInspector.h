@@ -42,7 +42,7 @@ public:
     {
     }
 
-    /// An error of the result is a failure of the store; the request's own errors are in the answer.
+    /// Answers a request. An error is a failure of the store; the request's own errors are in the answer.
     template <ReadsQueues Request>
     Result<Shown<Request>> show(const Request& request, const QueueTime& time)
     {
@@ -76,7 +76,7 @@ private:
     Result<JobPage> settledPage(const TrackedQueue& queue, const ShowJobs& request);
     JobReport report(const TrackedQueue& queue, Seq seq) const;
     void addHistory(const std::string& queue, Seq seq, JobReport& report) const;
-    /// Returns the bytes by which the page has grown.
+    /// Appends a job to the page, and returns the bytes by which the page has grown.
     std::size_t addToPage(JobPage& page, JobReport job, messaging::StoredMessage stored,
                           const ShowJobs& request) const;
     UnixTime expiryOf(const std::string& queue, const Job& job) const;

@@ -9,8 +9,8 @@ namespace dsmsg::queues {
 
 namespace {
 
-/// The wait of a job that has never been touched. A message does not say whether its sender named a delay or
-/// a time. But its stamp has microseconds, so a time lies whole milliseconds after it only by rare chance.
+/// The delay that a job was sent with; 0 if it was sent for a fixed time. The message does not say which. But
+/// its stamp has microseconds, so a fixed time lies whole milliseconds after it only by rare chance.
 Duration delayOf(const IndexedJob& job)
 {
     const Duration wait = job.due - job.received;
@@ -22,7 +22,7 @@ Duration delayOf(const IndexedJob& job)
 void Retiming::begin(Instant again)
 {
     nextPass_ = again;
-    // All queues: a job that was due by the wrong time is delayed only after prepare().
+    // Checks every queue: a job that was due by the wrong time shows as delayed only after prepare().
     for (const auto& [name, head] : batch_.ledger().all())
         uncheckedQueues_[name].clear();
     for (const auto& [tick, queue, name] : batch_.state().schedules().ticks()) {

@@ -25,9 +25,9 @@ public:
     Instant nextPass() const { return nextPass_; }
 
 private:
-    /// True: all jobs of the queue are checked.
+    /// Retimes the delayed jobs after `place`, and advances it. True: all jobs of the queue are checked.
     bool retimeJobs(Decision& decision, JobIndex::Place& place);
-    /// False: the schedule has an unapplied change, so a later batch must check it.
+    /// Retimes one schedule. False: it has an unapplied change, so a later batch must check it.
     bool retimeSchedule(const std::string& queue, const std::string& name);
 
     OpenBatch& batch_;

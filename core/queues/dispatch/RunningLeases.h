@@ -15,7 +15,7 @@ namespace dsmsg::queues {
 class RunningLeases
 {
 public:
-    /// The job has this state now. That takes effect with the next begin().
+    /// Records the new state of a job. The next begin() starts or ends the timer of its lease.
     void note(const std::string& queue, const Job& job);
     void noteSettled(const std::string& queue, Seq seq);
     void begin(Instant now);
@@ -53,7 +53,7 @@ private:
     std::vector<std::string> names_; ///< by number
     /// When each lease ends, as of the last begin().
     LeaseClock clock_;
-    /// The leased jobs of Suspicion::Apart, with their workers in the place of takes. Its times are unused.
+    /// The leased jobs of Suspicion::Apart, under the hash of their worker as take id. The times are unused.
     LeaseClock suspects_;
     /// The changes since the last begin(), in the order of the log. Applying has no clock, so they wait here.
     std::vector<Noted> noted_;

@@ -32,7 +32,7 @@ public:
 private:
     std::optional<Cron> cron_;
     Duration every_{};
-    UnixTime one_{}; ///< of the ticks of the interval
+    UnixTime one_{}; ///< any one tick; the others lie multiples of `every_` from it
 };
 
 } // namespace dsmsg::queues

@@ -15,7 +15,7 @@ namespace {
 constexpr const char* leaseEnded = "its lease ended: the worker has died, or took too long";
 constexpr const char* ranTooLong = "its lease ended: it has run for its max_time";
 
-/// Keeps the first quarter and the end: a traceback names its error at one of the two.
+/// Cuts out the middle of a long reason, because a traceback names its error at the beginning or the end.
 std::string shortened(std::string_view reason, std::size_t bytesMax)
 {
     constexpr std::string_view gap = "\n...\n";
@@ -34,7 +34,8 @@ std::size_t storedBytes(const JobResult& result)
            (result.answer ? result.answer->body.size() : 0);
 }
 
-/// Later messages of its key may have overtaken a dead job, so only an administrator revives it.
+/// Whether a late result leaves a dead job dead. Later messages of its key may have overtaken the job, so
+/// only an administrator revives it.
 bool staysDead(const Job& job, const JobResult& result)
 {
     return job.state == JobState::Dead && result.action != SettleAction::Done;
@@ -170,7 +171,7 @@ Decision& Settlements::decisionOf(const SettleJobs& request, const JobResult& re
                                  : batch_.decision(request.queue);
 }
 
-/// A request to a pool has results for many queues, so it does not wait for the long replay of one.
+/// A request to a pool has results for many queues, so it does not wait while one of them runs a long replay.
 bool Settlements::maySettle(const SettleJobs& request)
 {
     return batch_.hasRoom() && std::ranges::none_of(request.results, [&](const JobResult& result) {

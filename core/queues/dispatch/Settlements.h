@@ -35,7 +35,7 @@ private:
     /// Records `next`, which follows a lease that has not succeeded, and how the attempt has ended.
     JobState release(Decision& decision, const Job& job, Job next, std::string_view outcome,
                      const JobResult& result);
-    /// `outcome` is empty if no attempt ends.
+    /// Adds the reported progress and the ended attempt to the job's history. Empty `outcome`: none ends.
     void addToHistory(Decision& decision, const Job& job, std::string_view outcome, std::string_view reason,
                       const JobResult& result);
     /// Answers a request with `send` that has a lost lease. It may be the repeat of a request that succeeded.

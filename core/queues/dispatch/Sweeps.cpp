@@ -79,7 +79,7 @@ void Sweeps::reviveIfSelected(Decision& decision, Seq seq, ReviveJobs& request)
     ++request.sweep.jobs;
 }
 
-/// Goes by seqs rather than by due times, so that a job which fails again meanwhile is not run twice.
+/// Makes the selected retries due. It goes by seq, not due time, so a job that fails again is not run twice.
 Result<Reply> Sweeps::runRetries(Decision& decision, ReviveJobs request)
 {
     const auto prepared = batch_.prepare(decision);

@@ -209,7 +209,7 @@ TakenJobs Takes::handOut(Decision& decision, const TakeJobs& request, std::size_
         const auto before = next->recorded ? batch_.jobOf(decision, next->seq) : std::nullopt;
         const std::uint32_t attempt = (before ? before->attempts : 0) + 1;
         if (next->expires && *next->expires <= batch_.time().certain) {
-            // The picker skips a job with a record, and its group keeps its place in the round.
+            // Cancels the job without pop(): the picker skips it now, and its group keeps its place.
             batch_.record(decision, {.seq = next->seq,
                                      .state = JobState::Cancelled,
                                      .attempts = attempt - 1,

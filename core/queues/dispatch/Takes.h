@@ -21,7 +21,7 @@ public:
     {
     }
 
-    /// Unless `parts` is 0, the take gets at most one of so many equal parts of the ready jobs.
+    /// Serves a take. Unless `parts` is 0, the take gets at most the share 1/`parts` of the ready jobs.
     Result<Reply> serve(const TakeJobs& request, std::uint64_t parts = 0);
     /// How many more jobs the pause and the rate of the queue allow, and `concurrency` unless it is 0. Lowers
     /// `wake` to when the rate allows more.
@@ -30,7 +30,7 @@ public:
     TakenJobs handOut(Decision& decision, const TakeJobs& request, std::size_t most);
     /// Puts the messages into all answers of the batch, with one read.
     Result<void> readMessages(std::vector<Reply>& replies);
-    /// The queue was purged or forgotten.
+    /// Drops the rounds of a queue that was purged or forgotten.
     void forget(const std::string& queue) { rounds_.erase(queue); }
 
 private:
@@ -38,7 +38,7 @@ private:
     /// The leases that this request was given before, if it is a repeat.
     TakenJobs takenBefore(const Decision& decision, std::uint64_t take) const;
     JobPicker* choose(Decision& decision, const TakeJobs& request, bool alone);
-    /// See QueueState::outdatedNamesakes(). False: it has cancelled none.
+    /// Cancels the jobs that QueueState::outdatedNamesakes() finds for `seq`. False: it has cancelled none.
     bool cancelOutdated(Decision& decision, Seq seq);
 
     OpenBatch& batch_;

@@ -8,7 +8,7 @@
 
 namespace dsmsg::queues {
 
-/// Each `queue` is the number of a queue's rows.
+/// Every parameter `queue` is a QueueHead::number.
 class DoneTimes
 {
 public:

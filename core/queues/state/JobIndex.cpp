@@ -22,7 +22,7 @@ bool isBlocked(const IndexedJob* job)
     return job != nullptr && job->status == JobStatus::Blocked;
 }
 
-/// `isFree`: no job of its key is before it.
+/// Whether a waiting job is delayed, ready or blocked. `isFree`: no job of its key is before it.
 JobStatus statusOfWaiting(const IndexedJob& job, UnixTime now, bool isFree)
 {
     if (job.due != job.received && job.due > now)
@@ -205,7 +205,7 @@ void JobIndex::advance(TrackedQueue& queue, UnixTime now, std::size_t& budget)
     refresh(queue);
 }
 
-/// The time has gone back, as it does when a leader with a slower clock takes over.
+/// Delays the jobs that are no longer due. The time goes back when a leader with a slower clock takes over.
 void JobIndex::rewind(TrackedQueue& queue)
 {
     std::string from = timeKey(queue, JobsByAge, queue.now + Duration(1), Seq());

@@ -43,7 +43,7 @@ std::string shortName(std::string_view text);
 struct TrackedQueue
 {
     std::string name;
-    std::uint64_t number = 0; ///< of its rows
+    std::uint64_t number = 0; ///< the queue's number in the keys of its rows (QueueRows)
     Seq indexed{};            ///< the messages up to here are in the index, unless `current`
     bool current = false;     ///< all messages are in the index
     /// QueueRule::deadHold as the lists reflect it; only JobIndex::setDeadHold() changes it.
@@ -105,7 +105,7 @@ public:
 
     // --- changes of jobs (JobIndex.cpp) ---
     void add(TrackedQueue& queue, IndexedJob job);
-    /// These two do nothing with a job that is not in the index.
+    /// change() and erase() ignore a job that is not in the index.
     void change(TrackedQueue& queue, const Job& job);
     void erase(TrackedQueue& queue, Seq seq);
     /// Sorts the jobs that are due at `now`, or are no longer due, and those that wait for a recheck.
@@ -183,7 +183,7 @@ private:
     std::optional<IndexedJob> decode(Seq seq, std::string_view value) const;
     void put(const TrackedQueue& queue, const IndexedJob& job);
 
-    /// `before` is null for a new job, and `after` for one that leaves the index.
+    /// Moves a job between the lists. `before` is null for a new job, and `after` for one that leaves.
     void update(TrackedQueue& queue, const IndexedJob* before, IndexedJob* after);
     void reline(const TrackedQueue& queue, const IndexedJob* before, const IndexedJob* after);
     void relist(TrackedQueue& queue, const IndexedJob* before, const IndexedJob* after);
@@ -204,7 +204,7 @@ private:
     std::vector<std::string> changed_;
     /// The queues whose flag `news` touch() has set, until takeNews().
     std::vector<std::string> news_;
-    /// Set for good by keepExpiries().
+    /// Whether jobs are stored with their expiries. keepExpiries() sets it for good.
     bool keepsExpiries_ = false;
     CborWriter writer_;
 };

@@ -137,7 +137,7 @@ std::optional<Seq> JobIndex::next(const TrackedQueue& queue, JobStatus status, P
     return Seq(messaging::lastNumberIn(place));
 }
 
-/// The rows can only be searched forwards. So it looks back by growing distances, and then bisects.
+/// The rows can only be searched forwards. So this search steps back by growing distances, and then bisects.
 std::optional<Seq> JobIndex::previous(const TrackedQueue& queue, JobStatus status, Place& place) const
 {
     const std::uint64_t end = place.empty() ? UINT64_MAX : messaging::lastNumberIn(place);

@@ -15,8 +15,8 @@ constexpr char markList = 'm';
 constexpr char attemptList = 'a';
 constexpr std::uint64_t marksPerRow = 64;
 
-/// Starts within a 32nd of the period are one item, and count as the last of them. So the rate is never
-/// exceeded, and at most a 32nd of it is lost.
+/// Records the start of a lease for the rate limit. Starts within a 32nd of the period share one item, with
+/// the time of the last. So the rate is never exceeded, and at most a 32nd of it is lost.
 void noteStart(QueueHead& queue, UnixTime at)
 {
     constexpr int itemsPerPeriod = 32;
@@ -269,7 +269,7 @@ bool JobLedger::reopen(QueueHead& queue, Seq seq)
 
 void JobLedger::beginAnew(QueueHead& queue, const JobChange& change)
 {
-    std::vector<Job> replaced; // these have come since the leader decided
+    std::vector<Job> replaced; // jobs that were sent and replaced since the leader decided
     for (auto job = jobAfter(queue, change.through); job; job = jobAfter(queue, job->seq)) {
         if (job->state == JobState::Cancelled)
             replaced.push_back(*job);
@@ -315,7 +315,7 @@ std::vector<Seq> JobLedger::changeRows(QueueHead& queue, const JobChange& change
         if (const auto record = job(queue, next.seq); isOpen(queue, next.seq, record, before)) {
             countTransition(queue.totals, record, next);
             if (next.attempts == 0 && record &&
-                record->state != JobState::Leased) // a replay is to go at once
+                record->state != JobState::Leased) // a replayed job ends the throttling
                 queue.health.throttledUntil = {};
             put(queue, next);
             if (next.state == JobState::Cancelled)

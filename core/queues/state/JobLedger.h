@@ -72,8 +72,8 @@ public:
     /// the limit of queues is reached.
     QueueHead* open(const std::string& queue, bool paged);
     void setRule(QueueHead& queue, const QueueRule& rule);
-    /// Skips the jobs that are settled already: they were replaced or removed after the leader decided.
-    /// Returns those of them that were to be leased.
+    /// Applies a change, except to jobs that were replaced or removed after the leader decided. Returns the
+    /// skipped jobs that were to be leased.
     std::vector<Seq> change(QueueHead& queue, const JobChange& change, UnixTime stamp);
     /// Makes a settled job wait. False: it is open.
     bool reopen(QueueHead& queue, Seq seq);

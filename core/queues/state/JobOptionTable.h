@@ -33,7 +33,7 @@ public:
         UnixTime expires = UnixTime::max();
     };
     Name nameOf(std::string_view unique, std::string_view recipient, std::string_view idSpace) const;
-    /// Empty: that message has no unique name.
+    /// The unique name of a stored message; empty: it has none.
     Name nameOf(Seq seq) const { return entryOf(seq).first; }
     /// The next message in the list of the name.
     std::optional<Named> next(const Name& name, Seq after = {}) const;

@@ -9,7 +9,7 @@
 
 namespace dsmsg::queues {
 
-/// Counted since the queue was created, or was moved out of LegacyQueues.
+/// What has become of a queue's jobs since it was created, or was moved out of LegacyQueues.
 struct JobTotals
 {
     std::uint64_t done = 0;
@@ -72,7 +72,7 @@ struct QueueHead
 /// release 1.1 it goes on with [histories after, began after, expired]. The health of an endpoint follows the
 /// array.
 void writeQueueHead(CborWriter& writer, const QueueHead& queue);
-/// `rows`: its QueueHead::number.
+/// Reads what writeQueueHead() has written. `rows` becomes QueueHead::number.
 QueueHead readQueueHead(CborReader& reader, std::uint64_t rows);
 
 } // namespace dsmsg::queues

@@ -12,7 +12,7 @@ struct QueueLimits
     messaging::PagedMap::Sizes pages;
     /// Jobs that one step of a long task handles, so that entries are applied in between.
     std::size_t slice = 8192;
-    /// Leases of all queues. Beyond it, a take is refused in a queue that has a thousandth of them.
+    /// The limit on the leases of all queues. At the limit, a queue with a thousandth of them refuses takes.
     std::size_t leases = 1'000'000;
     /// Ranges that RecentRemovals holds.
     std::size_t recentRemovals = 100'000;

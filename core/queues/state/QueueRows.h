@@ -26,14 +26,14 @@ public:
 
     /// Resets the map, and calls `read` with the head of each queue. `read` returns false for a damaged head.
     Result<void> load(const std::function<bool(std::uint64_t queue, std::string_view head)>& read);
-    /// A new number. 0 is never given out, and is free for rows that belong to no number.
+    /// Allocates the number for a new queue. 0 is never given out, and is free for rows of no queue.
     std::uint64_t open() { return ++last_; }
     void putHead(std::uint64_t queue, std::string_view head) { put(key(queue, 0), head); }
     void drop(std::uint64_t queue);
     /// Erases rows of dropped queues, and subtracts them from `budget`.
     void tidy(std::size_t& budget);
 
-    /// `list` is not 0, which is the head.
+    /// The key prefix of one list of a queue. The list 0 is reserved for the queue's head.
     std::string key(std::uint64_t queue, char list) const
     {
         return {keyBytes(queue, list, 0).data(), listBytes};

@@ -37,7 +37,7 @@ public:
     QueueState(const QueueState&) = delete;
     QueueState& operator=(const QueueState&) = delete;
 
-    /// `parts`: all that the store has.
+    /// Loads the state from the store. `parts` must be all the parts that the store has.
     Result<void> load(const std::vector<messaging::StatePart>& parts);
     /// The first failed read. What was read since is wrong.
     Result<void> health() const { return replicated_.health() ? local_.health() : replicated_.health(); }
@@ -52,17 +52,17 @@ public:
     QueueRows& rows() { return replicated_; }
     const QueueRows& rows() const { return replicated_; }
 
-    /// Unique names had no effect on a queue that did not exist yet. So before the job `seq` is first handed
-    /// out, this gives the cancelled records of the jobs of its name that are not to run, perhaps its own.
+    /// Enforces unique names among jobs that were sent before their queue existed. Call it before `seq` is
+    /// first handed out. Returns Cancelled records for the jobs of its name that lose, perhaps `seq` itself.
     std::vector<Job> outdatedNamesakes(const QueueHead* queue, Seq seq, UnixTime now) const;
 
     // --- applying, within a transaction ---
     void beginCommand(const messaging::CommandRules& rules, UnixTime stamp);
-    /// The open job to whose unique name the message yields; 0: it is to be stored. `operations`: of its
-    /// command.
+    /// The open job that has the message's unique name, and so keeps it from being stored; 0: none.
+    /// `operations` are those of the command that carries the message.
     Seq holderOfName(const messaging::MessageView& message, std::span<const messaging::Order> operations);
     void added(const messaging::MessageView& message, Seq seq);
-    /// After added(), for a message with the options of a job. Appends how its name has cancelled jobs.
+    /// Stores a message's job options, after added(). Appends the cancellations that its unique name causes.
     void takeName(const messaging::MessageView& message, Seq seq,
                   std::span<const messaging::Order> operations, std::vector<JobChange>& cancelled);
     /// Call before `operation` is carried out. Gives the changes to carry out after it: they cancel the jobs
@@ -85,7 +85,7 @@ public:
     void holdWrites(bool holds) { holdsWrites_ = holds; }
 
     // --- between transactions (QueueUpkeep.cpp) ---
-    /// Null: the limit of tracked recipients without a queue, which equals that of queues, is reached.
+    /// As track(), but null at the limit of tracked recipients without a queue, which equals that of queues.
     TrackedQueue* tryToTrack(const std::string& queue);
     TrackedQueue& track(const std::string& queue);
     /// Stops tracking a recipient that has neither a queue nor a message.
@@ -107,9 +107,9 @@ private:
         std::vector<const QueueHead*> queues;
         std::vector<JobOptionTable::Named> jobs; ///< that wait or run in one of them
     };
-    /// None: the job neither waits nor runs.
+    /// The record of a job that waits or runs, a default one if the ledger has none. None: the job has ended.
     std::optional<Job> liveJob(const QueueHead* queue, Seq seq) const;
-    /// Also takes the jobs that have ended off the list of the name.
+    /// Finds the waiting and running jobs of a unique name, and takes ended jobs off that name's list.
     Namesakes namesakesOf(const messaging::MessageView& message, std::string_view unique);
     Seq holderIn(const QueueHead* queue, const Namesakes& namesakes,
                  std::span<const messaging::Order> operations) const;

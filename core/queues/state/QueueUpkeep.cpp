@@ -10,7 +10,7 @@ namespace {
 
 constexpr std::size_t messagesPerRead = 1000;
 constexpr std::size_t bytesPerRead = std::size_t{1} << 20;
-/// Records do not say how large their messages are, so few of those are read at once.
+/// How many messages of Job records are read at once. They are few, because a record does not give the size.
 constexpr std::size_t recordsPerRead = 32;
 // What a read and large messages cost in the budget, counted in jobs.
 constexpr std::size_t jobsPerRead = 32;
@@ -61,7 +61,7 @@ void QueueState::index(TrackedQueue& queue, const messaging::StoredMessage& stor
     index_.add(queue, std::move(job));
 }
 
-/// Up to `through`, only the messages with a record are open.
+/// Indexes the open jobs up to `through`. In that range only the messages with a Job record are open.
 Result<void> QueueState::catchUpJobs(TrackedQueue& queue, const QueueHead& head, Seq through,
                                      messaging::MessageReader& reader, std::size_t& budget)
 {

@@ -10,7 +10,7 @@ namespace dsmsg::queues {
 
 namespace {
 
-/// Bounds the work for one message. A name has more open jobs only after a revival.
+/// The most jobs of one unique name that a new message is checked against. Only a revival makes more.
 constexpr std::size_t namesakesMax = 100;
 
 bool isSettledBy(std::span<const messaging::Order> operations, std::string_view queue, Seq seq)
@@ -62,8 +62,8 @@ QueueState::Namesakes QueueState::namesakesOf(const messaging::MessageView& mess
     return found;
 }
 
-/// Only a job that will still run stands for a later one. A worker may send its job's successor with the
-/// result.
+/// The job that holds the unique name in this queue; 0: none. It must be running, or able to run before it
+/// expires. A job that `operations` settle does not count, so a worker can send a successor with its result.
 Seq QueueState::holderIn(const QueueHead* queue, const Namesakes& namesakes,
                          std::span<const messaging::Order> operations) const
 {

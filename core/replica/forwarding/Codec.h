@@ -84,7 +84,7 @@ private:
     CborWriter writer_;
 };
 
-/// After the first value out of its range nothing more is read.
+/// The decoder. It reads nothing more after the first value that is out of range.
 class In
 {
 public:
@@ -100,7 +100,7 @@ public:
     void item(std::uint64_t& value) { value = reader_.unsignedInteger(); }
     void item(Duration& value)
     {
-        // Sums of a few such times fit 64 bits.
+        // The bound is so low that sums of a few times still fit 64 bits.
         constexpr std::int64_t most = std::int64_t{1} << 61;
         const std::int64_t microseconds = reader_.integer();
         if (microseconds < -most || microseconds > most)

@@ -11,7 +11,7 @@
 
 namespace dsmsg::replica {
 
-// Between nodes, an alternative of these two is known by its position. New ones go to the end.
+// Nodes send an alternative of LeaderRequest or LeaderAnswer as its position. New ones go to the end.
 using LeaderRequest =
     std::variant<queues::TakeJobs, queues::SettleJobs, queues::ChangeQueue, queues::PurgeQueue,
                  queues::ReviveJobs, queues::ShowQueues, queues::ShowJobs, AckInbox, SetInbox, SetRetention,
@@ -71,7 +71,7 @@ struct Requester
     static Requester thisNode() { return {{messaging::Credential::Kind::Vouched}}; }
 };
 
-/// Answered with Redirected, an Error, or the ResultOf the request.
+/// Has the leader carry out a request. Answered with Redirected, an Error, or the ResultOf the request.
 struct ToLeader
 {
     using Answer = LeaderAnswer;

@@ -38,8 +38,8 @@ void parts(auto& io, A<Echo> auto& message)
           correction.halfWidth, correction.method, correction.verified);
 }
 
-/// Release 1.1 reads no further field. So a message that has yielded is sent as one that differs and is no
-/// duplicate, which no other answer is.
+/// `yielded` has no field of its own, because release 1.1 reads no further one. It is sent as `differs`
+/// without `duplicate`, a combination that no other answer has.
 template <A<Accepted> Value>
 void parts(auto& io, Value& accepted)
 {

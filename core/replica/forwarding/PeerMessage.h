@@ -48,7 +48,7 @@ struct ForwardedRequest
     Requester requester;
 };
 
-/// Nodes share no Instant, so the ends of leases count from the moment of sending.
+/// The answer to a ForwardedRequest. Nodes share no Instant, so lease ends count from the moment of sending.
 struct ForwardedAnswer
 {
     CorrelationId id = 0;
@@ -71,7 +71,7 @@ struct UnknownRequests
 /// Moves the ends of all leases in an answer.
 void shiftLeases(LeaderAnswer& answer, Duration by);
 
-/// An alternative is known by its position. New ones go to the end.
+/// Any peer message. Nodes send an alternative as its position, so new ones go to the end.
 using PeerMessage = std::variant<Forwarded, Returned, TokensAsked, TokensTold, ForwardedRequest,
                                  ForwardedAnswer, AwaitedRequests, UnknownRequests, messaging::UnstoredBatch>;
 

@@ -9,13 +9,13 @@ namespace dsmsg::replica {
 
 namespace {
 
-/// Longer than an election takes.
+/// How long a request is retried: longer than an election takes.
 constexpr std::chrono::seconds retryTime{5};
 constexpr Milliseconds retryPause{50};
-/// Longer than any request takes at the leader, besides the wait of a take.
+/// How long an answer is awaited, besides the wait of a take: longer than any request takes at the leader.
 constexpr std::chrono::seconds answerTimeout{30};
-/// For an answer that is on its way from a node that has just lost the leadership, or to a client that has
-/// left.
+/// How long to wait for an answer that may still be on its way, after its sender has lost the leadership or
+/// its client has left.
 constexpr Milliseconds answerGrace{500};
 constexpr std::chrono::seconds catchUpTime{2};
 
@@ -31,7 +31,7 @@ bool isRepeatable(const LeaderRequest& request)
         request);
 }
 
-/// A leader that does not serve yet has certainly done nothing.
+/// Whether a failed request may be repeated. Any may after NotServing, because that leader has done nothing.
 bool mayRetry(const LeaderRequest& request, const Error& error)
 {
     return error.kind == Error::Kind::Busy &&
@@ -45,7 +45,7 @@ bool isCancelledTake(const LeaderRequest& request)
     return take != nullptr && take->isCancelled();
 }
 
-/// Another node's answer is not trusted to be of the right type.
+/// Whether the answer is a failure or has the type that the request expects. Another node is not trusted.
 bool fits(const LeaderRequest& request, const LeaderAnswer& answer)
 {
     return !isSuccess(answer) ||

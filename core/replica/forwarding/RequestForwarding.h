@@ -68,7 +68,7 @@ private:
 
     void attempt(const OpenPtr& open);
     void answered(const OpenPtr& open, LeaderAnswer answer);
-    /// `why` is the answer when no time is left.
+    /// Schedules another attempt, or answers with `why` if no time is left.
     void retry(const OpenPtr& open, Error why);
     void outcomeUnknown(const OpenPtr& open, const char* why);
     void finish(const OpenPtr& open, LeaderAnswer answer);
@@ -76,7 +76,7 @@ private:
     void watchHolder(const OpenPtr& open, Instant now);
     void releaseDelayed();
     void remind(ServerId leader);
-    /// Returns a copy, because each step may finish requests.
+    /// The open requests that meet the condition. It is a copy, because handling one may finish others.
     template <class Condition>
     std::vector<OpenPtr> openWhere(const Condition& condition) const;
     bool isAway(const Open& open) const { return open.holder && open.holder != self_; }

@@ -10,7 +10,8 @@ namespace dsmsg::replica {
 
 namespace {
 
-/// After three missed reminders the node is frozen or cut off, and its workers would never see a job.
+/// How long a node may be silent before its takes are cancelled. After three missed reminders it is frozen or
+/// cut off, and its workers would never see a job.
 constexpr Duration silenceMax = RequestServing::reminderInterval * 7 / 2;
 
 void cancel(const auto& served)

@@ -28,7 +28,7 @@ public:
     {
     }
 
-    /// For a client of this node. On a node that does not lead, the answer is Redirected or Busy.
+    /// Serves a request of this node's own client. If the node does not lead, it answers Redirected or Busy.
     void serve(LeaderRequest request, const Requester& requester, AnswerTo<ToLeader> answer);
 
     void received(ServerId from, ForwardedRequest forwarded);

@@ -17,8 +17,8 @@ namespace dsmsg::replica {
 class BatchLinger
 {
 public:
-    /// `answered`: the workers that the batch has answered, which may ask again. `waiting`: the requests that
-    /// already wait for the next batch.
+    /// May start a linger. `answered`: the workers that the batch has answered, which may ask again.
+    /// `waiting`: the requests that already wait for the next batch.
     void batchEnded(std::size_t answered, std::size_t waiting, std::size_t settled, Instant now)
     {
         expected_ = answered + waiting;

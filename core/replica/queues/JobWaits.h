@@ -33,9 +33,9 @@ private:
     void wakeWhere(const std::function<bool(const Wait&)>& condition);
     void wakeFor(Seq seq);
 
-    /// By the seq of their job. A wait is taken out before it is woken.
+    /// The waiting requests, by the seq of their job. A wait is taken out before it is woken.
     std::multimap<Seq, Wait> waits_;
-    /// No wait ends earlier. add() lowers it, and only a pass over all waits raises it.
+    /// A lower bound on the ends of all waits. add() lowers it, and only a pass over all waits raises it.
     Instant firstEnd_ = Instant::max();
 };
 

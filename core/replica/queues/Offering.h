@@ -12,11 +12,11 @@ class Offering
 public:
     /// The operations for the entry with these messages.
     virtual std::vector<messaging::Order> offer(std::span<const messaging::Message> messages) = 0;
-    /// Follows each offer() at once. Null: the log has refused the entry.
+    /// Reports the entry that carries the last offer(), right after that call. Null: the log has refused it.
     virtual void proposed(const raft::Proposed* at) = 0;
     /// The entry `at` stores these messages without an offer. No later offer overtakes them.
     virtual void bypass(std::span<const messaging::Message> messages, LogIndex at) = 0;
-    /// The same for an entry whose recipients are known only when it is applied.
+    /// As bypass(), for all queues: the recipients of the entry `at` are known only when it is applied.
     virtual void bypassAll(LogIndex at) = 0;
 
 protected:

@@ -15,7 +15,7 @@ namespace {
 constexpr std::size_t requestsPerBatch = 2000;
 constexpr std::size_t takersPerNews = 64;
 constexpr std::size_t batchesInLogMax = 2;
-constexpr Milliseconds untilLeasesRun{10}; ///< the dispatcher starts their timers in the next batch
+constexpr Milliseconds untilLeasesRun{10}; ///< until the batch that starts the timers of new leases
 constexpr Milliseconds ticksPause{1000};   ///< after the log has refused the messages of schedules
 
 std::size_t bytesSent(const queues::QueueRequest& request)
@@ -28,7 +28,7 @@ std::size_t bytesSent(const queues::QueueRequest& request)
     return bytes;
 }
 
-/// Takes the leases out of an answer that its entry could not give. True: it is a take, and none is left.
+/// Removes from an answer the leases that its entry could not give. True: a take is left with none.
 bool dropVoided(const messaging::AppliedEntry& entry, const queues::QueueRequest& request,
                 queues::QueueAnswer& answer)
 {

@@ -20,7 +20,7 @@ namespace dsmsg::replica {
 class QueueBatcher final : public Part
 {
 public:
-    /// Messages that are sent with results take their place among all others (Writes.h).
+    /// The calls into Writes (Writes.h) that order the messages of a batch among all other messages.
     struct Sequencing
     {
         std::function<UnixTime()> stamp;
@@ -72,7 +72,7 @@ public:
     void stop(const std::string& why) override;
 
 private:
-    /// While the dispatcher decides, the apply thread reads `requests` and writes `decided`.
+    /// One batch. While the dispatcher decides, the apply thread reads `requests` and writes `decided`.
     struct Batch
     {
         std::vector<queues::QueueRequest> requests;

@@ -58,7 +58,7 @@ private:
         LogIndex index{};                               ///< of its entry; 0 between offer() and proposed()
     };
 
-    /// `positions`: of all messages to that queue. False: some of them were not offered.
+    /// Offers the queue's messages, at `positions` in `messages`, to waiting takes. False: some are left.
     bool offerTo(const std::string& queue, std::span<const std::size_t> positions,
                  std::span<const messaging::Message> messages, std::vector<messaging::Order>& operations);
     /// Takes out the first waiting take, if it can get an offer.

@@ -8,7 +8,7 @@ queues::QueueTime queueTime(const Engine& engine, const Leadership& leadership)
     return {engine.now(), leadership.stamp(), false, leadership.certainNow()};
 }
 
-/// A wait that finds no room is answered at once, as if its time were over.
+/// If too many requests wait already, this one is answered at once, as if its time were over.
 void QueueReads::await(const queues::ShowJob& request, AnswerTo<queues::ShowJob> answer, Instant end)
 {
     const auto look = [this, request, answer = std::move(answer), end](queues::ShowJob::Answer shown) {

@@ -19,7 +19,7 @@ struct ExchangedSessions
     /// All members run at least this release. A leader of 1.1 may still have a member of 1.0, and then
     /// refuses a batch that follows another or announces a stop.
     Release release = Release::V1_0;
-    std::optional<messaging::UnstoredTopics> unstored{}; ///< none: the node knows them
+    std::optional<messaging::UnstoredTopics> unstored{}; ///< none: the node's copy is current
     messaging::SessionCounts counts{};
 };
 
@@ -29,7 +29,7 @@ struct ExchangeSessions
 {
     using Answer = FromLeader<ExchangedSessions>;
     messaging::SessionSteps batch;
-    /// One for each step that publishes. Shared, because each layer keeps the request for a retry.
+    /// The message of each step that publishes. Shared, because each layer keeps the request for a retry.
     std::shared_ptr<const std::vector<Draft>> messages = std::make_shared<const std::vector<Draft>>();
     std::vector<std::uint64_t> wanted{}; ///< connections whose sessions the report is to have
     messaging::UnstoredBatch unstored{};

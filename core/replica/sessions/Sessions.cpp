@@ -22,7 +22,7 @@ void markAsOfMqtt(messaging::Properties& message)
 
 } // namespace
 
-/// Long enough for several elections.
+/// How long a node may go without an answer before it closes its connections. It spans several elections.
 Duration Sessions::timeout() const
 {
     return std::max<Duration>(settings_.sessionTimeout, 4 * settings_.raft.electionTimeoutMax);
@@ -90,7 +90,8 @@ void Sessions::handle(const FindSessions& request, AnswerTo<FindSessions> answer
     });
 }
 
-/// An asynchronous leader foresees the seqs of its writes, so these entries take turns with them.
+/// Proposes the waiting batches and the upkeep. Other writes are held meanwhile, because an asynchronous
+/// leader foresees their seqs.
 void Sessions::endTurn()
 {
     const std::size_t inLogMax = settings_.mode == ReplicationMode::Async ? 1 : sessionEntriesInFlightMax;
@@ -224,7 +225,8 @@ void Sessions::timePassed()
     engine_.wake();
 }
 
-/// A node closes its connections after timeout(), and so before their wills are published.
+/// Proposes the end of silent runs, and the wills and expiries that are due. A run ends well after timeout(),
+/// so its node has closed the connections before their wills are published.
 void Sessions::proposeUpkeep(UnixTime at)
 {
     if (upkeepInLog_ || leadership_.cannotOrder())

@@ -66,10 +66,10 @@ private:
     Timekeeper& time_;
     const Settings& settings_;
     messaging::SessionOutlook outlook_;
-    std::map<std::uint64_t, Open> open_; ///< at most two for each node, but for repetitions
+    std::map<std::uint64_t, Open> open_; ///< unanswered requests: at most two a node, apart from repeats
     std::uint64_t lastId_ = 0;
     std::vector<std::uint64_t> unproposed_;
-    std::map<std::uint64_t, Instant> heard_; ///< by run
+    std::map<std::uint64_t, Instant> heard_; ///< when each run was last heard
     std::size_t inLog_ = 0;                  ///< entries that are not applied
     LogIndex lastProposed_;
     Instant check_ = Instant::max();

@@ -43,7 +43,8 @@ std::size_t Uplink::add(messaging::Step step, std::optional<Draft> message, std:
     return bytes;
 }
 
-/// A subscription counts from before its batch, so it must not share one with its client's earlier messages.
+/// Builds the next batch from the waiting steps. A subscription counts from before its batch, so it must not
+/// share a batch with its client's earlier messages.
 ExchangeSessions Uplink::gather()
 {
     ExchangeSessions request{{run_, nextNumber_}};
@@ -128,7 +129,8 @@ void Uplink::failed(std::uint64_t number, Instant now)
     }
 }
 
-/// Only the reported batch can have refused steps: a batch that follows a refusal is not applied.
+/// Appends a confirmation for each step. Only the reported batch can have refused steps, because a batch that
+/// follows a refusal is not applied.
 void Uplink::confirm(const messaging::SessionSteps& batch, const messaging::RunReport& report,
                      std::vector<Confirmation>& confirmations)
 {

@@ -23,8 +23,8 @@ public:
     }
 
     std::uint64_t run() const { return run_; }
-    /// Returns the size that it counts for the step. `message`: of a step that publishes. The steps
-    /// of one `party` keep their order, and the parties take turns.
+    /// Queues a step, with its `message` if it publishes, and returns the size that is counted for it. The
+    /// steps of one `party` keep their order, and the parties take turns.
     std::size_t add(messaging::Step step, std::optional<Draft> message = {}, std::uint64_t party = 0);
     /// The size of the steps that are in no batch yet.
     std::size_t waitingBytes() const { return waitingBytes_; }
@@ -47,8 +47,8 @@ public:
         std::uint64_t connection = 0;
         std::optional<messaging::StepRefusal> refusal;
     };
-    /// One for each step that the answer shows to be applied, in order. None: a later answer has overtaken
-    /// it.
+    /// Takes the answer to the batch `number`. Returns a confirmation for each step that it shows to be
+    /// applied, in order. None: a later answer has overtaken this one.
     std::optional<std::vector<Confirmation>> answered(std::uint64_t number, const ExchangedSessions& answer);
     /// The cluster counts all connections as closed, or soon will. Close them, and begin another run.
     bool isLost(Instant now) const { return ended_ || now - heard_ > timeout_; }
@@ -72,7 +72,7 @@ private:
 
     ExchangeSessions gather();
     bool wantsBatch(Instant now) const;
-    /// Null if the batch with that number has been answered.
+    /// The batch in flight with that number; null: it has been answered.
     Flight* flight(std::uint64_t number);
     void confirm(const messaging::SessionSteps& batch, const messaging::RunReport& report,
                  std::vector<Confirmation>& confirmations);

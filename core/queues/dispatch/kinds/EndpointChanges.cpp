@@ -59,14 +59,14 @@ Result<QueueRule> EndpointChanges::ruleOfEndpoint(const Decision& decision, cons
         ((redirects || resumes) && !whyNotOwn(*batch_.machine().access(), endpoint.owner, rule).empty()))
         endpoint.owner = isLimited ? batch_.principal()->name : std::string();
     rule.endpoint = endpoint.encoded();
-    if (creates && decision.head != nullptr && rule != known) // else the first answer was lost
+    if (creates && decision.head != nullptr && rule != known) // an equal rule means a repeated request
         return Error{Error::Kind::Refused,
                      "there is an endpoint of this name already; change or remove it, or take another name"};
     return rule;
 }
 
-/// The filters tell which messages behind the position are jobs. So each open job gets a record, and the
-/// position moves to the end, before they change.
+/// Which messages after the position are jobs depends on the filters. So before the filters change, each open
+/// job gets a record, and the position moves to the end.
 Result<std::optional<Reply>> EndpointChanges::pinJobs(Decision& decision, const QueueRule& rule,
                                                       ChangeQueue request)
 {

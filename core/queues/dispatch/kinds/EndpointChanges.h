@@ -19,7 +19,7 @@ public:
     Result<Reply> serve(Decision& decision, const ChangeQueue& request);
 
 private:
-    /// An error: the request is refused.
+    /// The rule that the endpoint has after the request, or why the request is refused.
     Result<QueueRule> ruleOfEndpoint(const Decision& decision, const ChangeQueue& request) const;
     /// Prepares the open jobs for the filters of `rule`. None: that is done.
     Result<std::optional<Reply>> pinJobs(Decision& decision, const QueueRule& rule, ChangeQueue request);

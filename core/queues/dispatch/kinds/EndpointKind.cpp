@@ -9,8 +9,8 @@ namespace dsmsg::queues {
 
 namespace {
 
-/// A deliverer that has met nodes of release 1.0 has left an ordinary queue of that name, which can be
-/// forgotten.
+/// Refuses all requests to the pool except takes, settlements, and forgetting the queue. The last is needed
+/// because a deliverer that has met nodes of release 1.0 has left a plain queue under the pool's name.
 std::optional<Error> poolDenial(const QueueRequest& request)
 {
     const auto* settle = std::get_if<SettleJobs>(&request);

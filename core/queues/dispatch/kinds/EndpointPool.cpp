@@ -28,8 +28,8 @@ messaging::Draft noticeOfDisabled(std::string_view name, const std::string& reas
     return draft;
 }
 
-/// A new or failing endpoint gets one request at a time, so that hanging receivers hold few of a deliverer's
-/// connections.
+/// How many jobs of the endpoint may be leased at once. A new or failing endpoint gets one request at a time,
+/// so that hanging receivers hold few of a deliverer's connections.
 std::uint32_t concurrencyOf(const QueueHead& head)
 {
     constexpr std::uint64_t failuresMax = 2;
@@ -141,7 +141,7 @@ std::string EndpointPool::whyDisable(const QueueHead& head) const
     return head.health.whyDisable(head.rule, batch_.time().certain);
 }
 
-/// One entry pauses the endpoint and stores the message about it.
+/// Disables the endpoints that fail for good. One entry pauses an endpoint and stores the notice about it.
 void EndpointPool::disableEndpoints(DecidedBatch& decided)
 {
     for (auto name = disabling_.begin();

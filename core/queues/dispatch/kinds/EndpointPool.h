@@ -30,7 +30,7 @@ public:
 private:
     /// Adds jobs of one endpoint to `taken`. Returns when to look at it again; the maximum: when it changes.
     Result<UnixTime> takeFromEndpoint(const QueueHead& head, const TakeJobs& request, TakenJobs& taken);
-    /// Empty: the endpoint may go on, or is paused already.
+    /// Why the endpoint must be disabled. Empty: it may go on, or is paused already.
     std::string whyDisable(const QueueHead& head) const;
 
     OpenBatch& batch_;

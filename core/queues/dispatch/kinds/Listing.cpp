@@ -7,8 +7,8 @@ namespace dsmsg::queues {
 
 namespace {
 
-/// No name of an endpoint contains endpointPrefix. So a `search` that has it is a prefix, and any other is a
-/// part of the name.
+/// Whether the queue is an endpoint that matches `search`. A search that begins with endpointPrefix, which no
+/// endpoint's name contains, is a prefix of the queue's name. Any other is a part of the endpoint's name.
 bool isEndpointFound(std::string_view queue, std::string_view search)
 {
     const std::string_view name = messaging::endpointNameOf(queue);
@@ -28,7 +28,7 @@ bool isAskedFor(const ShowQueues& request, const std::string& name)
     return name.find(request.search) != std::string::npos && (!principal || principal->mayList(name));
 }
 
-/// The age of a failing endpoint's jobs tells little, because they are delayed.
+/// Puts disabled endpoints first, then failing ones. Sorting by age misses them: their jobs are delayed.
 void putFailingFirst(const ShowQueues& request, std::vector<const TrackedQueue*>& queues,
                      const JobLedger& ledger)
 {

@@ -28,7 +28,7 @@ Result<Reply> PlainKind::changeRule(Decision& decision, const ChangeQueue& reque
     return Reply{When::Applied, rule};
 }
 
-/// The queue begins anew, because its position and its marks say nothing about other messages.
+/// Recreates the queue with the new filter, because its position and marks hold only for the old one.
 Result<Reply> PlainKind::changeFilter(Decision& decision, const QueueRule& rule, bool fromFirst)
 {
     const std::string& queue = decision.queue();

@@ -27,7 +27,7 @@ public:
         return PlainKind::denial(request);
     }
 
-    /// The members get equal parts of a burst.
+    /// Limits a take to one subscriber's share of the ready jobs, so that a burst is spread evenly.
     Result<Reply> take(const TakeJobs& request) override
     {
         return takes_.serve(request, batch_.machine().subscribersOf(request.queue));
