@@ -8,7 +8,7 @@ namespace dsmsg::api {
 
 namespace {
 
-/// "GET, POST or DELETE"
+/// Joins names for a sentence, as in "GET, POST or DELETE".
 std::string inWords(const std::vector<std::string_view>& names)
 {
     std::string text;
@@ -27,7 +27,7 @@ std::vector<http::RoutePattern> patternsOf(const front::Front& front)
     return patterns;
 }
 
-/// Leaves out a query or a body that the route ignores: nothing has checked that it holds no secret.
+/// Begins the request's audit entry. A query or body that the route ignores is left out: it may hold secrets.
 void beginAudit(const Route& route, const Request& request, front::Client& client)
 {
     const auto has = [&](std::string_view part) {
@@ -55,7 +55,7 @@ void handleWhenFresh(const Route& route, const Request& request, const Caller& c
     });
 }
 
-/// Null: no route has the request's path and method.
+/// The route with the request's path and method; null: there is none.
 const Route* routeOf(const Request& request)
 {
     return request.route && !request.otherMethod ? &allRoutes()[*request.route] : nullptr;

@@ -31,7 +31,7 @@ private:
     {
         ReplyTo to;
         std::string query;                                       ///< for a redirect
-        bool seesPeers = true;                                   ///< as in Request
+        bool seesPeers = true;                                   ///< see Request::seesPeers
         Detail detail = Detail::Whole;
         std::string text;                                        ///< results, as they came
         std::vector<std::pair<std::size_t, std::size_t>> slices; ///< of `text`, begin and size, by message

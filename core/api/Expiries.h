@@ -20,8 +20,9 @@ enum class TokenName : std::uint8_t
     Shown
 };
 
-/// At most one of each kind. `tls` may be null. The token is the first to expire, preferring one with a
-/// warning. Tokens that have expired, or were issued for less than a week, are ignored as meant to end.
+/// The expiries of certificates and tokens, at most one of each kind; `tls` may be null. Of the tokens it
+/// gives the first to expire, preferring one with a warning. Tokens that have expired, or were issued for
+/// less than a week, are ignored, because they are meant to end.
 std::vector<net::Expiry> expiriesOf(const net::TlsIdentity* tls, const messaging::Access& access,
                                     UnixTime now, TokenName name);
 

@@ -8,7 +8,7 @@ namespace dsmsg::api {
 
 namespace {
 
-/// After this time the steps yield to other work. A message that is sent passes the HTTP thread twice.
+/// How long the steps run before they yield. A send can be delayed by this twice: coming in, and going out.
 constexpr std::chrono::microseconds turnMax{500};
 /// While clients send messages, the steps pause this many times as long as they have run.
 constexpr int rest = 3;

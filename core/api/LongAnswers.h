@@ -40,8 +40,8 @@ public:
     /// `limits` and `budget` outlive this.
     LongAnswers(const HttpLimits& limits, AnswerBudget& budget, Others others);
 
-    /// An answer of so many bytes was handed to its connection, however it was written. The budget counts it
-    /// until its client has read it.
+    /// Call when any answer is handed to its connection, whether or not it was written in steps. The budget
+    /// counts its `bytes` until the client has read them.
     void answered(std::size_t bytes);
     const AnswerBudget& budget() const { return budget_; }
 
@@ -68,7 +68,7 @@ private:
     const Others others_;
     std::deque<Job> waiting_;
     QTimer next_;
-    QTimer recount_; ///< runs while much is unsent
+    QTimer recount_; ///< recounts the unsent bytes while there are many
 };
 
 } // namespace dsmsg::api

@@ -21,7 +21,7 @@ struct MessagesQuery
     std::optional<std::int64_t> before{};
     std::optional<ClusterId> cluster{}; ///< the cluster that gave out `after`; none: unknown
     std::optional<std::string> msgId{}; ///< this one alone
-    std::optional<std::string> idSpace{}; ///< of `msgId`; none: that of the client
+    std::optional<std::string> idSpace{}; ///< the id space of `msgId`; none: the client's own
     Milliseconds wait{};                ///< for an empty page to become none
     replica::ReadBarrier wish{};
     std::optional<front::Renumbered> renumbered{}; ///< `after` was of another cluster, and was moved

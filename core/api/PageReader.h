@@ -50,7 +50,7 @@ private:
     const LongAnswers& answers_;
     Query query_;
     std::uint32_t left_; ///< messages that the page may still take
-    std::uint32_t count_ = 0; ///< of those written
+    std::uint32_t count_ = 0; ///< messages written so far
     /// Writes large messages that the step before has read.
     std::function<bool(std::string&, JsonWriter&)> writeRead_;
     WrittenPage written_;

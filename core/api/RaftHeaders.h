@@ -5,7 +5,7 @@
 
 namespace dsmsg::api {
 
-/// Names in lower case: the cluster id in hexadecimal digits, and the shared secret.
+/// The headers for the cluster id (in hexadecimal) and for the shared secret. The names are in lower case.
 inline constexpr std::string_view clusterIdHeader = "x-dsmsg-cluster-id";
 inline constexpr std::string_view clusterSecretHeader = "x-dsmsg-cluster-secret";
 

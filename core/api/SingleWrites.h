@@ -35,7 +35,7 @@ public:
     /// failed; not when the failure is returned.
     std::optional<front::Failure> forward(replica::Draft&& draft, const front::Client& client, Then then);
 
-    /// `query` and `seesPeers`: as in Request.
+    /// The HTTP answer for `result`. `query` and `seesPeers` are the members of the Request.
     static Response answerTo(const replica::SendResult& result, const WriteForm& form,
                              std::string_view query = {}, bool seesPeers = true);
 
@@ -44,7 +44,7 @@ private:
     {
         const WriteForm* form = nullptr;
         std::string query{};   ///< for a redirect
-        bool seesPeers = true; ///< as in Request
+        bool seesPeers = true; ///< see Request::seesPeers
         ReplyTo to{};
         Then then{}; ///< set by forward(); the other members are then unused
     };

@@ -22,7 +22,7 @@ HttpReply aloneReply(const HttpReply& reply, const JsonObject& result)
     return alone;
 }
 
-/// Empty when the body has no list of results.
+/// Splits the reply to a batch into one reply for each message. Empty: the body has no list of results.
 std::vector<HttpReply> aloneReplies(const HttpReply& reply)
 {
     std::vector<HttpReply> all;

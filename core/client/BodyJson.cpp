@@ -11,7 +11,7 @@ namespace {
 
 constexpr qsizetype contentTypeMax = 256;
 
-/// Unlike jsonString(), a node does not write \b and \f.
+/// Quotes `text` exactly as a node does. Unlike jsonString(), a node does not use the escapes \b and \f.
 QByteArray nodeString(std::string_view text)
 {
     constexpr std::string_view meant = "\"\\\n\r\t";
@@ -37,7 +37,7 @@ bool isContentType(const QByteArray& text)
            std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~'; });
 }
 
-/// The whitespace around the last member's value is part of the body.
+/// `value` with the whitespace around it, if it is the last member of `object`: that is part of the body.
 QByteArray withItsBlanks(const QByteArray& object, std::string_view value)
 {
     const qsizetype begin = value.data() - object.constData();

@@ -10,8 +10,8 @@
 
 namespace dsmsg::client {
 
-/// With `text` or `base64`, spelled as a node writes it. Only then does the node store the bytes themselves,
-/// and apply its limit to them.
+/// Wraps `body` in the form with `text` or `base64`, spelled as a node writes it. Only with that spelling
+/// does the node store the bytes themselves, and apply its size limit to them.
 QByteArray payloadOf(const Body& body);
 /// Unwraps the three forms above. Any other payload is returned unchanged, as application/json.
 Body bodyOf(const QByteArray& payload);

@@ -136,7 +136,7 @@ void Call::retry(HttpReply reply)
         unanswered_ = 0;
         wait = std::min(backoff_.next(), spare);
         // One second is the least the header can say and means "soon", as our own steps do; more is meant.
-        // After a 429, every value is obeyed.
+        // After a 429, Retry-After is obeyed even if it is only one second.
         if (reply.retryAfter && (*reply.retryAfter > std::chrono::seconds(1) || reply.status == 429))
             wait = std::max(wait, *reply.retryAfter);
     }

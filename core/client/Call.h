@@ -35,7 +35,7 @@ class Call : public QObject
     Q_OBJECT
 
 public:
-    static constexpr Milliseconds leastForAttempt{500}; ///< unless the limits say otherwise
+    static constexpr Milliseconds leastForAttempt{500}; ///< the default of Limits::leastForAttempt
 
     enum class Verdict
     {

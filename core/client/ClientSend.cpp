@@ -14,7 +14,7 @@ namespace dsmsg::client {
 
 namespace {
 
-/// The largest message of bytes that is also encoded for a batch.
+/// The largest message with a content type that may share a batch with other sends.
 constexpr qsizetype sharedBytesMax = 64 << 10;
 
 QString encoded(const QString& text)
@@ -63,13 +63,13 @@ SendResult rejection(const QString& msgId, const QString& reason, Milliseconds w
     return result;
 }
 
-/// A payload is pasted into the request, so one that is not valid JSON could change its other members.
+/// Whether a JSON payload is invalid. Pasted into the request, such a payload could change its other members.
 bool isMalformed(const Draft& draft)
 {
     return draft.contentType.isEmpty() && !draft.payload.isEmpty() && !isJsonValue(draft.payload);
 }
 
-/// The outcome that a node would give.
+/// The refusal that a node would give for a payload that is not valid JSON.
 SendResult refusalAsMalformed(const QString& msgId)
 {
     SendResult result;

@@ -9,9 +9,9 @@
 
 namespace dsmsg::client {
 
-/// `clock`: the offset of the clock that `now` and the draft's time come from; none: unknown.
+/// Encodes `draft`. `clock`: the offset of the clock that `now` and the draft's time are from; none: unknown.
 QByteArray draftBody(const Draft& draft, UnixTime now, const std::optional<ClockOffset>& clock);
-/// The members of that object except `msg_id`, each preceded by a comma.
+/// The members of draftBody() except `msg_id`, each preceded by a comma.
 QByteArray draftMembers(const Draft& draft, UnixTime now, const std::optional<ClockOffset>& clock);
 
 /// Whether the draft has a field that only queues use. POST /in does not take those.

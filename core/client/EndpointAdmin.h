@@ -13,7 +13,7 @@ namespace dsmsg::client {
 
 struct AttemptsQuery
 {
-    bool failed = false; ///< only those that failed
+    bool failed = false; ///< only the attempts that failed
     QString after{};     ///< `next` of the previous page; empty: from the newest
     quint32 limit = 50;
 };
@@ -33,15 +33,15 @@ public:
     void status(const Receiver& receiver) const;
     /// Changes the settings that are named. `paused` false also enables a disabled endpoint.
     void configure(const QJsonObject& settings, const Receiver& receiver) const;
-    /// Also drops the pending events.
+    /// Removes the endpoint, and drops its pending events.
     void remove(const Receiver& receiver) const;
 
     void secret(const Receiver& receiver) const;
-    /// `options` may have the new `secret`, and the `overlap` for which the previous one signs too.
+    /// Replaces the secret. `options` may have the new `secret`, and the `overlap` in which both sign.
     void rotate(QJsonObject options, const Receiver& receiver) const;
 
     /// Sends an event to this endpoint alone, with one attempt. The answer has its `seq`.
-    /// `payload` is one JSON value, or empty for the node's own.
+    /// `payload` is one JSON value, or empty for the default test payload.
     void test(const QByteArray& payload, const Receiver& receiver) const;
     /// One page of `attempts`, the newest first.
     void attempts(const AttemptsQuery& query, const Receiver& receiver) const;

@@ -10,13 +10,13 @@
 
 namespace dsmsg::client {
 
-/// As pairs, [["a","1"],["b","2"]], whose order survives every JSON library.
+/// Writes headers as pairs, [["a","1"],["b","2"]], whose order survives every JSON library.
 QByteArray headersJson(const Headers& headers);
 
 /// Reads what a node takes or writes: an object of texts and arrays of texts, or an array of pairs. Numbers
 /// and booleans count as their text, and null is left out. An absent value gives no headers.
 Result<Headers> readHeaders(const JsonValue& value);
-/// None unless all of `text` is such an object.
+/// Reads headers from a JSON object. None unless all of `text` is one object of headers.
 std::optional<Headers> readHeadersObject(const QByteArray& text);
 
 /// The size of all names and texts in UTF-8.

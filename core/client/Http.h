@@ -99,7 +99,7 @@ private:
     bool hasNewerToken(const QNetworkReply& refused);
 
     Access access_;
-    QDeadlineTimer nextRefresh_; ///< of the token; expired at first
+    QDeadlineTimer nextRefresh_; ///< when the token file is read again; expired at first
     QNetworkAccessManager manager_;
     std::unique_ptr<QNetworkAccessManager> looks_; ///< created when first needed; requests may occupy
                                                    ///< all of manager_'s connections to a host

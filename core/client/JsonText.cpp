@@ -9,7 +9,7 @@ namespace dsmsg::client {
 namespace {
 
 constexpr std::uint32_t depthMax = 1024;
-constexpr std::size_t membersUsual = 16; // of a message
+constexpr std::size_t membersUsual = 16; // the usual number of members of a message
 constexpr std::string_view byteOrderMark = "\xEF\xBB\xBF";
 
 template <class Number>

@@ -22,12 +22,12 @@ QByteArray bytesOf(std::string_view view);
 
 /// The unescaped text of a string; empty for any other value.
 QString textOf(const JsonValue& value);
-/// None unless it is a whole number, not negative, within 64 bits.
+/// The value as an unsigned integer. None unless it is a whole number, not negative, within 64 bits.
 std::optional<quint64> counterOf(const JsonValue& value);
-/// As counterOf(), with 0 for none.
+/// As counterOf(), but returns 0 instead of none.
 quint64 counter(const JsonValue& value);
 bool isTrue(const JsonValue& value);
-/// None unless it is a number that a double can hold.
+/// The value as a double. None unless it is a number that a double can hold.
 std::optional<double> numberOf(const JsonValue& value);
 
 /// Scans a list between two brackets, whose items `item` scans. False: the list is malformed.
@@ -65,7 +65,7 @@ class JsonObject
 {
 public:
     JsonObject() = default;
-    /// Empty when `text` is not one object.
+    /// Scans `text`. The object has no members unless `text` is one JSON object.
     explicit JsonObject(std::string_view text);
     explicit JsonObject(const QByteArray& text)
         : JsonObject(viewOf(text))

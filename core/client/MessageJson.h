@@ -8,7 +8,7 @@
 
 namespace dsmsg::client {
 
-/// None unless `value` is a whole number. It is clamped, as nodes do.
+/// Reads a priority, and clamps it as nodes do. None unless `value` is a whole number.
 std::optional<int> priorityOf(const JsonValue& value);
 /// False: `object` is not a message.
 bool readMessage(const JsonObject& object, Message& message);

@@ -80,7 +80,7 @@ Milliseconds Outbox::timeLeft(const Sending& sending) const
     return limits_.total - Milliseconds(sending.since.elapsed());
 }
 
-/// An attempt with no time left for its answer would only turn a certain rejection into an unknown outcome.
+/// Whether time is left for an attempt. One cut short would turn a certain rejection into an unknown outcome.
 bool Outbox::hasTime(const Sending& sending) const
 {
     return !givenUp_ && timeLeft(sending) >= std::min(limits_.leastForAttempt, limits_.total / 2);
@@ -155,7 +155,7 @@ void Outbox::ended(const Group& group, const Group& again, const Group& done)
     }
 }
 
-/// If there were earlier attempts, their outcome is the result: one of them may have stored the message.
+/// Gives up a send. If it had attempts, their outcome is the result: one of them may have stored the message.
 void Outbox::abandon(const std::shared_ptr<Sending>& sending, const QString& reason)
 {
     sending->sofar.elapsed = Milliseconds(sending->since.elapsed());

@@ -31,9 +31,9 @@ public:
 
     void jobs(const JobsQuery& query, Receiver<JobPage> receiver) const;
     void job(const JobId& id, Receiver<JobStatus> receiver) const;
-    /// As job(), when the job has ended or the timeout has passed. JobStatus::hasEnded() tells which.
+    /// Gives the job's status once it has ended or the timeout has passed. JobStatus::hasEnded() tells which.
     void wait(const JobId& id, Milliseconds timeout, Receiver<JobStatus> receiver) const;
-    /// As cancel(). A leased job is cancelled when its worker has stopped, unless it succeeds.
+    /// As cancel(), but also for a leased job, which is cancelled when its worker stops without success.
     void cancelRunning(const JobId& id, Receiver<JobStatus> receiver) const;
     /// Makes a done, cancelled or dead job due, with all its attempts.
     void rerun(const JobId& id, Receiver<JobStatus> receiver) const;

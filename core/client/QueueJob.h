@@ -50,7 +50,7 @@ struct QueueResult
     /// is the same for each attempt.
     QList<Draft> send{};
     QByteArray result{}; ///< Done: one JSON value of up to 64 KiB, which the job keeps; empty: none
-    /// Unless all nodes run release 1.1, only its `retryAfter` counts, as `after`.
+    /// The webhook receiver's answer. Unless all nodes run release 1.1, only `retryAfter` counts, as `after`.
     std::optional<ReceiverAnswer> answer{};
 };
 

@@ -24,9 +24,9 @@ struct QueueSettings
     std::optional<double> ratePeriod{};
     std::optional<double> maxTime{}; ///< of one attempt, however often it is extended; 0: no limit
     QByteArray json{};               ///< the whole answer to configure()
-    /// How long a done job stays. Infinity: as long as retention keeps it; an answer then has none.
+    /// How long a done job is kept. Infinity, which answers leave unset: as long as retention keeps it.
     std::optional<double> keepDone{};
-    /// Its jobs are the messages whose recipients match. Empty: those to its name; an answer then has none.
+    /// The recipients whose messages are the queue's jobs. Empty, which answers leave unset: its own name.
     std::optional<QString> filter{};
     bool fromFirst = false; ///< a new filter also takes the messages that are stored already
 };
@@ -40,7 +40,7 @@ struct QueueStatus
         quint64 retried = 0;
         quint64 dead = 0;
         quint64 dropped = 0; ///< cancelled, purged or removed
-        quint64 expired = 0; ///< of those, the open jobs that their ttl or a removal has ended
+        quint64 expired = 0; ///< the part of `dropped` that a ttl or a removal has ended while open
     };
     QString queue;
     quint64 ready = 0;
@@ -80,9 +80,9 @@ enum class JobState
     Leased,
     Dead,
     Cancelled,
-    Done, ///< or purged
+    Done, ///< a purged job has this state, too
 };
-/// In the order of JobState.
+/// The names of the values of JobState, in their order.
 inline constexpr std::array jobStateNames{"ready", "delayed",   "blocked", "leased",
                                           "dead",  "cancelled", "done"};
 
@@ -113,7 +113,7 @@ struct JobStatus
     std::optional<double> died;    ///< Dead only
     bool cancelling = false;       ///< Leased only: its worker is to stop
     QByteArray result{};           ///< Done only: one JSON value; empty: none
-    QByteArray progress{};         ///< likewise, in any state
+    QByteArray progress{};         ///< in any state: one JSON value; empty: none
     QList<JobAttempt> history{};   ///< empty if the first attempt succeeded and reported nothing
 
     bool hasEnded() const { return state >= JobState::Dead; }

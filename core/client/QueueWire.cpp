@@ -17,7 +17,7 @@ namespace {
 
 constexpr qsizetype idBytesMax = 256;
 constexpr qsizetype reasonBytesMax = 4096;  ///< what a node keeps
-constexpr qsizetype reasonHeadBytes = 1024; ///< of a longer reason; the rest of the room is for its end
+constexpr qsizetype reasonHeadBytes = 1024; ///< kept of a longer reason's start; its end fills the rest
 constexpr qsizetype workerHostMax = 48;     ///< characters; the cluster keeps 64 of a worker's name
 constexpr Milliseconds afterMax = std::chrono::hours(24 * 365); ///< the longest pause that a node accepts
 
@@ -216,7 +216,7 @@ QList<Draft> named(QList<Draft> drafts, const QString& cause)
     return drafts;
 }
 
-/// QDebug escapes the texts.
+/// Logs through QDebug, which escapes control characters in `msgId` and `reason`.
 void logJob(const QString& msgId, const char* what, const QString& reason)
 {
     qWarning().nospace() << "dsmsg: job " << msgId << ' ' << what << ": " << reason;

@@ -27,7 +27,7 @@ struct JobsAnswer
         bool lost = false;
         QueueOutcome outcome;
         Milliseconds expiresIn{0}; ///< of a lease that was extended
-        bool isCancelled = false;  ///< the cause of `lost`
+        bool isCancelled = false;  ///< the lease is `lost` because the job was cancelled
     };
     std::vector<Taken> taken;
     std::vector<Counted> results; ///< in the order of the request

@@ -252,7 +252,8 @@ void QueueWorker::told(const Call::Outcome& outcome)
         handOut(*answer);
 }
 
-/// If `happened` is false, only the lost leases are finished, and the other results are sent again.
+/// Applies the answer to a settle request. `happened` is false if the request took no effect: then only the
+/// lost leases are finished, and the other results are sent again.
 void QueueWorker::count(const Settling& request, const JobsAnswer& answer, bool happened)
 {
     const QPointer<QueueWorker> alive(this);

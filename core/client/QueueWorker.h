@@ -41,7 +41,7 @@ struct QueueWorkerState
     QString reason{};      ///< Away, LeaseLost and Refused
     QString lease{};       ///< LeaseLost
     bool overTime = false; ///< LeaseLost: the attempt has reached its max_time; end the work on it
-    bool cancelled = false; ///< LeaseLost: the job is cancelled, or the timeout of stop() is over; likewise
+    bool cancelled = false; ///< LeaseLost: the job is cancelled, or stop() has timed out; end the work
 };
 
 class QueueWorker : public QObject
@@ -76,8 +76,8 @@ public:
     /// Takes no more messages, and returns those that the program has not seen. The observer gets Stopped
     /// when all others are settled. In an outage the last results are given up as Lost after a few seconds.
     void stop();
-    /// After the timeout the observer gets LeaseLost for each message that the program holds. Unless it is
-    /// done within a second, it goes back to the queue.
+    /// As stop(), but after the timeout the observer gets LeaseLost for each message that the program holds.
+    /// A message that is not done within another second goes back to the queue.
     void stop(Milliseconds timeout);
     /// Replaces QueueQuery::atOnce for the takes that begin from now on. With 0 none begins.
     void setAtOnce(int atOnce);
@@ -89,7 +89,7 @@ private:
     struct Lease
     {
         QString msgId;
-        qint64 since = 0;     ///< ms of clock_: from then on it is known to last for `length`
+        qint64 since = 0;     ///< ms of clock_: the lease is known to last for `length` from this time
         qint64 length = 0;    ///< ms
         qint64 granted = 0;   ///< ms: its first length. The queue's max_time cuts the last extensions short
         bool settled = false; ///< the program is done with it

@@ -94,7 +94,7 @@ void QueueWorker::extendSoon()
         extension_.start(Milliseconds(std::max<qint64>(*first - clock_.elapsed(), 10)));
 }
 
-/// The program may go on with the message: its result counts unless another worker has taken it.
+/// Reports lost leases. The program may go on with a job: its result counts unless another worker took it.
 void QueueWorker::loseLeases(const QStringList& leases, const QString& reason, bool cancelled)
 {
     const QPointer<QueueWorker> alive(this);

@@ -17,7 +17,7 @@ inline QString inUrl(const QString& text)
     return QString::fromLatin1(QUrl::toPercentEncoding(text));
 }
 
-/// "&name=text"; empty for an empty text.
+/// A further query parameter, "&name=text"; empty for an empty text.
 inline QString andParameter(const char* name, const QString& text)
 {
     return text.isEmpty() ? QString() : QStringLiteral("&%1=%2").arg(QLatin1String(name), inUrl(text));
@@ -26,12 +26,12 @@ inline QString andParameter(const char* name, const QString& text)
 class Route
 {
 public:
-    /// An unknown name does not compile.
+    /// Looks the route up at compile time, so an unknown name does not compile.
     consteval Route(const char* name) // NOLINT(google-explicit-constructor)
         : Route(indexOf(name))
     {
     }
-    /// For a name from QML. An unknown one asserts.
+    /// Looks the route up at run time, for QML. An unknown name asserts.
     static Route named(const QString& name) { return Route(indexOf(name.toStdString())); }
 
     /// `subject` is the queue, inbox or token that the route is about, if any.

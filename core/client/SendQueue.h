@@ -35,14 +35,14 @@ struct Sending
 {
     Call::Request request; ///< used when it is sent alone
     Call::Judge judge;
-    /// `elapsed` and `attempts` count from the call on.
+    /// Gets the outcome, whose `elapsed` and `attempts` cover all requests since the program's call.
     std::function<void(const Call::Outcome&)> answered;
-    std::function<void(const QString& reason, Milliseconds waited)> rejected; ///< without an attempt
+    std::function<void(const QString& reason, Milliseconds waited)> rejected; ///< if no attempt was made
     std::optional<Ack> lane{}; ///< none: a batch of the caller, which is sent as it is
     QByteArray shared{};       ///< the message as a part of a batch; empty: it is sent alone
-    bool needsQuorum = false;  ///< whatever the lane, as in POST /in
+    bool needsQuorum = false;  ///< its batch needs at least Ack::Quorum, as POST /in does
     QElapsedTimer since{};
-    Call::Outcome sofar{}; ///< of the requests that have carried it
+    Call::Outcome sofar{}; ///< the combined outcome of the requests that have carried this send
 };
 
 class SendQueue

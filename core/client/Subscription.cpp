@@ -190,7 +190,7 @@ bool Subscription::handOut(const StreamEvent& event)
     return alive != nullptr;
 }
 
-/// Returns false in the same case as handOut().
+/// Handles a notice from the stream. False: the connection or the whole subscription has ended.
 bool Subscription::take(SubscriptionNotice notice)
 {
     using Kind = SubscriptionNotice::Kind;

@@ -119,7 +119,7 @@ private:
     MovedHosts hosts_;
     Backoff backoff_;
     qsizetype failed_ = 0;       ///< nodes in a row, since a wait
-    Milliseconds openMax_{1000}; ///< applies if there is another node; grows after each silent one
+    Milliseconds openMax_{1000}; ///< timeout of opening if there is another node; doubles after a silent one
     QUrl node_;
     std::unique_ptr<EventConnection> connection_;
     QTimer wait_; ///< before the next attempt

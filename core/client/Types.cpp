@@ -90,7 +90,7 @@ QString Message::payloadText() const
     return isText ? textOf(value) : QString::fromUtf8(payload);
 }
 
-/// A sender's signature also covers the whitespace around a JSON body, which only `json` preserves.
+/// The body includes the whitespace around a JSON payload, taken from `json`: a sender's signature covers it.
 Body Message::body() const
 {
     Body body = bodyOf(payload);

@@ -70,7 +70,7 @@ struct Draft
     std::optional<double> ttl; ///< seconds until it expires; none: as long as the cluster keeps messages
     Ack ack = Ack::Configured;
     std::optional<ClockOffset>
-        clock{}; ///< of the clock that `ts` is from; none: the local clock, as measured
+        clock{}; ///< the offset of the clock that `ts` is from; none: the local clock, as measured
     /// Set: `payload` is a body of that type, of any bytes, and comes back as such from /messages/{seq}/body.
     /// A majority acknowledges it, and it is stamped with the cluster's time.
     QByteArray contentType{};
@@ -127,7 +127,7 @@ struct SendResult
         return outcome == SendOutcome::Acknowledged || outcome == SendOutcome::Committed;
     }
     bool expired = false; ///< `duplicate`, and the first copy has been removed
-    Code code = Code::None; ///< of `reason`; None when acknowledged, or when no node has answered
+    Code code = Code::None; ///< classifies `reason`; None when acknowledged, or when no node has answered
     bool alreadyOpen =
         false; ///< `duplicate` by its unique name: `seq` and `msgId` are the open job of that name
 };

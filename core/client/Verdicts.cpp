@@ -16,8 +16,8 @@ QString nameOf(const QUrl& url)
     return url.host() + QLatin1Char(':') + QString::number(url.port(80));
 }
 
-/// Proxies answer with the same status codes, and so does a node that takes TLS only; the body tells them
-/// apart.
+/// Whether a node refused the message itself. The body decides, because proxies answer with the same status
+/// codes, and so does a node that takes TLS only.
 bool blamesMessage(const HttpReply& reply)
 {
     const JsonObject answer(reply.body);
@@ -58,7 +58,7 @@ Code codeOf(const HttpReply& reply)
 {
     const JsonObject answer(reply.body);
     const QString name =
-        textOf(answer["reason_code"]) + textOf(answer["code"]); // a result, or a whole answer
+        textOf(answer["reason_code"]) + textOf(answer["code"]); // of a batch result, or a whole answer
     return reply.distrusted
                ? Code::Untrusted
                : codeOfAnswer(reply.status, name.toStdString(), readReason(reply.body).toStdString());

@@ -66,7 +66,7 @@ bool AuditPassingReader::advance(FeedOrder order, Progress& progress, std::uint3
 
 std::uint64_t AuditPassingReader::firstKeptPastAudit(FeedOrder order, std::uint64_t position)
 {
-    // The floor may be older than the last removal.
+    // Scan on from the floor, because more messages may have been removed since it was computed.
     const std::uint64_t from = std::max(position, floor(order));
     Progress progress{from, from};
     if (advance(order, progress, 1))

@@ -23,7 +23,7 @@ public:
     void guard(const Connection& connection, PrincipalPtr principal, std::weak_ptr<const void> stream);
 
     void left(ConnectionId connection);
-    /// Also drops the entries of requests and streams that have ended.
+    /// Cancels the requests and closes the streams of revoked principals. Also forgets those that have ended.
     void revoke(const std::function<bool(const Principal&)>& isRevoked);
 
 private:

@@ -125,7 +125,8 @@ public:
 
     // --- messages ---
 
-    /// On a failure, `receiver` is not called. It must live as long as the front may deliver outcomes.
+    /// Submits a message. `receiver` gets its outcome unless a failure is returned, and must live as long as
+    /// the front may deliver outcomes.
     [[nodiscard]] std::optional<Failure> publish(replica::Draft&& draft, replica::AckLevel ack,
                                                  OutcomeReceiver& receiver, ReplyTag tag) const;
 
@@ -176,16 +177,16 @@ public:
 
     // --- requests for the leader (ClientRequests.cpp) ---
 
-    /// Cancelled when the client leaves, unless the request has a cancellation of its own.
+    /// Takes jobs. The take is cancelled when the client leaves, unless it has a cancellation of its own.
     void take(queues::TakeJobs request, Then<queues::TakenJobs> then) const;
     void settle(queues::SettleJobs request, Then<queues::SettledJobs> then) const;
-    /// `positionOf`: the cluster that issued the acknowledged seq; none: this one.
+    /// Advances an inbox's cursor. `positionOf`: the cluster that issued the seq; none: this cluster.
     void acknowledge(replica::AckInbox request, const std::optional<ClusterId>& positionOf,
                      Then<Seq> then) const;
     /// `passwords`: one for each user, to be hashed; an empty one leaves the password unchanged.
     void changeUsers(replica::ChangeUsers request, std::vector<std::string> passwords,
                      Then<replica::ChangeUsers::Count> then) const;
-    /// Any other replica::LeaderRequest.
+    /// Sends any replica::LeaderRequest that has no function of its own above.
     template <class Request>
     void administer(Request request, Then<replica::ResultOf<Request>> then) const
     {
@@ -196,7 +197,7 @@ public:
 
     // --- requests for this node ---
 
-    /// Any request that has an operationOf().
+    /// Sends this node any request for which operationOf() has an overload.
     template <class Request>
     void ask(Request request, Then<typename Request::Answer> then) const
     {
@@ -215,7 +216,7 @@ public:
     void checkReady(Readiness wanted, Then<Done> then) const;
     /// The queues with the oldest jobs. Fails unless this node leads.
     void countQueues(std::size_t limit, Then<queues::QueueReport> then) const;
-    /// Valid during the call.
+    /// The result of surveyWork(). Its pointers are valid only while the callback runs.
     struct Work
     {
         WorkSurvey* survey;

@@ -39,7 +39,7 @@ void Client::endAudit(int status, Decision decision) const
         front_.audit_.record(entry);
 }
 
-/// Path, query and body are left out: a wrong request may have a secret in any of them.
+/// Audits a refusal without the request's path, query and body: a wrong request may have a secret in them.
 void Client::recordRefusal(AuditEntry entry) const
 {
     entry.did = std::string(wording_.verb).append(" ").append(wording_.object);

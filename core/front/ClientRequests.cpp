@@ -143,7 +143,8 @@ void Client::take(queues::TakeJobs request, Then<queues::TakenJobs> then) const
     toLeader(std::move(request), expecting<queues::TakenJobs>(std::move(answer)));
 }
 
-/// A node that does not know the tokens relies on the leader, which has checked them when it answered.
+/// Why the client must be refused now that the leader has answered; none: it may get the answer. A node that
+/// does not know the tokens relies on the leader's check.
 std::optional<Failure> Client::dismissalAfterLeader() const
 {
     return principal_->kind() == Principal::Kind::Deferred ? std::nullopt

@@ -18,7 +18,7 @@ class Transport
 {
 public:
     virtual ~Transport() = default;
-    /// Empty when the client has left.
+    /// The client's address; empty when the client has left.
     virtual std::string addressOf(ConnectionId connection) const = 0;
     /// Closes at once: the client has lost the right to receive the answers that it waits for.
     virtual void disconnect(ConnectionId connection) = 0;

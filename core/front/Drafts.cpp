@@ -77,7 +77,7 @@ std::optional<Failure> completeDraft(const Limits& limits, replica::Draft& draft
     });
     if (flawed)
         return flawed;
-    // Browsers, curl and most libraries take these out of a path, also when they are percent-encoded.
+    // Browsers, curl and most libraries take "." and ".." out of a path, even if they are percent-encoded.
     if (draft.recipient == "." || draft.recipient == "..")
         return Failure{Code::Invalid,
                        "a recipient cannot be named \"" + draft.recipient +

@@ -27,7 +27,7 @@ struct Failure
 template <class Value>
 using Outcome = std::variant<Value, Failure>;
 
-/// Called once, in the front's thread, within the call or later. Not called after the front has ended.
+/// The callback of a call. It runs once, in the front's thread, at once or later; never after the front ends.
 template <class Value>
 using Then = std::function<void(Outcome<Value>)>;
 

@@ -56,9 +56,9 @@ public:
     /// Whether this client's authentication may change in a moment (access/Lobby.h). If so, its protocol
     /// calls awaitDecision() before any operation that is not public.
     bool isUndecided(const Client& client) const { return lobby_.delays(*client.principal_); }
-    /// `bytes`: the memory that `then` holds.
+    /// Waits in the lobby, and then passes the client to `then`. `bytes`: the memory that `then` holds.
     void awaitDecision(const Client& client, Proof proof, std::size_t bytes, Then<Client> then);
-    /// The caller keeps `login` alive until its client has an answer, or has left (Logins.cpp).
+    /// Checks a login (Logins.cpp). The caller keeps it alive until its client has an answer, or has left.
     void logIn(const std::shared_ptr<Login>& login);
 
     bool offers(const Operation& operation) const { return !operation.needsFaults || gateway_.takesFaults(); }
@@ -67,7 +67,7 @@ public:
     void startSurveys() { survey_.start(); }
     const Limits& limits() const { return limits_; }
     const Clock& clock() const { return clock_; }
-    /// For irreversible actions: never later than the real time, even if clocks are wrong.
+    /// A time that is never later than the real time, even if clocks are wrong. For irreversible actions.
     UnixTime certainTime() const { return gateway_.certainTime(clock()); }
     const std::string& nodeId() const { return nodeId_; }
 

@@ -22,7 +22,7 @@ constexpr std::size_t walkedInboxesMax = 100;
 constexpr std::uint32_t walkedPerStep = 64;
 constexpr auto walkingMax = InboxCensus::countingMax / 3;
 
-/// Null if `inboxes`, ascending by name, has none of that name.
+/// Finds `name` in `inboxes`, which are sorted by name. Null: it is not there.
 auto* inboxNamed(auto& inboxes, const std::string& name)
 {
     const auto found = std::ranges::lower_bound(inboxes, name, {}, &InboxLag::recipient);

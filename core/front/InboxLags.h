@@ -35,7 +35,7 @@ public:
     Result<std::uint64_t> waiting(const messaging::InboxCursor& inbox, std::uint32_t budget = countedAtOnce);
     /// Lists at most `limit` inboxes. For speed, it examines only those with the lowest cursors.
     Result<InboxLagSummary> summary(std::size_t limit);
-    /// For the lags of all inboxes.
+    /// The census counts the lags of all inboxes, where summary() examines only some.
     InboxCensus& census() { return census_; }
 
     static constexpr std::uint32_t countedAtOnce = 2000;

@@ -14,8 +14,8 @@ struct Limits
 {
     std::size_t payloadBytesMax = 1u << 20;            ///< of one message
     std::size_t nameBytesMax = 256;                    ///< msg_id, sender, recipient
-    std::size_t pendingSubmissionsMax = 65536;         ///< of all connections
-    std::size_t pendingSubmissionBytesMax = 64u << 20; ///< payload of all of them
+    std::size_t pendingSubmissionsMax = 65536;         ///< unanswered messages of all connections
+    std::size_t pendingSubmissionBytesMax = 64u << 20; ///< the payloads of those messages together
     std::size_t pendingQueriesMax = 1024;              ///< requests to the node without an answer
     std::size_t subscribersMax = 4096;                 ///< streams and long polls together
     std::size_t waitersMax = 2048;                     ///< long polls that wait

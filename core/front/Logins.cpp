@@ -30,7 +30,7 @@ messaging::TokenPtr userWithoutPassword(const messaging::Access& access, const C
 
 } // namespace
 
-/// A right with %c needs a token that knows the client id.
+/// Makes the Client of a login. If a grant has the placeholder %c, a copy of the token gets the client id.
 Client Front::bound(const Connection& connection, PrincipalPtr principal, const std::string& clientId)
 {
     const auto namesClient = [](const messaging::Grant& grant) {

@@ -52,7 +52,7 @@ public:
     void askLeader(replica::ToLeader call, const std::string& name, Then<replica::LeaderAnswer> then);
 
     std::size_t open() const { return open_; }
-    std::uint64_t refused() const { return refused_; } ///< since start, at a bound
+    std::uint64_t refused() const { return refused_; } ///< requests refused at a bound, since start
 
 private:
     node::Gateway& gateway_;

@@ -101,7 +101,8 @@ void SubmissionQueue::passOn(replica::Submission&& submission)
     collected_.push_back(std::move(submission));
 }
 
-/// A party with held messages has others in flight, so an outcome is sure to come and call this.
+/// Passes on held messages as their shares allow. It needs no timer: a party with held messages has others in
+/// flight, so an outcome is sure to come and call this.
 void SubmissionQueue::passOnHeld()
 {
     const auto now = std::chrono::steady_clock::now();

@@ -98,7 +98,7 @@ private:
     std::size_t holding_ = 0;                ///< parties with messages that are held back
     FairWindow window_;
     std::uint64_t refused_ = 0;
-    std::optional<std::pair<OutcomeReceiver*, std::uint64_t>> refusedOwner_; ///< the last one of this turn
+    std::optional<std::pair<OutcomeReceiver*, std::uint64_t>> refusedOwner_; ///< last refused in this turn
 };
 
 } // namespace dsmsg::front

@@ -24,8 +24,8 @@ void takeTicket(Request& request)
     }
 }
 
-/// RFC 6750 and RFC 7617. With Basic authentication the password is the token: many senders of webhooks can
-/// only be given https://name:password@host.
+/// Accepts Bearer (RFC 6750) and Basic (RFC 7617). With Basic the password is the token: many senders of
+/// webhooks can only be given https://name:password@host.
 std::string tokenShownIn(const Request& request)
 {
     const std::string_view header = request.header("authorization");

@@ -11,7 +11,7 @@ namespace dsmsg::http {
 /// Moves the parameter `ticket` from the query to Request::ticket.
 void takeTicket(Request& request);
 
-/// Empty: there is none.
+/// The token in the header Authorization; empty: there is none.
 std::string tokenShownIn(const Request& request);
 
 front::Proof proofIn(const Request& request);

@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::size_t readChunk = 16 * 1024;
 constexpr std::chrono::milliseconds restTime{50};
-constexpr std::size_t restsMax = 20; ///< times restTime: the longest pause, as long as Retry-After asks for
+constexpr std::size_t restsMax = 20; ///< the longest pause in units of restTime; it matches Retry-After
 
 std::chrono::steady_clock::time_point clockNow()
 {

@@ -61,13 +61,13 @@ public:
     Instant arrived() const { return arrived_; }
     /// Whether the request passed to requested() asks for an upgrade to a WebSocket.
     bool asksForWebSocket() const { return framer_.asksForWebSocket(); }
-    /// See RequestFramer. Refers to the request passed to requested().
+    /// A hash of the Authorization header of the request passed to requested(); 0: it has none.
     std::size_t credential() const { return framer_.credential(); }
     /// Reads what is there; to be called once after construction.
     void start();
     /// Ignored when the request is unknown or answered already.
     void answer(std::uint64_t number, Response response);
-    /// See AnswerSink.
+    /// The request `number` waits for an event, and meanwhile does not count as load on the node.
     void idles(std::uint64_t number);
     /// The waiting request may now be admitted.
     void enter() override;

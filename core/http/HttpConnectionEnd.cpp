@@ -113,7 +113,7 @@ void HttpConnection::refuseAll(const Response& refusal)
     refuseIf(refusal, [](const Exchange&) { return true; });
 }
 
-/// An answer may remove the exchanges up to its own.
+/// Refuses the requests that `applies` selects. Iterates by number, because answer() may remove exchanges.
 void HttpConnection::refuseIf(const Response& refusal, bool (*applies)(const Exchange&))
 {
     for (std::uint64_t number = firstNumber_; number < firstNumber_ + exchanges_.size();

@@ -7,7 +7,7 @@
 
 namespace dsmsg::http {
 
-/// As in a request line. PATCH stands for all methods that no route has.
+/// The method's name in a request line. PATCH stands for all methods that no route has.
 constexpr std::string_view methodName(Method method)
 {
     // clang-format off

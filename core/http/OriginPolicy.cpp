@@ -67,7 +67,7 @@ bool OriginPolicy::isOwn(std::string_view host) const
            (isLocalName(host) || std::ranges::any_of(ownHosts_, isHost) || isOwnAddress(host));
 }
 
-/// An IP address cannot be rebound, and a name without a dot is not a foreign site's.
+/// IP addresses and names without a dot are accepted: a foreign site cannot use them for DNS rebinding.
 bool OriginPolicy::knowsHost(std::string_view host) const
 {
     const std::string page = "http://" + std::string(host);

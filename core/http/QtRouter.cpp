@@ -109,7 +109,7 @@ struct MethodNames
     QtMethod qt;
 };
 
-/// The last entry stands for all methods that no route has.
+/// Maps each Method to Qt's. The last entry stands for all methods that no route has.
 constexpr std::array<MethodNames, 7> methods{{{Method::Get, QtMethod::Get},
                                               {Method::Head, QtMethod::Head},
                                               {Method::Post, QtMethod::Post},
@@ -261,7 +261,7 @@ struct QtRouter::Impl
         return *fresh;
     }
 
-    /// None: Qt refuses the head.
+    /// Has Qt parse and route `head`. None: Qt refuses the head.
     std::optional<Match> match(std::string_view head)
     {
         ParserSocket& parsing = connected();

@@ -21,7 +21,7 @@ namespace dsmsg::http {
 struct WebSocketTerms
 {
     std::string accept;
-    std::string_view subprotocol; ///< a literal; empty: none
+    std::string_view subprotocol; ///< points to a string literal; empty: none
 };
 
 struct Response
@@ -51,8 +51,8 @@ struct Response
 /// What a node that cannot serve now says; it elects a leader in less.
 inline constexpr int retryAfterSeconds = 1;
 
-/// The error text is in both `reason` and `message`, so that clients of either kind of route find it. 429 and
-/// 503 say when to retry.
+/// The answer for a refusal. Its text is in both `reason` and `message`, because clients look for either. 429
+/// and 503 say when to retry.
 Response refusalResponse(const Refusal& refusal);
 
 /// What of the request and the connection decides about the form of its answer.
@@ -64,7 +64,7 @@ struct Framing
     std::string origin;    ///< the request's Origin; empty without one
     /// The client is an EventSource, which stops reconnecting after any status but 200.
     bool eventSource = false;
-    bool secure = false;    ///< by TLS
+    bool secure = false;    ///< the connection uses TLS
     bool bodyApart = false; ///< the caller writes the body after the head
 };
 

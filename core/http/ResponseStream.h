@@ -35,7 +35,7 @@ class ResponseStream
 {
 public:
     virtual ~ResponseStream() = default;
-    /// A literal, for the list of clients.
+    /// The protocol's name in the list of clients. It must be a string literal.
     virtual std::string_view protocol() const { return "events"; }
     /// The head is written. `writer` stays valid until ended().
     virtual void begin(StreamWriter& writer) = 0;

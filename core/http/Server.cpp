@@ -24,7 +24,8 @@ std::chrono::milliseconds sweepInterval(const HttpLimits& limits)
 
 constexpr std::string_view mqttPath = "/mqtt";
 
-/// MQTT brokers differ in their WebSocket path, so any is accepted, except that of a route on the main port.
+/// Whether the request opens MQTT over a WebSocket. Brokers differ in their path for this, so any path is
+/// accepted, except one that has a route on the main port.
 bool asksForMqtt(const HttpConnection& connection, const Request& request)
 {
     if (!request.asksForWebSocket || request.method != Method::Get)
@@ -236,8 +237,8 @@ void Server::disconnect(front::ConnectionId connection)
         found->second->abort();
 }
 
-/// The acceptor recognises the links of other nodes, except on a connection that was used before: a proxy
-/// between the nodes reuses connections.
+/// Hands over a connection on which another node opens its link. The acceptor does this for new connections,
+/// but a proxy between the nodes may reuse one that has served requests before.
 void Server::passToPeers(HttpConnection& connection, ReplyTo to, std::string_view head)
 {
     std::string whole(head.substr(0, head.size() - 2)); // the framer has cut out the two headers added below
@@ -301,7 +302,7 @@ std::vector<front::ConnectionView> Server::connections() const
     return all;
 }
 
-/// A copy, because a call to a connection may close it.
+/// A copy of the list of connections, safe to iterate although a call to a connection may close it.
 std::vector<HttpConnection*> Server::allConnections() const
 {
     std::vector<HttpConnection*> all;

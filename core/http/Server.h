@@ -28,8 +28,8 @@ class Application
 {
 public:
     virtual ~Application() = default;
-    /// To be answered once, within the call or later. `request` is valid during the call. Returns the
-    /// client's front::Client::account().
+    /// Handles a request, which must be answered once, within the call or later. `request` is valid during
+    /// the call. Returns the client's front::Client::account().
     virtual std::uint64_t requested(const Request& request, ReplyTo to) = 0;
     /// Whether the body of this request is kept byte for byte; else it is text, and converted to UTF-8.
     virtual bool takesAnyBody(const Request& request) const = 0;

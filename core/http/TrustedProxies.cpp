@@ -7,7 +7,7 @@ namespace dsmsg::http {
 
 namespace {
 
-/// A dual-stack socket reports an IPv4 address as an IPv4-mapped IPv6 address.
+/// Turns an IPv4-mapped IPv6 address, as a dual-stack socket reports it, back into an IPv4 address.
 QHostAddress unmapped(const QHostAddress& address)
 {
     bool isV4 = false;
@@ -15,7 +15,7 @@ QHostAddress unmapped(const QHostAddress& address)
     return isV4 && v4 != 0 ? QHostAddress(v4) : address;
 }
 
-/// Some proxies add the port: "192.0.2.1:4711", "[2001:db8::1]:4711".
+/// The address in an entry of X-Forwarded-For, which may have a port: "192.0.2.1:4711", "[2001:db8::1]:4711".
 QHostAddress addressIn(const QString& hop)
 {
     if (hop.startsWith(u'['))

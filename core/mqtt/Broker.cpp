@@ -14,10 +14,10 @@ Q_LOGGING_CATEGORY(lcMqtt, "dsmsg.mqtt")
 
 constexpr Milliseconds sweepInterval{100};
 constexpr std::uint64_t sweepsPerSave = 10;
-/// Two rounds of this size fit into a connection's buffer before it must read from the disk instead.
+/// The bytes of new messages offered in one round. A connection buffers two rounds before it reads the disk.
 constexpr std::size_t roundBytes = std::size_t{96} * 1024;
 constexpr std::size_t lookUpsMax = 64;
-constexpr Milliseconds acknowledgementTimeMax{500}; ///< for deliveries, during a stop
+constexpr Milliseconds acknowledgementTimeMax{500}; ///< how long a stop awaits clients' acknowledgements
 constexpr Milliseconds drainTimeMax{3000};
 
 } // namespace

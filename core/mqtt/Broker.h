@@ -23,7 +23,7 @@ class Connection;
 struct ClientView
 {
     std::string id;
-    std::string token; ///< its name; empty: none
+    std::string token; ///< the name of the client's token; empty: none
     Version version = Version::Unknown;
     bool overWebSocket = false;
     bool lasts = false; ///< its session outlives the connection
@@ -63,7 +63,7 @@ public:
     bool dismiss(const std::string& clientId);
     const Incidents& incidents() const { return incidents_; }
     BrokerCounts counts() const;
-    /// None: that connection has no MQTT session.
+    /// Describes the client of `connection`. None: that connection has no MQTT session.
     std::optional<ClientView> view(front::ConnectionId connection) const;
     /// The first `most` of that client's subscriptions.
     std::vector<std::string> subscriptionsOf(front::ConnectionId connection, std::size_t most) const;
@@ -109,7 +109,7 @@ private:
     std::deque<front::ConnectionId> reading_;
     std::deque<front::ConnectionId> lookingUp_;
     std::vector<front::ConnectionId> awaitingTail_;
-    std::size_t lookUps_ = 0; ///< in flight
+    std::size_t lookUps_ = 0; ///< requests for retained messages that are in flight
 
     std::optional<Instant> drainsSince_;
     std::function<void()> drained_;

@@ -34,9 +34,9 @@ struct ClientInfo
     std::uint32_t packetMax = UINT32_MAX;
     Duration expiry{};
 
-    /// Needs `version`. `keepAliveMax` is in seconds; 0 is no limit.
+    /// Sets the terms from CONNECT; `version` must be set before. `keepAliveMax` is in seconds; 0: no limit.
     void negotiate(const Connect& packet, std::uint16_t keepAliveMax);
-    /// `keep`: the longest session expiry that the cluster grants.
+    /// The encoded properties of CONNACK. `keep`: the longest session expiry that the cluster grants.
     std::string connAckProperties(std::size_t packetBytesMax, Duration keep) const;
     /// The properties that carry a reason string, if the client can take them. `always`: even if it has
     /// declined problem information.

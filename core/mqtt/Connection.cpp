@@ -11,7 +11,7 @@ namespace dsmsg::mqtt {
 namespace {
 
 constexpr std::chrono::seconds connectTimeMax{10};
-constexpr std::size_t besidePayload = std::size_t{128} * 1024; ///< the topic and the properties
+constexpr std::size_t besidePayload = std::size_t{128} * 1024; ///< room for a packet's topic and properties
 constexpr std::size_t connectBytesMax = 2 * besidePayload;
 /// The limit for replies that a client has not read; deliveries do not count.
 constexpr std::size_t unreadBytesMax = std::size_t{1} << 20;
@@ -79,7 +79,7 @@ void Connection::drained()
         broker_.serveSoon(*this);
 }
 
-/// A socket is also closed when its token becomes invalid. Its unprocessed input is then discarded.
+/// The socket has closed. Its unprocessed input is still handled, unless the token has become invalid.
 void Connection::ended()
 {
     output_.writer = nullptr;

@@ -154,7 +154,7 @@ private:
     Seq connectedAt_;
 
     PendingSteps steps_;
-    std::set<std::uint16_t> unreleased_; ///< packet ids of QoS 2
+    std::set<std::uint16_t> unreleased_; ///< ids of received QoS 2 packets that await their PUBREL
     std::map<std::uint32_t, std::string> topicsByAlias_;
     Deliverer deliverer_;
 };

@@ -88,7 +88,7 @@ void Connection::authenticated(const front::Client& client, messaging::steps::Co
         return close(refusalOf(*failure).reason, refusalOf(*failure).why);
     if (const auto refusal = will ? checkTopic(will->recipient) : std::nullopt)
         return close(refusal->reason, refusal->why);
-    // Mosquitto admits a device whose will is forbidden, so a migrated device must still connect.
+    // A user's forbidden will is only dropped: Mosquitto admits such a device, so it must connect here too.
     if (const messaging::TokenPtr& user = client.principal().token();
         will && user && user->isUser() && !user->may(messaging::Act::Send, will->recipient)) {
         report("its will", {Reason::NotAuthorized, user->lacks(messaging::Act::Send, will->recipient)});

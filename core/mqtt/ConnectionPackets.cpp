@@ -98,8 +98,8 @@ void Connection::handle(const Publish& packet)
     });
 }
 
-/// Only version 5 can signal a refusal, at QoS 1 or 2. An older client repeats what is not acknowledged, so
-/// it is closed only if a repetition can succeed.
+/// Acknowledges or refuses a PUBLISH. Only version 5 can signal a refusal, at QoS 1 or 2. An older client
+/// repeats what is not acknowledged, so it is closed only if a repetition can succeed.
 void Connection::answerPublish(std::uint8_t qos, std::uint16_t packetId,
                                const std::optional<Refusal>& refusal)
 {
@@ -117,7 +117,7 @@ void Connection::answerPublish(std::uint8_t qos, std::uint16_t packetId,
                   client_.reasonProperties(refusal->why, false));
 }
 
-/// After PUBCOMP the client may use the packet id again, so every node must know by then that it is free.
+/// Handles PUBREL. After PUBCOMP the client may reuse the packet id, so the cluster must free it first.
 void Connection::release(std::uint16_t packetId)
 {
     const bool isKnown = unreleased_.erase(packetId) > 0;
@@ -138,7 +138,7 @@ void Connection::handle(const Ack& packet)
     deliverer_.acknowledged(packet);
 }
 
-/// The filter gathers messages at once. The cluster's confirmation names the seq after which they count.
+/// Subscribes to one filter. Matches are gathered at once, and count after the seq that the cluster confirms.
 void Connection::subscribe(const Subscribe::Entry& entry, std::uint32_t id,
                            const std::shared_ptr<Grants>& grants)
 {
@@ -155,7 +155,7 @@ void Connection::subscribe(const Subscribe::Entry& entry, std::uint32_t id,
     subscription.owesRetained = client_.isLasting() && !subscription.isShared() &&
                                 (withRetained || (!isNew && before->second.subscription.owesRetained));
     const auto refuse = [this, grants, place = grants->reasons.size()](const Refusal& refusal) {
-        // The conformance suite of Paho, whose client is anonymous, reads no other refusal.
+        // Anonymous clients get Unspecified: Paho's conformance suite understands no other refusal.
         const bool isPlain =
             refusal.reason == Reason::NotAuthorized && session_->owner().token == messaging::anonymousUser;
         grants->reasons[place] = isPlain ? Reason::Unspecified : refusal.reason;

@@ -154,7 +154,7 @@ bool Deliverer::deliver()
     return takesMore;
 }
 
-/// False: the message has to wait for room in the window or the socket.
+/// Passes a message on to the client. False: it has to wait for room in the window or the socket.
 bool Deliverer::pass(const Outgoing& outgoing)
 {
     const Item& item = *outgoing.item;
@@ -175,7 +175,7 @@ bool Deliverer::pass(const Outgoing& outgoing)
     return true;
 }
 
-/// All copies are taken at once, because a session's cursor cannot stand between two of them.
+/// Passes one copy for each subscription id, all at once: a session's cursor cannot stand between two copies.
 bool Deliverer::passCopies(const Outgoing& merged)
 {
     sendDue();
@@ -231,7 +231,7 @@ Outbox::Sent Deliverer::send(Outbox::Delivery& delivery)
     return Outbox::Sent::Never;
 }
 
-/// False: the packet exceeds the client's Maximum Packet Size.
+/// Appends a PUBLISH to the output. False: the packet exceeds the client's Maximum Packet Size.
 bool Deliverer::send(const Outgoing& outgoing, std::uint16_t packetId, bool again)
 {
     const Item& item = *outgoing.item;

@@ -29,7 +29,7 @@ public:
     void subscribe(const messaging::Subscription& subscription);
     /// Starts the subscription, or drops it if the cluster has refused it.
     void confirm(const std::string& name, const front::Confirmation& confirmation, bool withRetained);
-    /// False: there is no such subscription.
+    /// Ends a subscription. False: there is no such subscription.
     bool drop(const std::string& name);
     bool isSubscribing() const { return subscribing_ > 0; }
     std::size_t subscriptionCount() const { return inflow_.interests().size() + shares_.size(); }
@@ -40,12 +40,12 @@ public:
     Shares& shares() { return shares_; }
     /// Offers the topics under $SYS that `filter` matches, to follow the message `after`.
     void offerSystemTopics(std::string_view filter, Seq after, bool asRetained);
-    /// Offers them again every few seconds, if the client subscribes to any. True: it has offered them.
+    /// Offers the $SYS topics again every few seconds, if the client subscribes to any. True: it did so now.
     bool refreshSystemTopics(Instant now);
 
     /// Appends all packets that may go now. False: the client takes no more now.
     bool deliver();
-    /// PUBACK, PUBREC or PUBCOMP.
+    /// Handles a PUBACK, PUBREC or PUBCOMP from the client.
     void acknowledged(const Ack& packet);
     /// Extends the leases of unacknowledged jobs every few seconds.
     void extendLeases(Instant now);

@@ -25,8 +25,8 @@ struct Incident
     /// The number of incidents of this kind in quick succession. 0: it is no fault, or the client has
     /// connected since.
     std::uint64_t streak = 1;
-    std::uint64_t count = 1; ///< in a row with this reason
-    Duration pause{};        ///< since the one before
+    std::uint64_t count = 1; ///< consecutive incidents with this reason
+    Duration pause{};        ///< the time since the previous incident
 
     /// Client libraries wait up to two minutes before they try again.
     static constexpr std::chrono::seconds pauseMax{150};
@@ -64,7 +64,7 @@ public:
         if (const auto place = places_.find({client, "refused"}); place != places_.end())
             place->second->streak = 0;
     }
-    /// The newest first.
+    /// All incidents, the newest first.
     const std::list<Incident>& all() const { return all_; }
 
 private:

@@ -8,7 +8,7 @@ namespace {
 constexpr std::size_t pendingBytesMax = std::size_t{256} * 1024;
 constexpr std::size_t bytesPerRead = pendingBytesMax / 2;
 constexpr std::uint32_t messagesPerRead = 256;
-/// With more filters, asking the index for each costs more than asking it for their common parents.
+/// The most filters to look up in the index one by one. With more, looking up common parents is cheaper.
 constexpr std::size_t soughtFiltersMax = 32;
 
 /// Few filters that match at least what the subscriptions match. Empty: everything must be read.
@@ -189,7 +189,7 @@ replica::FindRetained Inflow::lookUp()
     return {owed.interest.filter, owed.from.value_or("")};
 }
 
-/// A later retained message is delivered like any other, so no value is missed, doubled or stale.
+/// Skips retained messages newer than the subscription. They come like any other message, so none is doubled.
 void Inflow::found(std::optional<messaging::RetainedPage> page)
 {
     Owed& owed = owed_.front();

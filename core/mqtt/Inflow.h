@@ -26,12 +26,12 @@ public:
     };
     using Interests = std::map<std::string, Interest, std::less<>>;
 
-    /// Messages of QoS 0 up to `connectedAt` are not owed to a client that was away. `cursor`: of a resumed
-    /// session.
+    /// Starts the inflow, at `cursor` if a session is resumed. Messages of QoS 0 up to `connectedAt` are not
+    /// owed to a client that was away.
     void begin(std::string client, Seq connectedAt, std::optional<Seq> cursor);
 
     const Interests& interests() const { return interests_; }
-    /// An existing subscription keeps its start seq (`after`).
+    /// Adds or changes a subscription. An existing subscription keeps its start seq (`after`).
     void subscribe(messaging::Subscription subscription, const messaging::TopicFilter& filter);
     void unsubscribe(std::string_view name);
     /// Starts the subscription after `after`, unless it has started earlier. `withRetained`: it first gets
@@ -40,9 +40,9 @@ public:
     /// Once all retained messages are sent, clears `owesRetained` and returns the subscriptions that had it.
     std::vector<messaging::Subscription> takeRepaid();
 
-    /// A new message that a filter matches.
+    /// Takes a new message that one of the client's filters matches.
     void offer(const ItemPtr& item);
-    /// False: the message is dropped, because `bytesMax` of unstored messages are waiting already.
+    /// As offer(), for an unstored message. False: it is dropped, because `bytesMax` of them wait already.
     bool offerUnstored(const ItemPtr& item, std::size_t bytesMax);
 
     // Below, `tail` is the last message that the broker has offered to any client.
@@ -57,14 +57,14 @@ public:
     Need need(Seq tail) const;
     Result<void> read(messaging::MessageReader& reader, Seq tail);
     replica::FindRetained lookUp();
-    /// None: the request has failed.
+    /// Takes the page of retained messages that lookUp() has asked for. None: the request has failed.
     void found(std::optional<messaging::RetainedPage> page);
 
     /// The next message, with the options of the matching subscriptions; its `item` is null if none of them
     /// takes it. None: no message is available now. `id`: only the subscriptions of that id count.
     std::optional<Outgoing> peek(std::optional<std::uint32_t> id = {}) const;
     void pop();
-    /// Everything up to here has been popped.
+    /// The seq up to which all matching messages have been popped.
     Seq cursor(Seq tail) const;
     /// The ids of the subscriptions that match, and have at least that QoS.
     std::vector<std::uint32_t> idsFor(std::string_view topic, std::uint8_t qos) const;
@@ -76,8 +76,8 @@ private:
         Interest interest;
         Seq through;
         std::optional<std::string> from{""}; ///< where the next page begins; none: no page is left
-        std::vector<Seq> seqs{};             ///< that are not read yet, the next one last
-        std::vector<ItemPtr> items{};        ///< same order
+        std::vector<Seq> seqs{};             ///< the messages that are not read yet, the next one last
+        std::vector<ItemPtr> items{};        ///< the messages that are read, the next one last
         bool isAsking = false;
     };
 

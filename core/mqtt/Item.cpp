@@ -44,7 +44,7 @@ std::string headerTextOf(const Property& property)
                                                       : std::string(property.text);
 }
 
-/// False: the text, which any sender may have written, is not a valid value of this property.
+/// Appends a header's text as the property `id`. False: the text, which any sender may write, is not valid.
 bool appendHeaderAs(std::string& out, PropertyId id, const std::string& text)
 {
     if (id == PropertyId::PayloadFormat)

@@ -12,7 +12,7 @@
 
 namespace dsmsg::mqtt {
 
-/// The draft has no id and no sender yet. `topic` has its alias resolved.
+/// Converts a PUBLISH into a draft, without an id and a sender yet. `topic` has its alias resolved.
 replica::Draft draftOf(const Publish& publish, std::string_view topic, std::string_view client);
 
 /// A message, prepared once for all its subscribers.
@@ -25,7 +25,7 @@ struct Item
     std::string topic;
     std::string payload;
     std::string properties; ///< encoded
-    std::string client;     ///< that has published it; empty: it came by another protocol
+    std::string client;     ///< the publisher's client id; empty: the message came by another protocol
     std::optional<UnixTime> expires;
     std::uint8_t qos = 2;
     bool retain = false;

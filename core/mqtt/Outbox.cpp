@@ -49,7 +49,7 @@ std::uint16_t Outbox::freePacketId()
     return lastPacketId_;
 }
 
-/// Jobs are not saved in the session, because their queue tracks them.
+/// Notes that a delivery must be saved in the session. Jobs are not saved, because their queue tracks them.
 void Outbox::changed(Delivery& delivery)
 {
     if (!lasts_ || delivery.outgoing.job)

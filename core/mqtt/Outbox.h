@@ -23,7 +23,7 @@ public:
         std::uint64_t needs = 0; ///< the save that must be confirmed before its next packet
         bool isDue = true;       ///< its PUBLISH, or its PUBREL if it is released, is still to be sent
         bool again = false;      ///< it is from an earlier connection
-        bool counts = false;     ///< against the client's Receive Maximum
+        bool counts = false;     ///< it counts against the client's Receive Maximum
     };
 
     void begin(bool lasts, std::size_t receiveMax, const std::vector<messaging::OpenDelivery>& resumed);
@@ -45,7 +45,7 @@ public:
     /// Calls `publish` or `release` for each packet that may go now, in order.
     void sendDue(const std::function<Sent(Delivery&)>& publish,
                  const std::function<void(std::uint16_t)>& release);
-    /// PUBACK, PUBREC or PUBCOMP. False: no delivery waits for it. `done` gets the job of one that has ended.
+    /// Handles PUBACK, PUBREC or PUBCOMP. False: no delivery awaits it. `done` gets an ended delivery's job.
     bool acknowledged(const Ack& ack, std::optional<Job>& done);
     std::vector<Job> jobs() const;
 

@@ -20,7 +20,7 @@ public:
     bool isFull() const { return entries_.size() >= entriesMax || bytes_ >= bytesMax; }
     bool isAnswerNext() const { return !entries_.empty() && !entries_.front().bytes; }
 
-    /// `bytes`: the size of the step that the session has just added.
+    /// Records the step of size `bytes` that the session has just added. `then` gets its confirmation.
     void add(
         std::size_t bytes, Then then = [](const front::Confirmation&) {})
     {

@@ -37,7 +37,7 @@ public:
                 : unsent() != 0 && isStalled)
             abort();
     }
-    /// A client that has read everything sees an orderly end.
+    /// Closes at once. The close is orderly only if no output is left unsent.
     void shutDown()
     {
         socket_->dropInput();
@@ -74,7 +74,7 @@ private:
         stream_->received(bytes);
         readable();
     }
-    /// False: nothing has arrived.
+    /// Reads one chunk from the socket. False: nothing has arrived.
     bool readSome()
     {
         std::array<char, std::size_t{16} * 1024> chunk; // NOLINT(cppcoreguidelines-pro-type-member-init)

@@ -17,8 +17,8 @@ class Server final : public QObject, private front::Transport
 public:
     struct Timeouts
     {
-        Milliseconds stall;  ///< for a client that reads nothing
-        Milliseconds linger; ///< for a client to close after the node has closed
+        Milliseconds stall;  ///< how long a client may leave its output unread
+        Milliseconds linger; ///< how long a client may take to close after the node has closed
     };
 
     /// `front`, `sockets` and `broker` outlive the server.
@@ -36,7 +36,7 @@ private:
 
     std::string addressOf(front::ConnectionId connection) const override;
     void disconnect(front::ConnectionId connection) override;
-    /// A copy, because calling a link may destroy it.
+    /// A copy of the list of links, safe to iterate although calling a link may destroy it.
     std::vector<Link*> links() const;
 
     front::Front& front_;

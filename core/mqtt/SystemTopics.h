@@ -10,7 +10,7 @@
 namespace dsmsg::mqtt {
 
 inline constexpr std::string_view systemPrefix = "$SYS/";
-/// Bridges publish their state here. These are ordinary topics.
+/// The topics at which bridges publish their state. Although under $SYS, they are ordinary topics.
 inline constexpr std::string_view bridgeStates = "$SYS/broker/connection/+/state";
 
 struct SystemFigures

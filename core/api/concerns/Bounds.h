@@ -22,7 +22,7 @@ struct Bound
     std::uint64_t limit = 0;
     std::string_view remedy{};
     bool isOfNode = false;                  ///< each node has this limit for itself
-    std::optional<std::uint64_t> refused{}; ///< since the start; none: it is not counted
+    std::optional<std::uint64_t> refused{}; ///< refusals at this limit since the start; none: not counted
 };
 
 std::vector<Bound> boundsOf(const node::NodeStatus& node, const Caller& caller);

@@ -64,10 +64,10 @@ struct Concern
     std::uint64_t count = 0;
     std::optional<Duration> time{};
     std::string reason{}; ///< in the words of the bridge, the hook or the broker
-    std::string advice{}; ///< empty: that of its kind
+    std::string advice{}; ///< what to do; empty: the default advice for its kind
 
     const Words& words() const;
-    /// A sentence without its full stop.
+    /// The concern as a sentence, without its full stop.
     std::string text() const;
 };
 
@@ -75,9 +75,9 @@ struct Concerns
 {
     static constexpr std::size_t namedMax = 20; ///< of one kind
 
-    bool leads = false;         ///< queues, endpoints, inboxes and bridges are judged, too
+    bool leads = false;         ///< this node leads, so it also judges queues, endpoints, inboxes and bridges
     std::string problem{};      ///< why a part could not be judged
-    std::vector<Concern> all{}; ///< by kind, and then the greatest count first
+    std::vector<Concern> all{}; ///< sorted by kind, and then the greatest count first
 
     /// Calls `visit` for the worst of each kind, with the number of those that are left out after it.
     void forEachNamed(const std::function<void(const Concern&, std::size_t omitted)>& visit) const;

@@ -34,7 +34,7 @@ void writeConcerns(PrometheusText& text, const Concerns& concerns)
                 "What is wrong, as GET /concerns lists it. The value is its count.");
     concerns.forEachNamed([&](const Concern& one, std::size_t) {
         const Concern::Words& words = one.words();
-        // A client id would start a new alert whenever another device is the worst.
+        // Devices are not named: the label would start a new alert whenever another device is the worst.
         const std::string_view name = words.subject == "device" ? std::string_view() : one.name;
         text.sample(one.count, {{"kind", words.name}, {"severity", words.severity}, {"name", name}});
     });

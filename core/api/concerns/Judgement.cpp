@@ -111,8 +111,8 @@ void judgeInboxes(front::WorkSurvey& survey, Concerns& concerns)
     }
 }
 
-/// The source may deliver to another node next time. So an event on any node ends the concern, and so do new
-/// settings.
+/// Adds a concern for each hook whose requests this node keeps refusing. New settings end the concern, and so
+/// does an event stored by any node, because the source may deliver to another node next time.
 void judgeHooks(const Services& services, front::WorkSurvey& survey, std::vector<Concern>& all)
 {
     for (const auto& [name, token] : services.front.authenticator().access().hooks()) {
@@ -133,8 +133,8 @@ void judgeHooks(const Services& services, front::WorkSurvey& survey, std::vector
     }
 }
 
-/// Client ids are chosen by strangers, and only administrators may see them. So there is one concern of a
-/// kind, and it names its worst client only to those.
+/// Adds the concerns about MQTT clients, one of each kind, because anyone can make up client ids. A concern
+/// names its worst client only to administrators, who alone may see client ids.
 void judgeDevices(const Caller& caller, std::vector<Concern>& all)
 {
     struct Rule

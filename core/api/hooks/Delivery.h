@@ -19,7 +19,7 @@ signing::Parts partsOf(const Request& request);
 /// `text`, or its SHA-256 if it cannot be an id or a key.
 std::string asName(std::string text, const HttpLimits& limits);
 
-/// `key`: the one that has signed the request, if any.
+/// The HTTP form of the `reply` that a source expects. `key`: the key that has signed the request, if any.
 Response responseFor(const signing::Reply& reply, const signing::Kind& kind, const signing::Parts& request,
                      std::string_view key = {});
 

@@ -20,13 +20,13 @@ struct HookCount
         UnixTime at{};
         std::string address;
         std::string reason;
-        std::uint64_t times = 1; ///< from this address and for this reason; `at` is the last of them
+        std::uint64_t times = 1; ///< refusals with this address and reason; `at` is the time of the last
     };
     static constexpr std::size_t recentMax = 20;
 
     void noteRefusal(Refused refusal);
 
-    /// The refusals since the last request that was taken. It is not stored.
+    /// The refusals since the last accepted request. A streak is kept only in memory.
     struct Streak
     {
         std::uint64_t refusals = 0;
@@ -49,7 +49,7 @@ struct HookCount
 class HookCounts
 {
 public:
-    /// `access` tells which counts belong to no hook any more.
+    /// The counts of `hook`. `access` tells which other counts belong to deleted hooks.
     HookCount& of(const messaging::Token& hook, const messaging::Access& access)
     {
         if (byCredential_.size() >= 2 * messaging::hooksMax)
@@ -57,13 +57,13 @@ public:
         return byCredential_[hook.secretHash];
     }
 
-    /// With a version and a checksum. Empty: nothing is counted.
+    /// All counts as bytes, with a version and a checksum. Empty: nothing is counted.
     std::string encoded() const;
     /// Takes the counts of encoded(). False, and no change: the bytes are damaged, or of another version.
     bool restore(std::string_view bytes);
 
 private:
-    /// A hook that is created again under its name has another credential.
+    /// Keyed by credential, so that a hook that is created again under its name begins with new counts.
     std::map<std::string, HookCount> byCredential_;
 };
 

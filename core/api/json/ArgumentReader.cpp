@@ -11,7 +11,7 @@ namespace {
 /// The most characters of an unknown name that an answer repeats.
 constexpr qsizetype shownMax = 64;
 
-/// `what`: "member" or "parameter".
+/// The refusal of an unknown name, which suggests the nearest of `names`. `what`: "member" or "parameter".
 Refusal unknownName(const char* what, std::string_view name, Names names)
 {
     const QString typed = QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size())).left(shownMax);

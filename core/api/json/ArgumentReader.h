@@ -30,8 +30,8 @@ std::optional<Refusal> checkNoArguments(const Request& request, const HttpLimits
 std::optional<Refusal> readText(std::string_view name, const JsonValue& value, std::size_t bytesMax,
                                 std::string& text);
 
-/// The name of a hook or an endpoint needs no encoding in a URL. So a source that signs its address signs
-/// what the node sees.
+/// Refuses a name for a hook or an endpoint that would need encoding in a URL. A source that signs its URL
+/// then signs exactly what the node sees.
 std::optional<Refusal> checkPlainName(std::string_view name);
 
 } // namespace dsmsg::api

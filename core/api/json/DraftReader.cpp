@@ -104,7 +104,7 @@ std::optional<Refusal> readField(std::string_view name, const JsonValue& value, 
     return std::nullopt;
 }
 
-/// Never refuses: programs may have sent any "priority" before messages had one.
+/// Reads the priority. A value that is no number is ignored: older programs may use that name for other data.
 std::optional<Refusal> readField(std::string_view, const JsonValue& value, std::optional<std::int8_t>& out)
 {
     if (value.kind != JsonKind::Number)
@@ -114,8 +114,8 @@ std::optional<Refusal> readField(std::string_view, const JsonValue& value, std::
     return std::nullopt;
 }
 
-/// False: the name or the value is no valid text. Reading stops one header after the limit, which
-/// front::completeDraft() reports.
+/// Appends one header. False: its name or value is no valid text. At most one header beyond the limit is
+/// kept, so that front::completeDraft() reports the excess.
 bool addHeader(const JsonValue& name, const JsonValue& text, messaging::Headers& headers)
 {
     if (text.kind == JsonKind::Null || headers.size() > messaging::headersMax)
@@ -188,7 +188,7 @@ std::optional<Refusal> readProperties(std::span<const JsonValue> values, const H
             return;
         const JsonValue& value = values[next++];
         if constexpr (std::is_same_v<decltype(member), decltype(&messaging::Properties::job)>) {
-            // Programs may have sent any "job" before messages had one.
+            // A "job" that is no object is ignored: older programs may use that name for other data.
             if (value.kind == JsonKind::Object)
                 refusal = readJobOptions(value.raw, limits, draft);
         } else if (value.kind == JsonKind::String || !messaging::ignoresOtherThanText(member)) {

@@ -29,7 +29,7 @@ std::optional<Refusal> readDraft(std::string_view json, DraftForm form, const Ht
 std::optional<Refusal> readJobOptions(std::string_view object, const HttpLimits& limits,
                                       replica::Draft& draft);
 
-/// The error text, which follows the name of the member.
+/// The error text for malformed headers. It follows the name of the member.
 inline constexpr const char* headersComplaint =
     R"( must be an object of names and texts in UTF-8, such as {"trace":"1"})";
 

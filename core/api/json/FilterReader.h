@@ -9,7 +9,7 @@
 
 namespace dsmsg::api {
 
-/// A level that is a single space means "+", because query decoding turns "+" into a space.
+/// Reads the query's filter. A level of a single space means "+", which query decoding turns into a space.
 std::optional<Refusal> readFilter(const http::Query& query, std::vector<messaging::TopicFilter>& filters);
 /// A null or absent value leaves `filter` empty.
 std::optional<Refusal> readFilter(const JsonValue& value, std::optional<messaging::TopicFilter>& filter);

@@ -25,7 +25,7 @@ void writeValue(Writer& json, const auto& value)
     json.value(value);
 }
 
-/// CborBodyWriter would write a signed number as a floating-point one.
+/// Writes the priority as a CBOR integer. CborBodyWriter would write a signed number as a floating-point one.
 void writeValue(CborBodyWriter& cbor, const std::optional<std::int8_t>& priority)
 {
     CborWriter number;
@@ -33,7 +33,7 @@ void writeValue(CborBodyWriter& cbor, const std::optional<std::int8_t>& priority
     cbor.elements(number.buffer());
 }
 
-/// Each name stands once, where it first appears: most readers of JSON keep one of equal names.
+/// Writes headers as an object. A repeated name gets an array, because most JSON readers drop duplicate keys.
 template <class Writer>
 void writeValue(Writer& json, const messaging::Headers& headers)
 {
@@ -57,7 +57,7 @@ void writeValue(Writer& json, const messaging::Headers& headers)
     json.endObject();
 }
 
-/// Only the options that are set, so that a copy of the message can be sent again.
+/// Writes only the job options that are set, so that a copy of the message can be sent again.
 template <class Writer>
 void writeValue(Writer& json, const std::optional<messaging::JobOptions>& job)
 {
@@ -116,7 +116,7 @@ void beginJob(JsonWriter& json, const messaging::StoredMessage& stored)
         .field("sender", message.sender);
     writePayload(json, message);
     messaging::forEachProperty([&](const messaging::Property& property, auto member) {
-        // Times concern the queue, not the worker.
+        // Times and durations are left out: only the queue needs them, not the worker.
         using Value = std::remove_cvref_t<decltype(message.*member)>;
         if constexpr (!std::is_same_v<Value, std::optional<Duration>> &&
                       !std::is_same_v<Value, std::optional<UnixTime>>)

@@ -7,7 +7,7 @@
 
 namespace dsmsg::api {
 
-/// One object each. `Writer`: JsonWriter or CborBodyWriter.
+/// Each overload writes its notice as one object. `Writer`: JsonWriter or CborBodyWriter.
 template <class Writer>
 void writeNotice(Writer& json, const front::Gap& gap);
 template <class Writer>

@@ -24,7 +24,7 @@ void writeResult(Writer& json, const replica::SendResult& result, Detail detail)
 template <class Writer>
 void writeBadRequest(Writer& json, const Refusal& refusal);
 
-/// 200, to a request with one message.
+/// The answer 200 to a request whose single message was accepted.
 Response acceptedResponse(const replica::Accepted& accepted);
 /// The 200 for a client that prefers a minimal answer, in a fifth of the bytes.
 Response minimalResponse(const replica::Accepted& accepted);

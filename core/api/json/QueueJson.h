@@ -12,7 +12,7 @@
 
 namespace dsmsg::api {
 
-/// In the order of messaging::JobStatus.
+/// The names of the values of messaging::JobStatus, in their order.
 inline constexpr std::array<std::string_view, 7> statusNames{"ready", "delayed",   "blocked", "leased",
                                                              "dead",  "cancelled", "done"};
 
@@ -22,13 +22,13 @@ std::optional<Refusal> readJobName(const JsonValue& id, const JsonValue& idSpace
 
 // These write members into an object that is open.
 void writeCounts(JsonWriter& json, const queues::QueueSummary& queue);
-/// Only for the queue of an endpoint.
+/// Writes the health of an endpoint. `queue` must be the queue of an endpoint.
 void writeHealth(JsonWriter& json, const queues::QueueSummary& queue);
 void writeAttempt(JsonWriter& json, const messaging::Attempt& attempt);
 /// What a deliverer needs to post the job of an endpoint.
 void writeDestination(JsonWriter& json, const queues::LeasedMessage& leased, UnixTime now);
 
-/// Answers with a count of jobs under that name; null: without it.
+/// Renders an answer with a count of jobs in the member `name`. A null `name` leaves the count out.
 struct CountedAs
 {
     const char* name;

@@ -26,7 +26,7 @@ constexpr Field ofScheduleChange[]{
     {1, "name", member<&queues::ChangeSchedule::name>, forms::name, Give, V1_0},
 };
 
-// The tags are those of the queue's own table.
+// These fields have the same tags as in the table of QueueRule.
 constexpr Field ofEndpointRule[]{
     {12, "filters", member<&QueueRule::filters>, forms::text(messaging::filterBytesMax), Both, V1_1, "it gets the messages that match one of them"},
     {5, "paused", member<&QueueRule::paused>, forms::plain, Both, V1_1, "its events wait; false also enables a disabled endpoint"},

@@ -8,15 +8,15 @@
 
 namespace dsmsg::api::requests {
 
-extern const messaging::Table queueChange;    ///< of a queues::ChangeQueue
-extern const messaging::Table scheduleChange; ///< of a queues::ChangeSchedule
+extern const messaging::Table queueChange;    ///< fills a queues::ChangeQueue
+extern const messaging::Table scheduleChange; ///< fills a queues::ChangeSchedule
 extern const messaging::Table endpointRule; ///< the fields of a messaging::QueueRule that an endpoint offers
-extern const messaging::Table endpointCreation; ///< of a queues::ChangeQueue
-extern const messaging::Table endpointChange;   ///< of a queues::EndpointChange
-extern const messaging::Table tokenCreation;  ///< of a replica::AmendToken, as the next two
+extern const messaging::Table endpointCreation; ///< fills a queues::ChangeQueue
+extern const messaging::Table endpointChange;   ///< fills a queues::EndpointChange
+extern const messaging::Table tokenCreation;    ///< this and the next two fill a replica::AmendToken
 extern const messaging::Table tokenChange;
 extern const messaging::Table tokenRotation;
-extern const messaging::Table hookCreation; ///< of a replica::ChangeHook, as the next one
+extern const messaging::Table hookCreation; ///< this and the next fill a replica::ChangeHook
 extern const messaging::Table hookChange;
 
 } // namespace dsmsg::api::requests

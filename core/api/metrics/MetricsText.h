@@ -22,7 +22,7 @@ struct StateFigures
 {
     std::optional<messaging::AppliedState> state;
     std::optional<front::InboxLagSummary> inboxes;
-    std::optional<queues::QueueReport> queues; ///< of a leader
+    std::optional<queues::QueueReport> queues; ///< set only on the leader
     std::vector<net::Expiry> expiries{};
     std::vector<std::pair<std::string, HookCount>> hooks{}; ///< by name
     mqtt::BrokerCounts broker{};

@@ -29,7 +29,7 @@ enum class Presence : std::uint8_t
     Optional
 };
 
-/// A template, because a Type and its members contain each other.
+/// A member of an object type. It is a template because a Type and its members contain each other.
 template <class Value>
 struct MemberOf
 {
@@ -42,7 +42,7 @@ struct MemberOf
 struct Type;
 using Member = MemberOf<Type>;
 
-/// Refers to the text that it was read from.
+/// A parsed type. It holds views into the text that it was read from.
 struct Type
 {
     enum class Kind : std::uint8_t

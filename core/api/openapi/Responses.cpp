@@ -41,7 +41,7 @@ constexpr std::array statuses{
 };
 // clang-format on
 
-/// The failures that the route has without naming them.
+/// The failure statuses that a route can answer with, although its signature does not list them.
 std::set<std::string> failuresOf(const Route& route, const std::vector<Member>& signature)
 {
     using front::Code;

@@ -107,7 +107,7 @@ void SchemaWriter::writeKeywords(const Type& type)
     }
 }
 
-/// Generators make plainer code of `enum` and of a list of types than of `anyOf`.
+/// Writes A|B as an `enum` or a list of types if possible: code generators handle those better than `anyOf`.
 void SchemaWriter::writeChoice(const std::vector<Type>& parts)
 {
     const auto allAre = [&](Type::Kind kind) {

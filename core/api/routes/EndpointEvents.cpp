@@ -20,7 +20,7 @@ using messaging::queueOfEndpoint;
 constexpr std::size_t testIdBytesMax = 64;
 constexpr std::size_t testPayloadBytesMax = std::size_t{64} * 1024;
 
-/// The id begins with the name of the endpoint, so that a customer cannot use up the ids of real events.
+/// Reads a test event. Its id begins with "test:ENDPOINT:", so a customer cannot use up ids of real events.
 std::optional<Refusal> readTestEvent(const Request& request, const Caller& caller, replica::Draft& draft)
 {
     constexpr std::array<std::string_view, 2> names{"payload", "msg_id"};

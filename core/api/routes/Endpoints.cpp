@@ -55,7 +55,7 @@ std::optional<Refusal> readFixedHeaders(const JsonValue& json, std::vector<std::
                             R"( texts, such as {"Authorization":"Bearer 123"})"};
 }
 
-/// `further`: the members that only this route has.
+/// Reads the settings of an endpoint from the body. `further`: the members that only the calling route has.
 std::optional<Refusal> readEndpoint(const Request& request, const Caller& caller, const Target& further,
                                     messaging::Patch<messaging::QueueRule>& rule,
                                     messaging::Patch<Endpoint>& settings)
@@ -74,7 +74,7 @@ std::optional<Refusal> readEndpoint(const Request& request, const Caller& caller
     return readFixedHeaders(headers, settings.values.headers);
 }
 
-/// Only POST, which makes a secret, answers with it.
+/// Applies the change, and answers with the endpoint. Only a POST, which makes a secret, shows the secret.
 void setEndpoint(const Request& request, const Caller& caller, queues::ChangeQueue change)
 {
     const auto show = [&clock = caller.services.clock, queue = change.queue,
@@ -88,7 +88,7 @@ void setEndpoint(const Request& request, const Caller& caller, queues::ChangeQue
     caller.administer(request, std::move(change), show);
 }
 
-/// `write` adds the members of the answer.
+/// Asks the leader for a report on endpoints. `write` turns it into the members of the answer.
 void inspectEndpoints(const Request& request, const Caller& caller, queues::ShowQueues asked,
                       const std::function<void(JsonWriter&, const queues::QueueReport&)>& write)
 {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// GET /find: the messages with an id, in whatever space, or with some seqs, and their states as jobs.
+// GET /find: looks up messages by id (in all id spaces) or by seq, and shows their states as jobs.
 #include "core/api/json/OkJson.h"
 #include "core/api/json/QueueJson.h"
 #include "core/api/routes/Handlers.h"

@@ -39,7 +39,8 @@ struct HookCall
         caller.refuse(refusal);
     }
 
-    /// The source's own ids are trusted: some repeat an event with other counters in its body.
+    /// Answers the source. A known id with another body is refused only if the hook has an id_from, because
+    /// some sources repeat an event under their own id with other counters in its body.
     void settled(const replica::SendResult& result, const Response& success) const
     {
         const auto* taken = std::get_if<replica::Accepted>(&result);

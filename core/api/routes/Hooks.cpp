@@ -15,7 +15,7 @@ namespace {
 
 using replica::ChangeHook;
 
-/// `further`: the members that only this route has.
+/// Reads the settings of a hook from the body. `further`: the members that only the calling route has.
 std::optional<Refusal> readHookChange(const Request& request, const Caller& caller,
                                       const messaging::Table& further, ChangeHook& change)
 {

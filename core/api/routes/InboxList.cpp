@@ -73,7 +73,7 @@ Result<void> writeInbox(InboxList& list, const front::InboxLag& inbox)
     return {};
 }
 
-/// False: the request is answered.
+/// Writes the next inbox, or the end of the list. False: the request is answered.
 bool writeStep(InboxList& list)
 {
     if (list.written < list.listing.inboxes.size()) {

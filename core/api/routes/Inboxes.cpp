@@ -68,7 +68,7 @@ struct Look
     JsonWriter json{response.body};
 };
 
-/// False: the page is complete.
+/// Writes the next messages of the page. False: the page is complete.
 Result<bool> writeStep(Look& look)
 {
     const std::string& body = look.response.body;

@@ -49,7 +49,7 @@ EventName eventNameOf(const Request& request, const HttpLimits& limits)
     return {text(values[0]), text(values[1])};
 }
 
-/// A structured string has quotes (RFC 8941), but many senders leave them out.
+/// Strips the quotes of a structured header string (RFC 8941), if it has any: many senders leave them out.
 std::string_view withoutQuotes(std::string_view text)
 {
     return text.size() >= 2 && text.starts_with('"') && text.ends_with('"') ? text.substr(1, text.size() - 2)
@@ -73,8 +73,8 @@ std::optional<Refusal> readIntakeTimes(const Query& query, replica::Draft& draft
     return readTime(query, "at", draft.at);
 }
 
-/// A token that may not send as the source of its CloudEvent sends under its own name. Then only the id can
-/// tell equal events of two sources apart.
+/// Replaces the source of a CloudEvent by the token's name, if the token may not send as that source. The
+/// source then becomes part of the id, so that the events of two sources stay distinct.
 EventName fittedTo(const Caller& caller, const Request& request, EventName event)
 {
     const messaging::TokenPtr& token = caller.client.principal().token();

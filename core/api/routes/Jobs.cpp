@@ -67,7 +67,7 @@ Response jobResponse(const queues::JobReport& report)
     return json.finish();
 }
 
-/// An empty reason would match every job, which is not what a script with an unset variable means.
+/// Refuses an empty reason: it would match every job, and may come from an unset variable in a script.
 std::optional<Refusal> emptyReason(bool given, const std::string& reason)
 {
     return given && reason.empty()

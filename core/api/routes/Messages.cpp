@@ -156,7 +156,7 @@ void park(const Caller& caller, const MessagesQuery& asked, std::uint64_t positi
         }));
 }
 
-/// False: the request is answered, or waits for a message.
+/// Writes the next part of the page. False: the request is answered, or waits for a message.
 bool writeMore(const Caller& caller, const MessagesQuery& asked, PageAnswer& answer)
 {
     const auto more = answer.page.writeMore(answer.response.body, answer.json);

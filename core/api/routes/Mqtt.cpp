@@ -14,7 +14,7 @@ namespace dsmsg::api {
 
 namespace {
 
-/// The cursor of a page may be any bytes, so it is written in hex.
+/// Renders a page of retained messages. Its cursor may be any bytes, so it is written in hex.
 Response retainedResponse(const Caller& caller, const messaging::RetainedPage& page)
 {
     OkJson json;

@@ -48,7 +48,7 @@ inline std::optional<Duration> readLease(const JsonValue& value)
     return sound ? time : std::nullopt;
 }
 
-/// `seconds`: none if the client's value is no number.
+/// Reads how long a request may wait at the leader. `seconds`: none if the client's value is no number.
 inline std::optional<Refusal> readLeaderWait(std::optional<double> seconds, const HttpLimits& limits,
                                              Milliseconds& wait)
 {

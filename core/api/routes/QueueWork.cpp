@@ -49,7 +49,7 @@ std::optional<Refusal> readTaker(std::span<const JsonValue> values, const HttpLi
     return readText("worker", values[3], messaging::workerBytesMax, call.worker);
 }
 
-/// The leader sizes a take by its own budget, and does not know that of a follower.
+/// Cuts a forwarded take to one job when this node's answer budget is low. The leader knows only its own.
 void fitIntoBudget(queues::TakeJobs& call, const Caller& caller)
 {
     if (caller.services.answers.budget().free() < AnswerBudget::bytesMax / 4 && caller.client.isForwarded()) {
@@ -100,7 +100,7 @@ void writeTaken(JsonWriter& json, const Caller& caller, const queues::TakenJobs&
     json.endArray();
 }
 
-/// Any JSON value, digit for digit. Null counts as none.
+/// Copies a job's result or progress, which is any JSON value, unchanged. Null counts as absent.
 std::optional<Refusal> readReported(std::string_view name, const JsonValue& value, std::size_t bytesMax,
                                     std::string& json)
 {

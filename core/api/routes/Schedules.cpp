@@ -33,7 +33,7 @@ void writeSchedules(JsonWriter& json, const queues::Schedules& all)
     }
 }
 
-/// Each tick gives the message its id and its times.
+/// Reads the message of a schedule. It has no id and no times, because each tick sets those.
 std::optional<Refusal> readTemplate(const JsonValue& value, const std::string& queue,
                                     const HttpLimits& limits, replica::Draft& draft)
 {

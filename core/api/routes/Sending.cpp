@@ -62,8 +62,8 @@ void sendBatch(const Request& request, const Caller& caller)
     caller.services.batchWrites.submit(request, caller);
 }
 
-/// Kept for existing peers. A message goes through Raft like any other; the seq and corrected time it claims
-/// are ignored.
+/// POST /replicate, kept for existing peers. Its message goes through Raft like any other; the seq and
+/// corrected time it claims are ignored.
 void replicateMessage(const Request& request, const Caller& caller)
 {
     static constexpr WriteForm form{"/replicate", replicated};

@@ -43,7 +43,7 @@ StateFigures stateFigures(const Caller& caller)
 
 } // namespace
 
-/// It needs no token, so it tells nothing about this node or its cluster.
+/// Describes dsmsg to a visitor. The route needs no token, so it tells nothing of this node or its cluster.
 void introduce(const Request&, const Caller& caller)
 {
     caller.answer(Response{.body = R"({

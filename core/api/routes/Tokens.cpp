@@ -60,7 +60,7 @@ Refusal noRights()
     return {400, R"(say what the token allows: "allow":["send:orders","read:orders"])"};
 }
 
-/// A secret is in this answer and nowhere else.
+/// Returns a function that renders a token with its `secret`, if any. No later answer shows that secret.
 auto showingToken(const Caller& caller, std::string secret)
 {
     return [&clock = caller.services.clock, secret = std::move(secret)](const messaging::SetToken& stored) {

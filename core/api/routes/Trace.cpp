@@ -65,7 +65,7 @@ Response traceResponse(const messaging::StoredMessage& message, const node::Trac
     return response;
 }
 
-/// `what`: the message as the client has named it. A hidden message gets the same answer as a missing one.
+/// Answers with the trace of a message; a hidden one counts as missing. `what`: how the client has named it.
 void trace(const Caller& caller, Seq seq, const std::string& what)
 {
     auto stored = caller.reader().bySeq(seq);

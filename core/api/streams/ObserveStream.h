@@ -45,7 +45,7 @@ public:
     struct Moment
     {
         std::chrono::steady_clock::time_point here;
-        UnixTime cluster; ///< may stand still, or go back
+        UnixTime cluster; ///< cluster time, which may stand still or go back
     };
     /// True at each multiple of its interval in cluster time, so that all nodes are sampled at the same
     /// moment.

@@ -146,7 +146,7 @@ void readProperty(FieldReader& fields, std::string_view name, std::optional<Unix
     out = fields.seconds(name);
 }
 
-/// Never refuses: programs may have sent any "priority" before messages had one.
+/// Reads the priority. A value that is no number is ignored: older programs may use that name for other data.
 void readProperty(FieldReader& fields, std::string_view, std::optional<std::int8_t>& out)
 {
     const Kind kind = fields.cbor().peek();
@@ -239,7 +239,7 @@ void copyAsJson(FieldReader& fields, JsonWriter& json)
     }
 }
 
-/// Goes through JSON, so that both forms of a frame have the same checks.
+/// Reads the job options by converting them to JSON, so that CBOR and JSON frames get the same checks.
 void readJobMember(FieldReader& fields, const HttpLimits& limits, replica::Draft& draft)
 {
     CborReader& cbor = fields.cbor();
@@ -262,7 +262,7 @@ void readJobMember(FieldReader& fields, const HttpLimits& limits, replica::Draft
         fields.complain({}, refusal->reason);
 }
 
-/// False: no property has that name.
+/// Reads the property `name` into `draft`. False: no property has that name.
 bool readProperty(FieldReader& fields, std::string_view name, const HttpLimits& limits, replica::Draft& draft)
 {
     bool known = false;

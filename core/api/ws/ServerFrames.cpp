@@ -156,7 +156,7 @@ private:
         body.endArray();
     }
 
-    const Detail detail_; ///< of results
+    const Detail detail_; ///< how detailed the results of publishing are
 };
 
 } // namespace

@@ -269,7 +269,7 @@ void WebSocketConnection::keepAlive(Now now)
     }
 }
 
-/// The connection ends when the client has read everything and closes, or lingers for too long.
+/// Sends the close frame. The connection ends when the client has read all and closes, or lingers too long.
 void WebSocketConnection::close(const std::string& payload)
 {
     flushResults();

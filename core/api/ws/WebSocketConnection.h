@@ -31,7 +31,7 @@ class WebSocketOwner
 public:
     virtual ~WebSocketOwner() = default;
     virtual void opened(WebSocketConnection& connection) = 0;
-    /// Unless it returns a refusal, the result goes to WebSocketConnection::settled(), perhaps in this call.
+    /// Submits a message, or refuses it. The result goes to WebSocketConnection::settled(), perhaps at once.
     virtual std::optional<Refusal> publish(WebSocketConnection& connection, std::uint64_t ref,
                                            replica::Draft&& draft, replica::AckLevel ack) = 0;
     /// The client is gone. The connection is deleted in a later turn, by its HTTP connection.

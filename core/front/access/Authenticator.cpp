@@ -110,7 +110,7 @@ PrincipalPtr Authenticator::recognize(const Credential& credential)
     return decided ? decided : withToken(credential);
 }
 
-/// An open node keeps the credential: the leader may have the first token already.
+/// Even in an open cluster the principal keeps its credential: the leader may have the first token already.
 PrincipalPtr Authenticator::withoutTokens(const Credential& credential, bool open) const
 {
     const bool current = knowledge_ == TokenKnowledge::Current;

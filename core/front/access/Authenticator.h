@@ -26,7 +26,7 @@ std::string nodeTokenOf(const std::string& clusterSecret);
 class Authenticator
 {
 public:
-    /// An empty secret is not set.
+    /// The secrets that this node is configured with. An empty one is not set.
     struct Secrets
     {
         std::string cluster;    ///< the secret that the nodes share

@@ -10,7 +10,7 @@
 
 namespace dsmsg::front {
 
-/// Where an operation has a name, such as that of a queue, the right is needed for that name.
+/// The right that an operation needs. An operation on a name, such as a queue's, needs it for that name.
 enum class Right : std::uint8_t
 {
     Nothing,

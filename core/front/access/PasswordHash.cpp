@@ -13,7 +13,7 @@ namespace dsmsg::front {
 
 namespace {
 
-/// A whole fleet logs in at once after a power cut, so this is less than one would choose for people.
+/// PBKDF2 rounds. Fewer than usual for people, because a fleet of devices logs in at once after a power cut.
 constexpr int passwordRounds = 10'000;
 constexpr int passwordRoundsMax = 1'000'000;
 constexpr int passwordHashBytes = 64;
@@ -24,7 +24,7 @@ struct HashedPassword
     QByteArray salt;
     QByteArray hash{};
 
-    /// Empty if the library fails.
+    /// The hash of `password` with this salt and these rounds. Empty if the library fails.
     QByteArray derive(std::string_view password) const
     {
         if (rounds == 0)

@@ -10,7 +10,7 @@
 namespace dsmsg::front {
 
 bool isPasswordHash(std::string_view text);
-/// These two take milliseconds, so no event loop calls them.
+/// Hashing and matching each take milliseconds, so do not call them in an event loop.
 std::string hashPassword(std::string_view password);
 bool matchesPassword(std::string_view hash, std::string_view password);
 

@@ -17,7 +17,7 @@ constexpr std::chrono::seconds guessPeriod{60};
 constexpr std::ptrdiff_t guessesPerAddress = 10;
 constexpr std::size_t guessesMax = 100;
 
-constexpr std::size_t bytesPerCheck = 512; ///< besides its password
+constexpr std::size_t bytesPerCheck = 512; ///< the memory of a pending check, without its password
 constexpr std::size_t checkBytesMax = std::size_t{64} << 20;
 
 } // namespace
@@ -52,7 +52,7 @@ void Passwords::forgetOldGuesses()
     }
 }
 
-/// At the limit the right password is refused, too, or the answer would still tell it from a wrong one.
+/// At the limit of guesses even the right password is refused, or the answers would still reveal it.
 void Passwords::check(const messaging::Token& user, const std::string& password, const std::string& address,
                       Then<bool> then)
 {
@@ -91,7 +91,7 @@ void Passwords::checked(const std::string& user, const std::string& digest, bool
     const std::vector<Then<bool>> waiting = std::exchange(guess->waiting, {});
     if (isRight) {
         guesses.erase(guess);
-        if (right_.size() > messaging::usersMax) // so it still has deleted users
+        if (right_.size() > messaging::usersMax) // more entries than users: some are of deleted users
             right_.clear();
         right_[user] = digest;
     }

@@ -190,8 +190,8 @@ void Feed::enqueue(const SubscriberPtr& subscriber)
     (ring.covers(subscriber->position) ? current_ : behind_).push_back(subscriber);
 }
 
-/// A lagging follower may be behind a subscriber that comes from another node, so the leader confirms the
-/// end.
+/// Checks with the leader whether subscribers that are ahead of this node are beyond the cluster's end. This
+/// node may merely lag behind the node that they came from.
 void Feed::confirmEnd()
 {
     const auto isAhead = [](const auto& entry) { return entry.second->ahead; };
@@ -226,7 +226,7 @@ void Feed::endConfirmed(bool confirmed, Id through)
     QTimer::singleShot(confirmInterval, this, &Feed::confirmEnd);
 }
 
-/// A node that was removed gets no new messages, so its subscribers would wait for ever.
+/// Ends all subscriptions if this node was removed: it gets no new messages, so they would wait for ever.
 void Feed::leaveIfRemoved()
 {
     const auto membership = gateway_.membership().kind;
@@ -358,7 +358,7 @@ bool Feed::offer(Subscriber& subscriber, const FeedItem& item)
     return !subscriber.ended;
 }
 
-/// All messages after the subscriber's position up to `through` were removed. Returns false as offer() does.
+/// Tells the subscriber that its next messages up to `through` were removed. False: it must wait, or is gone.
 bool Feed::passRemoved(Subscriber& subscriber, std::uint64_t through)
 {
     if (through <= subscriber.position)

@@ -58,7 +58,7 @@ public:
     virtual bool isIdle() const { return false; }
     /// The next message that matches. `item` is valid during the call.
     virtual void deliver(const FeedItem& item) = 0;
-    /// Messages between the last one and the next were removed. As deliver(), only when ready.
+    /// Messages between the last one and the next were removed. Called only when the sink is ready().
     virtual void removed(const Gap&) {}
     /// No message comes before the cluster has reached the subscriber's position. Called once, only when
     /// ready, and only with `hearsOfEnd`: programs of earlier versions would take the notice for a message.

@@ -53,7 +53,7 @@ struct BeyondEnd
 std::optional<Renumbered> renumber(const std::optional<ClusterId>& of, const ClusterId& cluster,
                                    FeedOrder order, std::optional<std::uint64_t>& position);
 
-/// Everything after `position` and before the result, both excluded, was removed.
+/// Skips removed messages: all positions between `position` and the result, both excluded, were removed.
 Result<std::uint64_t> firstKeptAfter(messaging::MessageReader& reader, FeedOrder order,
                                      std::uint64_t position);
 

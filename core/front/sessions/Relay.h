@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A node's end of the unstored messages (messaging/sessions/Unstored.h): which topics they have, and those
-// that have arrived, each once and in its place among the stored ones.
+// The receiving side of unstored messages (messaging/sessions/Unstored.h) on a node. It knows which topics
+// are unstored, and hands out each message that arrives once, in its place among the stored ones.
 #pragma once
 
 #include <memory>
@@ -38,7 +38,7 @@ public:
     std::optional<UnstoredMessage> next(Seq tail);
 
 private:
-    /// False: none has arrived.
+    /// Moves on to the next batch. False: none has arrived.
     bool takeBatch();
 
     const std::shared_ptr<node::UnstoredInbox> inbox_;

@@ -47,11 +47,11 @@ public:
     const Client& client() const { return client_; }
     const messaging::SessionOwner& owner() const { return owner_; }
 
-    /// Gives the message its id and its sender.
+    /// Adds the step that publishes a message, and gives the message its id and its sender.
     Outcome<std::size_t> publish(replica::Draft&& draft, messaging::steps::Publish how);
-    /// Whether a message that needs no acknowledgement takes relay() instead.
+    /// Whether a message to `topic` that needs no acknowledgement is sent by relay() instead of publish().
     bool isUnstored(std::string_view topic) const;
-    /// False: wait until Sessions::Pacer::tailMoved is called.
+    /// Whether relay() can take a message now. If not, wait until Sessions::Pacer::tailMoved is called.
     bool hasRoomToRelay() const;
     /// Sends an unstored message. It adds no step, so it overtakes this session's unconfirmed steps.
     std::optional<Failure> relay(const UnstoredMessage& message);

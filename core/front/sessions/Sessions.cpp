@@ -189,7 +189,7 @@ void Sessions::exchanged(std::uint64_t batch, const replica::ExchangedSessions& 
     }
 }
 
-/// The leader ends the sessions of the run, and publishes their wills.
+/// Ends this node's run (messaging/sessions/Steps.h). The leader ends its sessions and publishes their wills.
 void Sessions::endRun(const std::string& why)
 {
     relay_.reset();

@@ -35,7 +35,7 @@ public:
     std::size_t subscriptions() const { return subscriptions_; }
     /// The counts of the whole cluster, from the leader's last answer.
     const messaging::SessionCounts& counts() const { return counts_; }
-    /// 0: this node has no open session of that id.
+    /// The connection with the open session of `clientId`; 0: this node has none.
     ConnectionId connectionOf(const std::string& clientId) const;
     bool isOpen(const std::string& clientId, const AccountPtr& account) const;
     /// Tells the cluster that this node is about to close its clients.
@@ -52,7 +52,8 @@ private:
         std::shared_ptr<SessionListener> listener; ///< owns the session
     };
 
-    /// Begins a run unless there is one, and takes the client id from another session of the same owner.
+    /// Registers the session, which takes over the client id from another session of the same owner. Begins
+    /// this node's run (messaging/sessions/Steps.h) unless there is one.
     std::optional<Failure> join(Session& session, const std::shared_ptr<SessionListener>& listener);
     void leave(const Session& session);
     std::size_t add(std::uint64_t account, messaging::Step step, std::optional<replica::Draft> message);
@@ -68,7 +69,7 @@ private:
     void offerUnstored(Seq tail, bool isPaced);
     void broken(const Error& error) override { endRun(error.text); }
 
-    /// A copy, which keeps the session alive. Its members are null if there is none.
+    /// The connection's session, as a copy that keeps it alive. The members are null if there is none.
     Joined find(ConnectionId connection) const;
     void sendSoon();
     void send();

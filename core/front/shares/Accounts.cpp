@@ -9,7 +9,8 @@ namespace dsmsg::front {
 
 namespace {
 
-/// The leader has room for 64 (replica::Settings::ordersInFlightMax), and a token may ask at every node.
+/// A token's limit on Resource::Orders at one node. It is low because the token may ask at every node, and
+/// the leader has room for 64 (replica::Settings::ordersInFlightMax).
 constexpr std::size_t ordersMax = 12;
 
 struct Kind

@@ -19,7 +19,7 @@ enum class Resource : std::uint8_t
     Connections,
     Subscriptions, ///< streams and long polls
     LongPolls,
-    FurtherFeeds,   ///< of long polls, beyond the first; each takes the place of a subscription
+    FurtherFeeds,   ///< the feeds of a long poll after its first; each takes the place of a subscription
     SessionFilters, ///< the subscriptions of sessions, which together take one place in the feed
     Queries,
     Reads,
@@ -68,7 +68,7 @@ private:
     AccountPtr account_;
     const std::size_t resource_;
 };
-/// Null without an account.
+/// Null for a client without an account, which has no limits.
 using ClaimPtr = std::shared_ptr<Claim>;
 
 /// Releases `claim` before `then` is called.
@@ -95,7 +95,7 @@ public:
     /// Gives the accounts their present limits, and forgets those of revoked tokens.
     void tokensChanged(const messaging::Access& access);
 
-    /// Fails with OverLimit at the token's own limit, or with Unavailable when it has used up its share.
+    /// Claims one unit. OverLimit: the token is at its own limit. Unavailable: it has used up its share.
     Outcome<ClaimPtr> claim(const AccountPtr& account, Resource resource, Bound bound = Bound::Holds) const;
     /// Moves the connection to this account from any other.
     std::optional<Failure> connect(const AccountPtr& account, std::uint64_t connection,
@@ -105,7 +105,7 @@ public:
     /// Charges a request to the token's rate. OverLimit: the rate is used up; if the bound is waived,
     /// overdrawn by one second's worth.
     std::optional<Failure> chargeRequest(Account& account, Bound bound = Bound::Holds) const;
-    /// Never refuses, so that a batch is taken whole. Later requests pay the debt.
+    /// Charges a message to the rate. Never refuses, so a batch is taken whole; later requests pay the debt.
     static void chargeMessage(Account& account);
 
 private:

@@ -9,7 +9,7 @@ namespace {
 
 constexpr std::chrono::seconds tallyLasts{1};
 
-/// Without a limit of its own, a token is bounded only if a prefix grant lets it make up inbox names.
+/// Whether the token's cursors are limited: it has a limit, or a prefix grant lets it make up inbox names.
 bool isBounded(const messaging::Token& token)
 {
     const auto isPrefix = [](const messaging::Grant& grant) {

@@ -39,8 +39,8 @@ public:
         auto operator<=>(const Party&) const = default;
     };
 
-    /// 1 for a single message, more for a long body. 0 for a request without a body, so that reads go on
-    /// while writes are overloaded.
+    /// The cost of a request: 1 for a single message, more for a long body. It is 0 without a body, so that
+    /// reads go on while writes are overloaded.
     static std::size_t costOf(std::size_t bodyBytes) { return bodyBytes == 0 ? 0 : 1 + bodyBytes / 1024; }
 
     /// False: the request must wait. The connection's enter() is called when it is next in line.

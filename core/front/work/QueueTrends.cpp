@@ -8,9 +8,9 @@ namespace {
 constexpr std::chrono::seconds trendSpanMax{60};
 constexpr std::chrono::seconds trendSpanMin{20};
 constexpr std::chrono::seconds depthInterval{2};
-constexpr std::uint64_t riseMin = 10; ///< jobs, in each half of the span
+constexpr std::uint64_t riseMin = 10; ///< the least rise in jobs, in each half of the span, that is growth
 
-/// A purge may have reset the totals.
+/// How much a total has risen; 0 if it fell, as when a purge has reset it.
 std::uint64_t increase(std::uint64_t before, std::uint64_t now)
 {
     return now - std::min(before, now);
@@ -18,7 +18,7 @@ std::uint64_t increase(std::uint64_t before, std::uint64_t now)
 
 } // namespace
 
-/// A rise in both halves tells a steady growth from a burst.
+/// The backlog's growth in jobs a minute. It must rise in both halves of the span, which a burst does not.
 std::uint64_t QueueTrends::growthOf(std::deque<Depth>& depths, const queues::QueueSummary& queue, Instant now)
 {
     // While the leader is still counting a backlog, the number rises without any new job.

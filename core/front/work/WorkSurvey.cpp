@@ -35,7 +35,7 @@ void WorkSurvey::start()
     timer_.start(firstLook); // in a rolling update, this node may lead in a moment
 }
 
-/// An idle cluster is not polled: a new job and an election both add a log entry.
+/// Polls if a poll is due. An idle cluster is skipped until its log grows, as by a new job or an election.
 void WorkSurvey::lookIfDue()
 {
     timer_.setInterval(surveyInterval);

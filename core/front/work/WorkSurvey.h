@@ -44,7 +44,7 @@ public:
 
     /// Starts the periodic polls.
     void start();
-    /// The answer is valid during the call. It includes all that is applied, unless a poll is expensive.
+    /// Polls the queues, or reuses a recent poll if that was slow. The survey is valid while `then` runs.
     void queues(std::function<void(const QueueSurvey&)> then);
     /// The inboxes in which at least `least` messages wait.
     Result<std::vector<SurveyedInbox>> inboxes(std::uint64_t least);
@@ -56,14 +56,14 @@ private:
     struct Idle
     {
         Instant since;     ///< when a worker last asked any leader
-        Instant sinceHere; ///< by the leader of `term`, which counts from its election
+        Instant sinceHere; ///< `since` as the leader of `term` reports it, counting from its election
         Term term;
         queues::JobTotals totals;
     };
     enum class Whose : std::uint8_t
     {
-        Own,    ///< fails unless this node leads
-        Leaders ///< wherever the leader is
+        Own,    ///< polls this node, and fails unless it leads
+        Leaders ///< polls the leader, whichever node that is
     };
 
     void lookIfDue();

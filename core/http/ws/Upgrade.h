@@ -19,7 +19,7 @@ inline constexpr std::string_view mqtt31Subprotocol = "mqttv3.1";
 
 bool offersMqtt(const Request& request);
 
-/// A refusal is a 400 or a 426, with its reason.
+/// Checks a WebSocket handshake, and chooses the subprotocol. A refusal is a 400 or a 426, with its reason.
 std::variant<WebSocketTerms, Refusal> upgradeTerms(const Request& request,
                                                    std::initializer_list<std::string_view> subprotocols = {
                                                        jsonSubprotocol, cborSubprotocol});

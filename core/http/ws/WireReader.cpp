@@ -116,7 +116,7 @@ std::uint64_t WireReader::payloadLength() const
     return longer;
 }
 
-/// A frame without a mask is accepted, for compatibility with clients that send them.
+/// Checks the head of a frame. Unmasked frames are accepted, for compatibility with clients that send them.
 bool WireReader::beginFrame()
 {
     kind_ = static_cast<WireKind>(head_[0] & 0x0F);
@@ -145,7 +145,7 @@ bool WireReader::beginFrame()
     return true;
 }
 
-/// None: more frames of the message follow.
+/// Returns the control frame or message that is now complete. None: more frames of the message follow.
 std::optional<WireReader::Piece> WireReader::endFrame()
 {
     headSize_ = 0;

@@ -12,7 +12,7 @@ namespace {
 constexpr unsigned moreDigits = 0x80;
 constexpr std::size_t digitsMax = 4;
 
-/// After the first violation every read gives an empty value.
+/// Reads the fields of one packet. After the first violation every read gives an empty value.
 class PacketReader
 {
 public:
@@ -30,7 +30,7 @@ public:
         const auto type = static_cast<Type>(first >> 4U);
         const unsigned flags = first & 0xfU;
         const bool isMarked = type == Type::PubRel || type == Type::Subscribe || type == Type::Unsubscribe;
-        // Version 3.1 sets the DUP flag on these, too.
+        // Version 3.1 may also set the DUP flag on PUBREL, SUBSCRIBE and UNSUBSCRIBE.
         const unsigned ignored = isMarked && version_ == Version::V31 ? 8 : 0;
         demand(type == Type::Publish || (flags & ~ignored) == (isMarked ? 2U : 0U),
                "its reserved flags are wrong");
@@ -118,7 +118,7 @@ private:
         }
         return {id, 0, text(), text()};
     }
-    /// User properties are allowed everywhere.
+    /// Reads a list of properties, which may have those in `allowed`, and user properties.
     Properties properties(std::initializer_list<PropertyId> allowed)
     {
         using enum PropertyId;

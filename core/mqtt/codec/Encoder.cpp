@@ -74,7 +74,7 @@ std::size_t lengthOf(Version version, const OutgoingPublish& publish)
            publish.payload.size();
 }
 
-/// Each packet allows only some codes, and Paho stops working for good at another one.
+/// Maps `reason` to a code that this type of packet allows. Paho stops working for good at any other code.
 Reason allowedIn(Type type, Reason reason)
 {
     using enum Reason;

@@ -11,15 +11,15 @@
 
 namespace dsmsg::mqtt {
 
-/// For the `properties` of the other functions.
+/// Encodes one property. The functions below take such bytes as their `properties`.
 void appendProperty(std::string& out, const Property& property);
 
 void appendConnAck(std::string& out, Version version, Reason reason, bool resumed,
                    std::string_view properties);
-/// PUBACK, PUBREC, PUBREL or PUBCOMP.
+/// Appends a PUBACK, PUBREC, PUBREL or PUBCOMP.
 void appendAck(std::string& out, Version version, Type type, std::uint16_t packetId,
                Reason reason = Reason::Success, std::string_view properties = {});
-/// SUBACK or UNSUBACK. A granted QoS stands as the Reason of its number.
+/// Appends a SUBACK or UNSUBACK. A granted QoS is given as the Reason with the same number.
 void appendReasons(std::string& out, Version version, Type type, std::uint16_t packetId,
                    std::span<const Reason> reasons, std::string_view properties);
 void appendPingResp(std::string& out);

@@ -139,8 +139,8 @@ struct Property
 {
     PropertyId id = PropertyId::User;
     std::uint32_t number = 0;
-    std::string_view text{};  ///< or bytes; of a pair, its name
-    std::string_view value{}; ///< of a pair
+    std::string_view text{};  ///< a text or binary value, or the name of a user property
+    std::string_view value{}; ///< the value of a user property
 };
 
 struct Properties
@@ -168,7 +168,7 @@ struct Publish
     std::uint8_t qos = 0;
     bool retain = false;
     Properties properties{};
-    std::size_t bytesCut = 0; ///< of a packet that is too large; they follow in the input
+    std::size_t bytesCut = 0; ///< the bytes cut off a packet that is too large; they follow in the input
 };
 
 struct Connect
