@@ -71,7 +71,7 @@ void Bridge::askCluster()
         {client::HttpRequest::Method::Get, QStringLiteral("/whoami"), {}, {}}, client::Client::To::AnyNode,
         [this](const Result<QByteArray>& answer) {
             const bool isUnknown = !answer && answer.error().code == Code::Unauthenticated;
-            // A proxy may pass on only the paths for messages.
+            // A proxy that passes on only the paths for messages hides /whoami. That is no error.
             const bool isHidden = !answer && answer.error().kind == Error::Kind::Invalid && !isUnknown;
             if (!answer && !isHidden)
                 return beginAnew(

@@ -20,7 +20,7 @@ struct EngineOption
 {
     const char* name;
     const char* outgoing; ///< the default for an outgoing bridge; null: the setting is required
-    const char* incoming; ///< the same for an incoming bridge
+    const char* incoming; ///< the default for an incoming bridge; null: the setting is required
     const char* example;
     const char* meaning; ///< for --help
     bool isFile = false; ///< a relative path starts at the configuration file's directory
@@ -52,14 +52,14 @@ struct Engine
     /// Checks the name and value of a property of the engine's client library. Properties stand in a table
     /// with the engine's name. Null: the library has no properties.
     Result<void> (*checkProperty)(const std::string& name, const std::string& value) = nullptr;
-    /// Instead of `target`, for an engine that works on a queue. Null is returned when a file has changed
-    /// since `check`.
+    /// Makes the bridge of an engine that works on a queue, and so has no `target`. Returns null when a file
+    /// has changed since `check`.
     std::unique_ptr<Bridge> (*worker)(const ClusterSettings&, const BridgeSettings&) = nullptr;
 
     bool goesOut() const { return target != nullptr || worker != nullptr; }
 };
 
-/// For Engine::target and Engine::source.
+/// The factory function for Engine::target and Engine::source.
 template <class Interface, class Part>
 std::unique_ptr<Interface> makeSide(const BridgeSettings& settings)
 {

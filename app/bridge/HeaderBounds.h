@@ -8,7 +8,7 @@
 
 namespace dsmsg::bridge {
 
-/// The last header of a message that has lost headers. Its text is their number.
+/// The header that is appended when others were removed. Its text is their number.
 inline constexpr const char* omittedHeadersName = "dsmsg-omitted-headers";
 
 /// Removes the headers that are beyond the bounds, and keeps the order of the others. Returns whether it has

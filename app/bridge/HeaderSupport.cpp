@@ -8,7 +8,7 @@ namespace dsmsg::bridge {
 namespace {
 
 constexpr std::chrono::seconds checkLasts{5};
-/// Each rejection stops the bridge until the client has given up retrying, so the next attempt comes late.
+/// How long a rejection of headers is remembered. Each one stalls the bridge while the client retries.
 constexpr std::chrono::minutes rejectionLasts{5};
 
 /// An invalid message. A node that reads headers rejects its headers; an earlier version rejects its id.

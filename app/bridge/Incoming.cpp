@@ -105,8 +105,8 @@ void Incoming::sendOn()
     client_.sendBatch(std::move(drafts), [this](const QList<client::SendResult>& results) { take(results); });
 }
 
-/// A batch ends with a message that the cluster may reject alone, because later messages would overtake it.
-/// Empty: the next message must wait until the cluster keeps headers.
+/// The next batch. It ends at a message that the cluster may reject alone, or later ones would overtake that
+/// message. Empty: the next message must wait until the cluster keeps headers.
 QList<client::Draft> Incoming::nextDrafts()
 {
     QList<client::Draft> drafts;

@@ -16,7 +16,7 @@ constexpr Milliseconds quickStore{3000};
 constexpr Milliseconds betweenPlacings{200};
 constexpr Milliseconds wait{5'000}; ///< for new messages, in one request
 
-/// Tables, streams and their consumers identify a message by one id, so it must include the id space.
+/// Adds the id space to each id, because tables, streams and their consumers identify a message by one id.
 QList<client::Message> withUniqueIds(QList<client::Message> messages)
 {
     for (client::Message& message : messages)
@@ -123,8 +123,8 @@ void Outgoing::take(const client::Page& page, Reading reading)
         moved();
 }
 
-/// With a filter, a node cannot tell whether the removed messages matched it. They did not if the bridge had
-/// caught up, or if it is `needed`: retention then keeps the messages that match.
+/// The loss to report for a gap, if any. With a filter, a node cannot tell whether the removed messages
+/// matched. They did not if the bridge had caught up, or is `needed`: retention then keeps those that match.
 std::optional<Loss> Outgoing::lossIn(const client::MessageGap& gap)
 {
     const quint64 known = gap.after == lastGap_.after ? lastGap_.removed : 0;

@@ -12,7 +12,8 @@ Q_DECLARE_LOGGING_CATEGORY(lcBridge)
 namespace {
 
 constexpr Milliseconds interval{5'000};
-/// Nodes consider a bridge dead after three such intervals without a report (messaging::Bridge::works).
+/// An unchanged report is repeated this often. After three missed ones, nodes consider the bridge dead
+/// (messaging::Bridge::works).
 constexpr Milliseconds unchangedInterval{30'000};
 constexpr Milliseconds confirmationLasts{12'000}; ///< the duration of two long polls
 constexpr std::chrono::minutes untilUpgraded{5};

@@ -38,7 +38,7 @@ public:
     /// called after the first attempt.
     void lose(quint64 messages, const QString& why, std::function<void()> then);
     void failed(const std::string& why);
-    /// The two halves of failed().
+    /// failed() calls both: one counts a failure, and the other reports why the bridge does not work.
     void countFailure() { ++failures_; }
     void isStuck(const QString& why);
     void works();
@@ -72,16 +72,16 @@ private:
     QDeadlineTimer confirmation_;
     quint64 setAside_ = 0;
     quint64 moved_ = 0;    ///< since the last report
-    quint64 failures_ = 0; ///< same
+    quint64 failures_ = 0; ///< since the last report
     quint64 lost_ = 0;     ///< since the last report that the cluster has taken
     QString loss_;
     std::function<void()> afterLoss_;
-    QDeadlineTimer withoutLoss_; ///< as withoutSetAside_
+    QDeadlineTimer withoutLoss_; ///< until it expires, reports omit losses: earlier nodes refuse them
     QString trouble_;
     State state_ = State::Silent;
     bool isInFlight_ = false;        ///< a report is in flight; a second one could overtake it
     bool isDue_ = false;             ///< another report follows when that one is answered
-    QDeadlineTimer withoutSetAside_; ///< nodes of earlier versions refuse a report that has the field
+    QDeadlineTimer withoutSetAside_; ///< until it expires, reports omit `set_aside`: earlier nodes refuse it
     QByteArray told_;
     QElapsedTimer sinceTold_;
     QElapsedTimer sinceTaken_; ///< since the cluster last accepted a report, or since the start

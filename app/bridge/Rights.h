@@ -18,10 +18,10 @@ public:
     /// From the answer to GET /whoami.
     explicit Rights(const QJsonObject& token);
 
-    /// The cluster authorises each message of a batch separately, so later ones would overtake a refused one.
+    /// Whether the token may use this sender. In a batch, later messages would overtake a refused one.
     bool maySendAs(const QString& sender) const;
+    /// Why the token may not read all messages of `filter`, or all messages if there is none. Empty: it may.
     /// A node of an earlier version leaves unreadable messages out of a page, with no sign of them.
-    /// Without a filter: all messages. Empty: the token may read them.
     std::string whyNotReadAll(const std::optional<messaging::TopicFilter>& filter) const;
 
 private:

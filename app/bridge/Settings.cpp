@@ -242,7 +242,7 @@ private:
         readProperties(engine, "", table, bridge);
     }
 
-    /// TOML reads an unquoted name with dots as nested tables.
+    /// Reads a client library's properties. It recurses, because TOML makes nested tables of dotted names.
     void readProperties(const Engine& engine, const std::string& above, const toml::table& table,
                         BridgeSettings& bridge)
     {

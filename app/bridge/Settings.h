@@ -44,9 +44,9 @@ struct BridgeSettings
     bool onlyReadable = false;         ///< skips the messages that the token may not read
     bool waitsIfRefused = false;       ///< sets no message aside
     QString recipient;                 ///< selects the outgoing messages; empty: any
-    QString sender;                    ///< same
-    QMap<QString, QString> options;    ///< those of the engine
-    QMap<QString, QString> properties; ///< those of the engine's client library, by its own names
+    QString sender;                    ///< selects the outgoing messages; empty: any
+    QMap<QString, QString> options;    ///< the settings of the engine
+    QMap<QString, QString> properties; ///< the settings of the engine's client library, by its own names
     /// Selects the outgoing messages by their recipient; none: any.
     std::optional<messaging::TopicFilter> filter;
     quint64 openFiles = 0; ///< its share of the file limit; for a queue, enough for one request at least

@@ -32,9 +32,9 @@ public:
         quint64 setAside = 0;
     };
 
-    /// Called after claim(), and before each next(). The id of the cluster is empty if it is
-    /// not known, and changes when the cluster is restored from a backup, which may lack what was settled.
-    /// The claim becomes that of this cluster.
+    /// Opens the source and claims it for this cluster. Called after claim(), and before each next().
+    /// `clusterId` is empty if it is not known. It changes when the cluster is restored from a backup, which
+    /// may lack what was settled.
     virtual Result<void> open(const QString& clusterId) = 0;
     /// The first unsettled messages, in their order: at most a thousand and a few MiB. Each has an id that
     /// stays the same when it is read again, and that no other message will ever have.

@@ -48,7 +48,7 @@ public:
     };
     CsvCells(char separator, Origin origin);
 
-    /// `cells` has one for each of `columns`, or more.
+    /// Makes the message of a row. `cells` has at least one cell for each of `columns`.
     Result<client::Draft> read(const QList<CsvColumn>& columns, const QStringList& cells);
     /// How cells were interpreted so far; a sentence each.
     QStringList notes() const;

@@ -167,7 +167,7 @@ Result<CsvDrafts> CsvDrafts::of(const QStringList& names, const CsvReader& rows)
     return drafts;
 }
 
-/// `name` is that of the next column.
+/// Decides what the next column, which is called `name`, means.
 CsvDrafts::Meaning CsvDrafts::meaningOf(const QString& name, const QStringList& names, const CsvReader& rows)
 {
     const Meaning meaning = meaningByName(name);
@@ -192,8 +192,8 @@ CsvDrafts::Meaning CsvDrafts::meaningOf(const QString& name, const QStringList& 
     return meaning;
 }
 
-/// The whole column decides, so that all rows are read alike. In an export one good cell is enough: the
-/// others are damaged, as by a spreadsheet that cuts long cells, and their lines are refused.
+/// Decides whether a column holds headers: all its cells must, so that all rows are read alike. In an export
+/// one is enough: the others are damaged, as by a spreadsheet that cuts cells, and their lines are refused.
 CsvDrafts::Meaning CsvDrafts::meaningOfHeaders(CsvReader rows, qsizetype column)
 {
     int firstBad = 0;
@@ -271,8 +271,8 @@ QString CsvDrafts::unnamedFrom(qsizetype first) const
     return shown(numbers);
 }
 
-/// Without a payload column, each cell is meant for the payload. The exception is a first column that numbers
-/// the rows, as data frames write it.
+/// Whether a column is left out of the payload because it has no name. A first column that numbers the rows,
+/// as data frames write it, does not count.
 bool CsvDrafts::losesPayload() const
 {
     return !hasPayload_ && !unnamedFrom(isNumbered_ ? 1 : 0).isEmpty();

@@ -136,7 +136,7 @@ QString meantBy(const QString& name, const QStringList& all)
     return isRecipient ? u"recipient"_s : QString();
 }
 
-/// "recipient, payload": a blank stands behind each separator, in the rows below too.
+/// Whether a blank follows each separator, as in "recipient, payload". The rows below then have it too.
 bool isSpaced(const QStringList& fields)
 {
     return fields.size() > 1 && std::all_of(fields.cbegin() + 1, fields.cend(), [](const QString& field) {

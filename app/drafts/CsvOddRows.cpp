@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// With fewer rows, the last number is too often the sum of the others by chance.
+/// The fewest rows in which to look for a total. With fewer, the last number is too often the sum by chance.
 constexpr qsizetype summedRowsMin = 4;
 
 /// Parses a number, or an amount such as "$1,234.50" or "1.234,50 €".

@@ -16,7 +16,7 @@ class CsvOddRows
 public:
     explicit CsvOddRows(const QStringList& names);
 
-    /// `row` has a field for each name.
+    /// Examines the next row, which must have a field for each column name.
     void read(const CsvReader::Row& row);
     /// A cell of the first line that seems to be a value; empty: all seem to be names.
     QString valueAmongNames() const;

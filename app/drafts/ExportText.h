@@ -11,8 +11,8 @@
 
 namespace dsmsg::drafts {
 
-/// Only a table with headers, id spaces or fields for queues in it has columns for them, at its end: programs
-/// rely on the other columns. Each value has the columns of the one before it.
+/// The columns of an exported table; each value includes those of the one before. Columns for headers, id
+/// spaces and queues are appended only if needed, because programs rely on the other columns.
 enum class CsvColumns
 {
     Plain,

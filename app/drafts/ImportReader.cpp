@@ -29,7 +29,7 @@ namespace {
 
 constexpr qsizetype wordsMax = 300; ///< characters of an error text, which may quote its line
 
-/// Programs that indent their JSON write an object over many lines, the first of which is a brace.
+/// Whether the text begins like indented JSON: its first line is a lone brace.
 bool isIndented(const QByteArray& begin)
 {
     return begin.left(begin.indexOf('\n')).trimmed() == "{";

@@ -53,7 +53,7 @@ private:
     static Error invalid(const QString& text) { return Error{Error::Kind::Invalid, text.toStdString()}; }
 };
 
-/// 1.79757E+09 stands for ten digits and has six.
+/// Whether a number in scientific notation has lost digits: 1.79757E+09 stands for ten and has six.
 bool isShortened(const QString& cell)
 {
     static const QRegularExpression scientific(u"^\\d(?:[.,](\\d+))?[eE]\\+?(\\d+)$"_s);
@@ -69,7 +69,7 @@ bool isGuarded(const QString& name)
     return !name.isEmpty() && first.contains(name.front());
 }
 
-/// Earlier exports put an apostrophe before a formula, even if it already began with apostrophes.
+/// Whether the cell is a formula behind one or more apostrophes. Earlier exports escaped it by adding one.
 bool hasApostrophe(const QString& cell)
 {
     static const QRegularExpression guarded(u"^'+[=+\\-@\\t\\r\\n]"_s);

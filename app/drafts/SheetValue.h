@@ -11,7 +11,7 @@
 
 namespace dsmsg::drafts {
 
-/// A number of seconds. `separator` is the file's: beside semicolons and tabs a comma may be the decimal
+/// Parses a number of seconds. If the file's `separator` is a semicolon or a tab, a comma may be the decimal
 /// mark.
 Result<double> sheetNumber(const QString& cell, char separator);
 

@@ -11,7 +11,7 @@
 
 namespace dsmsg::drafts {
 
-/// `payload` is a JSON value. The body is its text if it is a string, and else the JSON itself.
+/// Wraps the JSON value `payload` as a body of this type: its text if it is a string, else the JSON itself.
 Result<QByteArray> typedPayload(const QByteArray& payload, const QString& contentType);
 
 /// The size to which a node applies its limit: that of the body if `payload` is spelled as a node writes it.

@@ -39,7 +39,7 @@ void complain(const QString& text)
     dsmsg::app::standardLog().write(text.toLocal8Bit());
 }
 
-/// Embedded nodes and the window also log warnings; neither may block on a stalled reader of stderr.
+/// The log handler. It keeps embedded nodes and the window from blocking on a stalled reader of stderr.
 void whileRunning(QtMsgType type, const QMessageLogContext& context, const QString& text)
 {
     complain(qFormatLogMessage(type, context, dsmsg::app::printable(text)) + QLatin1Char('\n'));
@@ -176,8 +176,8 @@ QStringList wordsOf(int argc, char** argv)
     return words;
 }
 
-/// Only called before an exit: destroying an application object ends Qt's accessibility, so a later window
-/// would be empty for a screen reader.
+/// Prints the answer to the command line, such as the help or an error, and exits. It must not return:
+/// destroying its application object would end Qt's accessibility for any later window.
 [[noreturn]] void sayAndEnd(int argc, char** argv)
 {
     const QCoreApplication named(argc, argv); // --help says how the program is called

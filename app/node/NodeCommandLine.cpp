@@ -109,8 +109,9 @@ void applyFile(const std::string& path, NodeSettings& settings, Problems& proble
         problems.store(*line.option, line.value, line.origin + ", " + line.option->name, settings);
 }
 
-/// Kubernetes and Docker set DSMSG_PORT=tcp://10.0.0.1:8000 beside a service that is called dsmsg, and many
-/// templates leave unused variables empty.
+/// Whether an environment variable is meant as a setting. Kubernetes and Docker set
+/// DSMSG_PORT=tcp://HOST:PORT beside a service that is called dsmsg, and many templates leave unused
+/// variables empty.
 bool isMeant(const OptionSpec& option, const std::string& value)
 {
     NodeSettings scratch;
@@ -143,7 +144,7 @@ QByteArray typedLine(QFile& file)
     return line.isValidUtf8() ? QString::fromUtf8(line).trimmed().toUtf8() : line.trimmed();
 }
 
-/// `secret` stays empty without a `name`.
+/// Reads `secret` from the first line of the file `name`. Does nothing if `name` is empty.
 Result<void> readSecret(const std::string& option, const std::string& name, std::string& secret,
                         NodeSettings& settings)
 {

@@ -29,7 +29,7 @@ public:
     {
     }
 
-    /// False when it cannot be written: a full disk, a reader that has gone, a closed descriptor.
+    /// Writes the whole line. False on a failure: a full disk, a reader that has gone, a closed descriptor.
     bool write(const QByteArray& line)
     {
         const QByteArray text = broken_ ? '\n' + line : line;

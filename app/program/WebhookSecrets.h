@@ -9,8 +9,8 @@
 
 namespace dsmsg::app {
 
-/// One for each line that is not empty, without the blanks around it; at least one. If the file has secrets
-/// that begin with whsec_, only those count, without what stands around them. No error contains a secret.
+/// Reads a secret from each line that is not empty, trimmed; at least one. If the file has secrets that begin
+/// with whsec_, only those count, without what stands around them. No error contains a secret.
 Result<QStringList> readWebhookSecrets(const QString& path);
 
 } // namespace dsmsg::app

@@ -93,7 +93,7 @@ void TestBackup::everythingIsDestroyedAndRestored()
     QCOMPARE(client.send(messageOf(QStringLiteral("new"))).seq, last + 1);
 }
 
-/// Its position is greater than everything that the restored cluster has: the numbers begin again.
+/// The subscriber's position is beyond the last seq of the restored cluster, which uses those seqs again.
 void TestBackup::aSubscriberGoesOnAfterARestore()
 {
     QTemporaryDir folder;

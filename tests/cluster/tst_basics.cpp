@@ -190,8 +190,8 @@ void TestBasics::aWipedNodeDoesNotVoteAgain()
     cluster().wipe(others[0]);
     QVERIFY(cluster().client(leader).send(messageOf(QStringLiteral("without it"))).ok());
 
-    // The wiped node and one other must not be a majority: it does not know what it voted for. Only a leader
-    // could take it in anew.
+    // The wiped node has forgotten its votes, so it must not form a majority with one other node. Only a
+    // leader could admit it again.
     cluster().kill(leader);
     QVERIFY(cluster().restart(others[0]));
     QCOMPARE(cluster().awaitLeader(Milliseconds(4000)), -1);

@@ -122,7 +122,7 @@ void TestBench::theDeathOfALeaderLosesNothing()
             return runClient(line);
         });
     const int leader = cluster().leader();
-    // More than the first message of each connection: so some answer has arrived, and the change will count.
+    // With more messages than connections, bench has had an answer, and so will count the change of leader.
     QVERIFY(await([&] {
         const auto status = cluster().status(leader);
         return status && status->committedSeq > 16;

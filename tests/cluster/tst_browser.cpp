@@ -146,7 +146,7 @@ QByteArray pageWithToken(const QString& node, const char* token)
            "</script>\n";
 }
 
-/// Tells the browser that it may trust this one, as if its user had added the authority.
+/// The option that makes the browser trust this certificate, as if its user had added the authority.
 QString trustOption(const QString& certificate)
 {
     const QByteArray key = QSslCertificate::fromPath(certificate).front().publicKey().toDer();

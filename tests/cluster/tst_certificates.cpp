@@ -33,7 +33,7 @@ private:
         const QString url = cluster().url(node).replace(QLatin1String("http:"), QLatin1String("https:"));
         return runClient(files_.words(line) << QStringLiteral("--node") << url);
     }
-    /// Follows live.pem, live.key and trusted.pem, which begin as copies.
+    /// Credentials that reload live.pem, live.key and trusted.pem: at first copies of `name` and the root.
     std::unique_ptr<net::RenewedCredentials> follow(const char* name, const char* host = "127.0.0.1")
     {
         files_.copyPair(name, "live");
@@ -112,7 +112,7 @@ void TestCertificates::filesAreChecked_data()
     QTest::addColumn<QString>("pair");
     QTest::addColumn<QByteArray>("more");
     QTest::addColumn<int>("code");
-    QTest::addColumn<QByteArray>("says"); // empty: nothing but that it is good
+    QTest::addColumn<QByteArray>("says"); // a text that the output must have; empty: no word of TLS
     const auto row = [](const char* pair, const char* more, int code, const char* says) {
         QTest::addRow("%s %s", pair, more)
             << QString::fromLatin1(pair) << QByteArray(more) << code << QByteArray(says);

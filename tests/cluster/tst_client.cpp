@@ -63,7 +63,7 @@ struct Reader
     }
 
     bool hasAll(quint64 last) const { return !numbers.isEmpty() && numbers.last() >= last; }
-    /// Empty if it read 1, 2, 3 and so on, every message another one; else what is wrong.
+    /// What is wrong with the messages read. Empty: they are numbered 1, 2, 3 and so on, and no id repeats.
     QByteArray flaw() const
     {
         for (qsizetype i = 0; i < numbers.size(); ++i) {
@@ -411,7 +411,7 @@ void TestClient::aKilledConsumerLosesNothing()
                         QStringLiteral("--json"), QStringLiteral("--limit"), QString::number(page),
                         QStringLiteral("--node"), cluster().urls().join(QLatin1Char(','))});
         QByteArray printed;
-        // Sometimes within a page, sometimes after several.
+        // The consumer is killed sometimes within a page, and sometimes after several.
         const qsizetype lines = 1 + consumers * 5 % 23;
         QVERIFY(eventually([&] {
             printed += consumer.readAllStandardOutput();

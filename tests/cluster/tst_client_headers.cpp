@@ -123,7 +123,7 @@ private:
             QTest::qFail("no results", __FILE__, __LINE__);
         return *results;
     }
-    /// The test fails when `dsmsg` does.
+    /// Runs `dsmsg` against the cluster. The test fails if the command does.
     ClientRun run(const QStringList& arguments)
     {
         ClientRun done = runClient(arguments + QStringList{u"--node"_s, cluster().urls().join(u',')});

@@ -86,7 +86,7 @@ private:
         runProgram(QStringLiteral("bash"), {QStringLiteral("-ec"), start + commands});
     }
 
-    /// The commands below one heading, with the CMakeLists.txt below another.
+    /// Runs the commands below one heading of the page, with the CMakeLists.txt below another.
     void follow(const char* commands, const char* lists)
     {
         for (const char* earlier : {"build", "root", "opt"})

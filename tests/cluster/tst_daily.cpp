@@ -24,7 +24,7 @@ private Q_SLOTS:
     void aQuestionIsAnswered();
 
 private:
-    /// `dsmsg` with these words; what `more` has may hold blanks.
+    /// Runs `dsmsg` with `words`, split at blanks, and the arguments `more`, which may hold blanks.
     ClientRun dsmsg(const char* words, const QStringList& more = {})
     {
         return runClient(QString::fromUtf8(words).split(QLatin1Char(' ')) + more +

@@ -139,7 +139,7 @@ void TestDisk::belowTheReserve()
              QStringList());
 }
 
-/// The disk is full of messages and nothing else can go.
+/// The disk is full of messages, so only removing some of them can free space.
 void TestDisk::keepingFewerMessagesMakesSpace()
 {
     ClusterOptions alone = onSmallDisk();

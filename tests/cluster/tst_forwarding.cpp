@@ -89,7 +89,7 @@ void TestForwarding::theLeaderIsNamedToThoseWhoReachIt()
     const int follower = cluster().othersThan(leader).front();
     const SendReply reply = cluster().client(follower).send(messageOf(QStringLiteral("near")));
     QCOMPARE(reply.json[QLatin1String("leader_url")].toString(), cluster().url(leader));
-    // Through a proxy, a mapped port or a tunnel.
+    // A client behind a proxy, a mapped port or a tunnel is not told the leader's URL.
     HttpClient& client = cluster().client(follower).http();
     const QDeadlineTimer deadline(patienceMs);
     QVERIFY(client.write(order("POST", "/send", "{}"), deadline));

@@ -18,7 +18,7 @@ using namespace dsmsg::test;
 
 namespace {
 
-/// One bit of a byte in the middle of the file; false when there is none.
+/// Flips one bit in the middle of the file. False: the file is missing or empty, or cannot be written.
 bool flipAByte(const QString& path)
 {
     QFile file(path);
@@ -97,7 +97,7 @@ void TestKeptData::oneWrongByteInAnyFile()
         sent.insert(sent.end(), more.begin(), more.end());
         cluster().kill(victim);
         const QString path = file(victim, QLatin1String(name));
-        if (!QFile::exists(path)) // a snapshot on its way in, a note of the node
+        if (!QFile::exists(path)) // some files exist only at times, such as an incoming snapshot
             QVERIFY(QFile::copy(file(victim, QStringLiteral("mark")), path));
         QVERIFY2(flipAByte(path), name);
         QVERIFY2(cluster().restart(victim, Milliseconds(patienceMs)), name);

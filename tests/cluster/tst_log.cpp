@@ -61,7 +61,7 @@ void TestLog::nobodyWaitsForAReaderThatStandsStill()
     QCOMPARE(node.exitCode(Milliseconds(patienceMs)), std::optional(0));
     if (!readsAgain)
         return;
-    // From the first word to the last one.
+    // The log has both the start and the stop of the node.
     log += reader.read();
     const QList<QByteArray> lines = log.trimmed().split('\n');
     QVERIFY2(log.contains("serves"), log);

@@ -111,7 +111,7 @@ void TestLostData::aWipedNodeComesBack()
     QCOMPARE(verify(cluster(), sent), QStringList());
 }
 
-/// As when a snapshot of its machine is put back: it has forgotten what it acknowledged.
+/// A node gets its older data back, as from a snapshot of its machine, and so forgets what it acknowledged.
 void TestLostData::aNodeThatWasSetBackBeginsAnew()
 {
     QVERIFY(startCluster());
@@ -141,7 +141,7 @@ void TestLostData::aNodeThatWasSetBackBeginsAnew()
         found = cluster().process(victim).log().contains("Starting over");
         return found || (now && now->term > before->term);
     }));
-    // It asks the others first whether they have everything.
+    // The node sets its data aside only after asking the others whether they have everything.
     const auto isSetAside = [&] {
         return !QDir(cluster().dataDirectory(victim)).entryList({QStringLiteral("damaged-*")}).isEmpty();
     };

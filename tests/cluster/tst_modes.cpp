@@ -127,8 +127,8 @@ void TestModes::asyncIsBounded()
     QVERIFY(sent.size() > 50);
     QVERIFY(rejected.size() > 5);
 
-    // One after the other: two that have heard nothing for long might elect one of them before the leader
-    // reaches them, and what it alone has would be lost, as this mode allows.
+    // The followers resume one at a time. Together they might elect one of them before the leader reaches
+    // them, and the messages that only the leader has would be lost, as this mode allows.
     for (const int follower : cluster().othersThan(leader)) {
         cluster().process(follower).resume();
         QVERIFY(await([&] {

@@ -196,7 +196,7 @@ void TestOptions::unwritableDirectory()
     QVERIFY2(ended.error.contains("choose another --data-dir"), ended.error);
 }
 
-/// A volume that belongs to root, the other way round: root without the right to write everywhere.
+/// Imitates a volume of another user: the node runs as root, but without the right to write everywhere.
 void TestOptions::directoryOfAnotherUser()
 {
     if (::geteuid() != 0)
@@ -312,7 +312,7 @@ void TestOptions::checkConfig()
     QCOMPARE(good.code, std::optional(0));
     QVERIFY2(good.output.contains("node n1, http://127.0.0.1:8000"), good.output);
     QVERIFY2(!QFile::exists(unused), "a check leaves nothing behind");
-    // More than nodes can send each other. Earlier versions took it.
+    // A payload limit beyond what nodes can send each other is accepted, as in earlier versions.
     const Ended great = runToEnd({QStringLiteral("--config"), path, QStringLiteral("--check-config"),
                                   QStringLiteral("--max-payload-bytes=70000000"),
                                   QStringLiteral("--max-body-bytes=80000000")});

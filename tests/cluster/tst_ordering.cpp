@@ -181,7 +181,7 @@ void TestOrdering::timesThatAreYearsOff()
     QVERIFY(sendAt(now() + 174 * year, "2200") > 0);
     QVERIFY(sendAt(now() + 7900 * year, "9900") > 0);
     QVERIFY(sendAt(now(), "now") > 0);
-    // The two far ahead hold nothing up, and come later themselves.
+    // The two messages from the far future delay no other, and are delivered later.
     QVERIFY(await([&] { return delivered(0, "now").has_value(); }));
     QVERIFY(await([&] { return delivered(0, "9900").has_value(); }));
     QVERIFY(delivered(0, "now")->delivery < delivered(0, "2200")->delivery);

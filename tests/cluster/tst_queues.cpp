@@ -41,7 +41,7 @@ private:
         return cluster().client(node).send({{QStringLiteral("recipient"), QStringLiteral("q")}}).seq > 0;
     }
     void publish(int jobs, int keys);
-    /// By key, what was done, in order.
+    /// For each key, the numbers of the jobs that were done, in order.
     QMap<int, QList<int>> effects();
 
     static constexpr Milliseconds wait_{patienceMs};
@@ -83,7 +83,7 @@ QMap<int, QList<int>> TestQueues::effects()
     return done;
 }
 
-/// DSMSG_TEST_JOBS says how many, a hundred of each key.
+/// DSMSG_TEST_JOBS sets the number of jobs. Each key has a hundred.
 void TestQueues::everyJobHasItsEffectOnce()
 {
     const int jobs = qEnvironmentVariableIsSet("DSMSG_TEST_JOBS")

@@ -32,7 +32,7 @@ public:
     }
     ~SteadyWriter() { over_ = true; }
 
-    /// True when that node has answered, and no other one has a request.
+    /// Writes to `node` from now on. True once it has answered, and no other node has a request.
     bool turnTo(int node)
     {
         node_ = node;
@@ -133,7 +133,7 @@ void TestRotation::theSecretChangesUnderLoad()
     QVERIFY(await([&] { return cluster().logged("secret differs"); }));
 }
 
-/// From a root to an intermediate of another root, by way of a renewal that goes wrong.
+/// The authority changes from a root to an intermediate of another root. One renewal on the way goes wrong.
 void TestRotation::certificatesAndAuthorityChangeUnderLoad()
 {
     files_.make("old", {.names = nullptr});

@@ -25,7 +25,7 @@ private:
     QString file(const char* name) const { return folder_.filePath(QLatin1String(name)); }
     static QStringList words(const char* line) { return QString::fromLatin1(line).split(QLatin1Char(' ')); }
 
-    /// With the administrator's token in admin.token.
+    /// Starts a cluster that requires tokens, and writes the administrator's token to admin.token.
     bool startClosed()
     {
         for (const char* name : {"admin.token", "shop.token"})
@@ -48,7 +48,7 @@ private:
             nodes << QStringLiteral("https://127.0.0.1:%1").arg(QUrl(url).port());
         return nodes.join(QLatin1Char(','));
     }
-    /// `token`: the file with it; null: none.
+    /// Runs `dsmsg` with the token in the file `token`; null: without a token.
     ClientRun as(const char* token, QStringList line)
     {
         line += {QStringLiteral("--node"), secureNodes(), QStringLiteral("--ca"), file("ca.pem")};
@@ -110,7 +110,7 @@ void TestSecured::everyCommandShowsItsToken()
     QVERIFY(!cluster().logged(token));
 }
 
-/// With the rights that the manual names.
+/// The rights that the manual names are enough to ask and to answer.
 void TestSecured::questionsNeedFewRights()
 {
     QVERIFY(startClosed());

@@ -60,7 +60,7 @@ private:
         pass(client, other);
         pass(other, client);
         QObject::connect(other, &QTcpSocket::errorOccurred, client, [client](QTcpSocket::SocketError error) {
-            // An answer may be on its way: the end is told afterwards.
+            // If the node has closed the connection, its answer may still have to reach the client.
             if (error != QTcpSocket::RemoteHostClosedError)
                 client->abort();
         });
@@ -165,7 +165,7 @@ void TestSenders::nobodyNeedsToKnowTheLeader()
                  qPrintable(QStringLiteral("%1 ended with %2")
                                 .arg(process->arguments().first())
                                 .arg(process->exitCode())));
-    // Each once, whichever seq it was given.
+    // Each message is stored once, under whichever seq.
     std::map<QString, quint64> seqs;
     const auto pages = cluster().client(cluster().awaitLeader()).readAll();
     QVERIFY(pages.has_value());

@@ -80,7 +80,7 @@ private Q_SLOTS:
     void noFinaliserRuns();
 
 private:
-    /// A node of one, with its data and log in `folder`.
+    /// How to launch a cluster of one node, with its data and log in `folder`.
     static NodeProcess::Launch launch(const QTemporaryDir& folder, quint16 port,
                                       const QStringList& more = {});
 };
@@ -233,7 +233,7 @@ void TestService::whatItInheritsIsBuried()
     QVERIFY(await([&] { return ::kill(child, 0) != 0; })); // a zombie could still be signalled
 }
 
-/// Threads that Qt and the C library keep for look-ups end after main(), and free what finalisers have freed.
+/// Finalisers must not run: look-up threads of Qt and the C library outlive main(), and would free twice.
 void TestService::noFinaliserRuns()
 {
 #ifdef __SANITIZE_ADDRESS__

@@ -157,7 +157,7 @@ void TestSurroundings::aPortAloneIsAPeerOfThisMachine()
     QVERIFY2(anywhere.error.contains("a port without a host"), anywhere.error);
 }
 
-/// Started as the first three were, with all others as its peers.
+/// A fourth node is started like the first three, with all others as its peers.
 void TestSurroundings::aNodeMoreIsTakenIn()
 {
     QVERIFY(startCluster());

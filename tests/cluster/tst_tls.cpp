@@ -195,7 +195,7 @@ void TestTls::fewCanSayThatTheyAreNodes()
 {
     ClusterOptions options{.nodes = 1};
     QVERIFY(makeCertificates().ok());
-    // None of them may leave before the last one has come.
+    // No connection may time out before the last one is open.
     options.arguments += files() << QStringLiteral("--tls-ca=") + file("ca.pem")
                                  << QStringLiteral("--header-timeout") << QString::number(patienceMs);
     QVERIFY(startCluster(options));

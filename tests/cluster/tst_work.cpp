@@ -154,7 +154,7 @@ private:
     {
         return arguments << QStringLiteral("--node") << cluster().urls().join(QLatin1Char(','));
     }
-    /// What it printed; the test fails when it did not end well.
+    /// Runs `dsmsg` and returns its output. The test fails if the command does.
     QByteArray run(const QStringList& arguments)
     {
         const ClientRun done = runClient(withNodes(arguments));

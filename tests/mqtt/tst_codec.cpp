@@ -40,7 +40,7 @@ private Q_SLOTS:
             {"30 ffffffff01", Malformed},                // a length of five bytes
             {"82 7f", PacketTooLarge},                   // before its bytes come
             {"36 06 000161 0001 00", Malformed},         // QoS 3
-            {"38 04 000161 00", Malformed},              // QoS 0 again
+            {"38 04 000161 00", Malformed},              // QoS 0 with the DUP flag
             {"32 06 000161 0000 00", ProtocolError},     // packet id 0
             {"30 04 000123 00", TopicInvalid},           // #
             {"30 04 000100 00", Malformed},              // U+0000

@@ -133,8 +133,8 @@ Result<void> Kafka::open(rd_kafka_type_t type, const KafkaProperties& properties
     return {};
 }
 
-/// librdkafka joins its threads without a timeout, and one of them may hang in the resolver. It calls no
-/// callback while it does so.
+/// Destroys the client in another thread: librdkafka joins its threads without a timeout, and one of them may
+/// hang in the resolver. It calls no callback meanwhile.
 void Kafka::close()
 {
     if (client_ != nullptr) {
@@ -189,8 +189,8 @@ void Kafka::forgetTroubles()
     trouble_.reset();
 }
 
-/// The text has only the meaning of the code. librdkafka's longer ones have epochs and durations, which would
-/// make each attempt a new line in the log.
+/// Uses librdkafka's short text for the code. Its longer texts have epochs and durations, which would make
+/// each attempt a new line in the log.
 Error Kafka::errorOf(KafkaCode code, const std::string& action, const std::string& right)
 {
     rd_kafka_poll(get(), 0); // delivers the errors of connections

@@ -10,7 +10,7 @@
 
 namespace dsmsg::bridge {
 
-/// Changes nothing where the topics are there already. Returns Kafka's own commands for them.
+/// Creates the topics that are missing. Returns the equivalent commands of Kafka's own tools.
 Result<QStringList> createTopics(const BridgeSettings& settings);
 
 } // namespace dsmsg::bridge

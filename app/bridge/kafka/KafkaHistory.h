@@ -37,7 +37,7 @@ public:
     void see(const KafkaEnds& ends);
     void see(const std::vector<KafkaRecord>& records);
 
-    /// A commit is about to be sent.
+    /// Remembers the position and the offsets of a transaction whose commit is about to be sent.
     void propose(const KafkaCheckpoint& checkpoint, const std::vector<KafkaRecord>& records);
     /// `stored` is the checkpoint that holds from now on. Returns the partitions that have lost records
     /// before it.

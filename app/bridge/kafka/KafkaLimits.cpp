@@ -12,7 +12,8 @@ namespace {
 constexpr std::int64_t usualBatchMax = 1'000'000; ///< librdkafka's default, a little below Kafka's
 constexpr Milliseconds learnedLimitsLast = std::chrono::minutes(10);
 constexpr Milliseconds quickTransaction{2000};
-/// Below this limit the transit time matters as much as the age, so all records get the present time.
+/// The least usable limit on a timestamp's age. Below it the transit time matters as much as the age, so all
+/// records get the present time.
 constexpr Milliseconds ageLimitMin{1000};
 constexpr double timestampMaxMs = 1e15; ///< far below the 64-bit limit
 
@@ -103,8 +104,9 @@ bool KafkaLimits::learn(KafkaCode code, const std::vector<KafkaRecord>& records,
     return hasLearned;
 }
 
-/// A record is at fault only if it was alone in its batch. librdkafka puts no second record into a batch that
-/// would pass batch.size, counted before compression.
+/// Marks the refused records that are too large, or else halves the batch size. A record is at fault only if
+/// it was alone in its batch. librdkafka puts no second record into a batch that would pass batch.size,
+/// counted before compression.
 void KafkaLimits::learnSizes(const std::vector<const KafkaRecord*>& refused, const std::string& topic)
 {
     std::int64_t bytes = 0;

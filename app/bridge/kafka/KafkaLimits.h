@@ -16,19 +16,19 @@ class KafkaLimits
 public:
     /// The batch size limit in bytes for a new producer. `told`: the topic's limit, as brokers report it.
     std::int64_t chooseBatchMax(std::optional<std::int64_t> told);
-    /// A record gets the present time if the topic would refuse that of its message.
+    /// Makes a record of each message. It gets the present time if the topic would refuse the message's.
     std::vector<KafkaRecord> recordsOf(const QList<client::Message>& messages);
-    /// Error::Kind::Refused if one of them is known to be too large, or they are too many for a transaction.
+    /// Error::Kind::Refused: a message is known to be too large, or one transaction cannot hold them all.
     Result<void> admit(const QList<client::Message>& messages) const;
 
     /// Learns from the receipts of a transaction that has failed with `code`. Returns whether another attempt
     /// would end differently.
     bool learn(KafkaCode code, const std::vector<KafkaRecord>& records, const std::string& topic);
-    /// A transaction must end within a deadline, also on a slow link or under a quota. So one that has failed
-    /// halves the next ones, and one that was quick doubles them.
+    /// Adapt the size of transactions, which must meet a deadline on a slow link or under a quota too. A
+    /// failure halves the size, and a quick success doubles it.
     void noteFailure(const QList<client::Message>& messages);
     void noteSuccess(Milliseconds took);
-    /// Called when the bridge starts over, because the same seq may then mean another message.
+    /// Forgets which messages are too large: after the bridge starts over, a seq may mean another message.
     void forgetMessages() { tooLarge_.clear(); }
     void forgetMessage(quint64 seq) { tooLarge_.remove(seq); }
 

@@ -48,9 +48,9 @@ Error notRead(KafkaCode code, const std::string& topic, Kafka& reader)
     return reader.errorOf(code, "read topic " + topic, "Read on it");
 }
 
-/// No record has arrived for a long time. Compaction may have removed the records before `end` without a
-/// sign. The bridge assumes so if fetches were answered, the leader still answers, and no transaction is
-/// open.
+/// Checks, when no record has arrived for a long time, that compaction has removed the remaining ones before
+/// `end`. Kafka gives no sign of that. The bridge assumes it if fetches were answered, the leader still
+/// answers, and no transaction is open.
 Result<void> checkGap(const std::string& topic, std::int64_t end, Kafka& reader)
 {
     const auto settled = offsetOf(topic, RD_KAFKA_OFFSET_END, reader);

@@ -40,7 +40,7 @@ Result<std::optional<KafkaCheckpoint>> lastCheckpoint(const std::string& topic, 
 /// Reads the last checkpoint before the first open transaction, so it does not wait for a running bridge.
 Result<std::optional<KafkaCheckpoint>> lastSettledCheckpoint(const std::string& topic, Kafka& reader);
 
-/// For Engine::listSetAside. It only reads, and so fences no bridge.
+/// Lists the messages that the bridge has set aside. It only reads, and so fences no bridge.
 Result<QList<SetAside>> listKafkaNotes(const BridgeSettings& settings);
 
 } // namespace dsmsg::bridge

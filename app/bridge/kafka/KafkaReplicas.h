@@ -16,7 +16,7 @@ struct KafkaReplicas
     int inSync = 2; ///< min.insync.replicas
 };
 
-/// The usual numbers, or higher ones that the brokers have as defaults or the topic of the messages has.
+/// The defaults of KafkaReplicas, or the higher numbers of the brokers' defaults or of the messages' topic.
 KafkaReplicas wantedReplicas(const BridgeSettings& settings, Kafka& client);
 
 /// A warning if the position has fewer replicas than the messages. Empty: it has enough, or that is unknown.

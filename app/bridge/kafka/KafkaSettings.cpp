@@ -30,7 +30,7 @@ KafkaProperties commonProperties(const BridgeSettings& settings, KafkaProperties
     return all;
 }
 
-/// Kafka counts "." and "_" as the same character when it looks for a topic of the same name.
+/// The form in which Kafka compares the names of topics for collisions: "." and "_" are equal.
 QString collisionFormOf(QString topic)
 {
     return topic.replace(u'.', u'_');
@@ -43,8 +43,8 @@ bool isTopicName(const QString& name)
         .hasMatch();
 }
 
-/// librdkafka compares properties with each other only when it makes a client. This one gets no address and
-/// no credentials, so it connects to nothing.
+/// Checks that the properties go together, which librdkafka does only when it makes a client. The trial
+/// client gets no address and no credentials, so it connects to nothing.
 Result<void> tryTogether(rd_kafka_type_t type, KafkaProperties properties)
 {
     std::erase_if(properties, [](const auto& property) {

@@ -19,7 +19,7 @@ namespace {
 constexpr Milliseconds othersCommitMax{2000};
 constexpr Milliseconds betweenChecks{200};
 
-/// Kafka forgets a transactional id after a week without a transaction, and a producer id after a day.
+/// Whether Kafka has forgotten an idle transactional id (after a week) or producer id (after a day).
 bool isExpiry(KafkaCode code)
 {
     return code == RD_KAFKA_RESP_ERR_INVALID_PRODUCER_ID_MAPPING ||
@@ -40,7 +40,7 @@ KafkaTarget::KafkaTarget(const BridgeSettings& settings)
 {
 }
 
-/// Opens no producer, because that would fence the producer of a running bridge.
+/// Reads the claim without opening a producer, which would fence the producer of a running bridge.
 Result<Claim> KafkaTarget::claim()
 {
     deadline_.setRemainingTime(Kafka::callMax);
@@ -234,8 +234,8 @@ Result<void> KafkaTarget::write(const QList<client::Message>& messages, KafkaChe
     }
 }
 
-/// Kafka returns the same error to a producer that was replaced and to one whose transaction has timed out.
-/// If the position moves, another process has replaced this one.
+/// Tells a replaced producer from one whose transaction has timed out: Kafka gives both the same error. If
+/// the position moves, another process has replaced this one.
 Error KafkaTarget::whyFenced()
 {
     for (const QDeadlineTimer wait(othersCommitMax); !wait.hasExpired();
@@ -295,8 +295,8 @@ Result<quint64> KafkaTarget::look()
     return setAsideCount();
 }
 
-/// Lost records are not written again while the position stands: consumers may have read them, and a topic
-/// that was emptied on purpose looks the same.
+/// Reports the partitions that have lost records before the position. Those records are not written again:
+/// consumers may have read them, and a topic that was emptied on purpose looks the same.
 void KafkaTarget::settle()
 {
     QStringList partitions;

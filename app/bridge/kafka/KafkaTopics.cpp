@@ -11,7 +11,7 @@ using PartitionList =
     std::unique_ptr<rd_kafka_topic_partition_list_t, Destroyer<rd_kafka_topic_partition_list_destroy>>;
 using KafkaMetadata = std::unique_ptr<const rd_kafka_metadata_t, Destroyer<rd_kafka_metadata_destroy>>;
 
-/// The answer is optional, so most of the call's time is left to other requests.
+/// The timeout for describing settings. It is short, because the answer is optional.
 constexpr Milliseconds describeMax{3000};
 
 std::span<const rd_kafka_topic_partition_t> partitionsOf(const PartitionList& list)
@@ -68,7 +68,7 @@ bool keepsLastRecord(const KafkaConfigs& settings)
     return !policy.contains("delete") || (policy.contains("compact") && isForEver);
 }
 
-/// The answer has exactly one topic.
+/// Fetches the metadata of the topic. The result lists exactly one topic.
 Result<KafkaMetadata> metadataOf(const std::string& topic, Kafka& client)
 {
     const auto wanted = client.topic(topic);

@@ -24,8 +24,8 @@ rd_kafka_vu_t headerField(const char* name, const QByteArray& value)
     return {.vtype = RD_KAFKA_VTYPE_HEADER, .u = {.header = {name, value.constData(), value.size()}}};
 }
 
-/// Consumers take the last header of a name, so a message's header must not have the name of one of the
-/// bridge. librdkafka would end a name at the character 0; U+2400 is its symbol.
+/// The name of a message's header in a record. A name that the bridge uses gets a prefix, because consumers
+/// take the last header of a name. The character 0, at which librdkafka would stop, becomes U+2400.
 QByteArray nameInRecord(QString name, const QRegularExpression& reserved)
 {
     if (name.contains(reserved))
@@ -86,8 +86,8 @@ KafkaCode KafkaTransaction::write(const KafkaCheckpoint& checkpoint)
     return reasonOf(code ? code : flushed ? flushed : RD_KAFKA_RESP_ERR__INCONSISTENT);
 }
 
-/// Once a transaction has failed, librdkafka may hold its other records back until their timeout. So the wait
-/// ends one slice after a failure, which is time for the answers that are on their way.
+/// Waits for the receipts of the records. After a failure it waits only one more flushSlice, for answers in
+/// flight: librdkafka may hold the other records back until their timeout.
 KafkaCode KafkaTransaction::flush()
 {
     const QDeadlineTimer deadline(producer_.waitMs(flushMax));
@@ -117,7 +117,7 @@ KafkaCode KafkaTransaction::commit()
     return code ? reasonOf(code) : code;
 }
 
-/// A transaction can fail in the background. Only an attempt to begin another one tells why.
+/// Why the transaction has failed in the background, else `code`. Only trying to begin another one tells.
 KafkaCode KafkaTransaction::reasonOf(KafkaCode code)
 {
     const KafkaCode reason = codeOf(rd_kafka_begin_transaction(producer_.get()));

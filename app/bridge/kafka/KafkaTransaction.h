@@ -31,7 +31,7 @@ public:
     KafkaTransaction(const KafkaTransaction&) = delete;
     KafkaTransaction& operator=(const KafkaTransaction&) = delete;
 
-    /// Begins, and waits until the brokers have answered for all records.
+    /// Begins the transaction, sends its records, and waits until the brokers have answered for all.
     KafkaCode write(const KafkaCheckpoint& checkpoint);
     KafkaCode commit();
 

@@ -9,12 +9,12 @@ namespace dsmsg::bridge {
 
 namespace {
 
-constexpr std::chrono::seconds callMax{20}; ///< a write that has begun may add 8
+constexpr std::chrono::seconds callMax{20}; ///< a write that has begun may take 8 s more
 constexpr std::chrono::seconds answerMax{5};
 constexpr std::int64_t betweenComplaintsMs = 100;
-constexpr int wrongLastSequenceInFlight = 10164; ///< of servers that are newer than libnats 3.4
+constexpr int wrongLastSequenceInFlight = 10164; ///< an error code of servers newer than libnats 3.4
 
-/// None: the reply is not from JetStream. Any subscriber of a message's subject may reply, too.
+/// Parses a reply of JetStream. None: it is from another subscriber of the message's subject.
 std::optional<NatsAnswer> answerIn(natsMsg* message)
 {
     NatsAnswer answer{

@@ -40,7 +40,7 @@ struct NatsPublication
     QByteArray payload;
     std::vector<Header> headers{};
 
-    /// The stream takes the message only if this is the sequence of its last one.
+    /// Makes the stream take this message only if the stream's last message has `sequence`.
     void expectLast(quint64 sequence);
     /// The bytes of payload and headers, which the limits of NATS apply to.
     qint64 size() const { return payload.size() + headerBytes(); }
@@ -68,7 +68,7 @@ public:
     jsCtx* jetStream() const { return jetStream_.get(); }
     qint64 payloadMax() const { return natsConnection_GetMaxPayload(connection_.get()); }
 
-    /// Does not wait for the answer.
+    /// Publishes without waiting for the answer.
     Result<void> publish(const NatsPublication& publication);
     /// Waits for the answers to all publications since the last call, and returns them in their order.
     Result<QList<NatsAnswer>> answers();

@@ -12,7 +12,7 @@ namespace dsmsg::bridge {
 
 namespace {
 
-/// After a shutdown the library tries the next address of the host.
+/// The alarm repeats at this interval: when its socket is shut down, libnats tries the host's next address.
 constexpr std::chrono::milliseconds betweenShutdowns{100};
 
 thread_local NatsAlarm* alarmOfThread = nullptr;

@@ -11,15 +11,15 @@ constexpr std::int64_t firstWaitMs = 200;
 constexpr std::chrono::seconds receivingMax{2};
 constexpr std::chrono::seconds heartbeat{2};
 
-/// libnats gives a subject only up to a character 0. It keeps the reply directly behind the whole subject.
+/// False if the subject is cut at a character 0. libnats keeps the reply directly behind the whole subject.
 bool hasWholeSubject(const natsMsg* message)
 {
     const QByteArrayView subject(natsMsg_GetSubject(message));
     return subject.end() + 1 == natsMsg_GetReply(message);
 }
 
-/// libnats parses the headers of a message without a payload at once, in place: it overwrites the colon
-/// behind each name, and the byte behind each value, with the character 0.
+/// Restores a block of headers that libnats has parsed in place, as it does for a message without a payload.
+/// It overwrites the colon behind each name, and the byte behind each value, with the character 0.
 void undoParsing(QByteArray& block)
 {
     bool isInName = true;
@@ -30,9 +30,9 @@ void undoParsing(QByteArray& block)
     }
 }
 
-/// The lines as they were published. The functions of libnats lose their order, and take the next line for
-/// the value of a header that has none. So this reads the block that libnats keeps between the reply and the
-/// payload, with a character 0 on each side. None: something else is there.
+/// The header lines as they were published. The functions of libnats lose their order, and take the next line
+/// for the value of a header that has none. So this reads the block that libnats keeps between the reply and
+/// the payload, with a character 0 on each side. None: something else is there.
 std::optional<QByteArray> headersOf(const natsMsg* message)
 {
     const char* const begin = QByteArrayView(natsMsg_GetReply(message)).end() + 1;

@@ -10,8 +10,8 @@
 
 namespace dsmsg::bridge {
 
-/// Changes nothing that is there already. Returns what it has made, as commands of the program `nats` that do
-/// the same.
+/// Creates the stream and the bucket if they are missing. Returns the equivalent commands of the program
+/// `nats`.
 Result<QStringList> createStreams(const BridgeSettings& bridge);
 
 } // namespace dsmsg::bridge

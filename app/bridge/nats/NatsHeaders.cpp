@@ -25,8 +25,8 @@ QByteArray withMatchesEncoded(const QString& text, const QRegularExpression& pat
     return encoded + QStringView(text).sliced(done).toUtf8();
 }
 
-/// A token of HTTP, which every client library reads. NATS 2.9 overlooks a header whose name occurs earlier
-/// in the block, so "Nats-" is broken up wherever it stands.
+/// Encodes a header's name as an HTTP token, which every client library reads. NATS 2.9 overlooks a header
+/// whose name occurs earlier in the block, so "Nats-" is broken up wherever it stands.
 QByteArray encodedName(const QString& name)
 {
     static const QRegularExpression special(
@@ -35,7 +35,7 @@ QByteArray encodedName(const QString& name)
     return withMatchesEncoded(name, special);
 }
 
-/// A percent sign is encoded only in a text that has other escapes, or that seems to have them.
+/// Encodes a header's value. A percent sign is encoded only if the text needs escapes, or seems to have some.
 QByteArray encodedText(const QString& text)
 {
     static const QString unsafe = QStringLiteral(R"([\x00-\x1F\x7F]|^ | \z|(?<=Nats)-)");

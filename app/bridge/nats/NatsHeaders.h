@@ -10,10 +10,10 @@
 
 namespace dsmsg::bridge {
 
-/// libnats writes names in the order of its hash table. So Dsmsg-Order lists them, if there are several.
+/// Adds the headers. If there are several, Dsmsg-Order lists their names, because libnats reorders them.
 void addNatsHeaders(NatsPublication& publication, const client::Headers& headers);
 
-/// From NatsStored::headers, without the headers of NATS and of bridges. A line without a colon becomes a
+/// Parses NatsStored::headers, and omits the headers of NATS and of bridges. A line without a colon becomes a
 /// header with an empty name.
 client::Headers readNatsHeaders(const QByteArray& lines);
 

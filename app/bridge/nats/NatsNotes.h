@@ -27,7 +27,7 @@ public:
 
     NatsNotes(Nats& nats, const QString& bridge);
 
-    /// Returns when the bucket has all of them.
+    /// Writes the notes, and waits until the bucket has stored all of them.
     Result<void> write(const QList<Note>& notes);
     /// Counts the notes that are not deleted. Reads the changes since the last call, for two seconds at most.
     Result<quint64> count();
@@ -55,7 +55,7 @@ private:
     quint64 read_ = 0;            ///< revision of the bucket up to which `known_` is right
 };
 
-/// For Engine::listSetAside.
+/// Lists the messages that the bridge has set aside, for Engine::listSetAside.
 Result<QList<SetAside>> listNatsNotes(const BridgeSettings& bridge);
 
 } // namespace dsmsg::bridge

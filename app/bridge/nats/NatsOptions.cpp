@@ -21,12 +21,12 @@ constexpr std::int64_t writeMs = 8000;
 constexpr int portUsual = 4222;
 constexpr qint64 fileBytesMax = 1 << 20;
 
-/// The library would print these errors. Nats::failure() asks for them.
+/// An error handler that keeps libnats from printing errors. Nats::failure() reports them instead.
 void ignoreError(natsConnection*, natsSubscription*, natsStatus, void*)
 {
 }
 
-/// libnats puts names and passwords between the quotes of its JSON as they are.
+/// Escapes a user name or password for JSON, because libnats inserts them unescaped.
 QByteArray escaped(const QString& text)
 {
     return client::jsonString(text).sliced(1).chopped(1);
@@ -39,7 +39,7 @@ QByteArray addressOf(const QUrl& server)
                             QUrl::RemoveFragment);
 }
 
-/// One tls:// counts for all servers. A server without a login gets the last one of the list.
+/// Parses `servers`. One tls:// counts for all of them, and one without a login gets the list's last login.
 Result<QList<QUrl>> serversOf(const BridgeSettings& settings)
 {
     const Error malformed{Error::Kind::Invalid,
@@ -101,7 +101,7 @@ Result<NatsOptions> optionsFor(const QUrl& server, const BridgeSettings& setting
         set(natsOptions_SetUserCredentialsFromFiles, credentials.constData(), nullptr);
     if (server.scheme() == QLatin1String("tls"))
         set(natsOptions_SetSecure, true);
-    // Also for nats://, where the server may ask for TLS. Some builds of libnats verify no name without it.
+    // Some builds of libnats verify only a name that is set here. A nats:// server may ask for TLS too.
     set(natsOptions_SetExpectedHostname, server.host(QUrl::FullyEncoded).toUtf8().constData());
     if (!authorities.isEmpty())
         set(natsOptions_LoadCATrustedCertificates, authorities.constData());

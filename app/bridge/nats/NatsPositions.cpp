@@ -15,7 +15,7 @@ constexpr const char* renewalKey = "alive";
 constexpr int attemptsMax = 300;
 constexpr int pauseMaxUs = 100'000;
 
-/// A deleted key gives an empty object.
+/// The JSON value of a key in the bucket; empty if the key is missing or deleted.
 QJsonObject valueOf(const std::optional<NatsStored>& message)
 {
     return message ? QJsonDocument::fromJson(message->payload).object() : QJsonObject();
@@ -29,7 +29,7 @@ Error notWritten(const NatsAnswer& answer)
 
 } // namespace
 
-/// A key allows few characters other than letters, so the others are encoded.
+/// Encodes special characters of the bridge's name as =XX, because a key allows few of them.
 QByteArray natsSubjectOfBridge(const QString& bridge)
 {
     return QByteArrayLiteral("$KV.") + natsPositionBucket + '.' +

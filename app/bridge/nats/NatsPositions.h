@@ -48,13 +48,13 @@ public:
 
     /// Reads a value that is stored beside the position and survives its deletion. Empty: there is none.
     Result<QJsonObject> readBeside(const char* key) const;
-    /// Does nothing after NATS has once denied the write: the bridge works without the value.
+    /// Stores an optional value beside the position. Does nothing once NATS has denied that write.
     Result<void> writeBeside(const char* key, const QJsonObject& value);
 
-    /// `clusterIn` finds the cluster's id in a position. Leaves revision() as it is.
+    /// Reads the claim. `clusterIn` finds the cluster's id in a position. Leaves revision() as it is.
     Result<Claim> claim(QString (*clusterIn)(const QJsonObject&)) const;
-    /// Writes beside the position, so that a second process of the bridge is not fenced. A failure is
-    /// ignored: messages can cross without it.
+    /// Writes a key beside the position, because writing the position would fence a second process of the
+    /// bridge. A failure is ignored: messages can cross without the renewal.
     void renewClaim();
 
 private:

@@ -151,7 +151,7 @@ Result<QList<NatsAnswer>> NatsPublisher::send(const Messages& messages, const QS
     return others ? *answers + *others : others;
 }
 
-/// A server reveals its length limit for subjects only by closing the connection.
+/// Publishes all, and awaits the answers. A server refuses a long subject only by closing the connection.
 Result<QList<NatsAnswer>> NatsPublisher::sendAtOnce(const QList<NatsPublication>& publications)
 {
     Result<void> sent;

@@ -29,15 +29,15 @@ public:
     Result<void> readLimits();
     /// The stream's state at the last readLimits().
     const NatsStreamInfo& info() const { return info_; }
-    /// Error::Kind::Refused: one of them is beyond a limit.
+    /// Checks the messages against the limits. Error::Kind::Refused: one of them exceeds a limit.
     Result<void> admit(const Messages& messages, const QString& clusterId, quint64 last);
     /// The messages that admit() would not refuse.
     Messages withinLimits(Messages messages, const QString& clusterId, quint64 last) const;
     /// Publishes the messages behind the sequence `last`. If the first is refused, the others may have no
     /// answer.
     Result<QList<NatsAnswer>> send(const Messages& messages, const QString& clusterId, quint64 last);
-    /// Whether an original with the message's id is this message. Its seq and time may differ: a cluster that
-    /// was restored from a backup stores anew what programs send again.
+    /// Whether `stored`, which has the id of `message`, is that message. Seq and time may differ: a cluster
+    /// that was restored from a backup stores anew what programs send again.
     bool isStoredAs(const client::Message& message, const NatsStored& stored) const;
 
 private:

@@ -162,7 +162,8 @@ Result<void> NatsSource::examineSilence()
     return position_.keepSeen();
 }
 
-/// With a filter a gap is usual, and only one before the stream's first message is known to be a removal.
+/// Reports messages that were removed before the bridge read them. With a filter, gaps in the sequences are
+/// usual, and only one before the stream's first message is known to be a removal.
 Result<void> NatsSource::reportGaps(const QList<NatsStored>& messages)
 {
     quint64 before = position_.seen();

@@ -10,8 +10,8 @@ Q_DECLARE_LOGGING_CATEGORY(lcBridge)
 
 namespace {
 
-/// The value is stored twice: in the position, for an atomic write, and under its own key, which outlives the
-/// position.
+/// The key of `earlierIds_`. That value is stored twice: in the position, for an atomic write, and under this
+/// key, which outlives the position.
 constexpr const char* earlierIdsKey = "earlier-ids";
 /// The greatest skew between the clocks of the leaders of stream and bucket.
 constexpr qint64 clockSkewMaxNs = 500'000'000;

@@ -59,7 +59,8 @@ private:
     qint64 time_ = 0; ///< of the message with this sequence
     quint64 seen_ = 0;
     quint64 seenWritten_ = 0;
-    /// Messages up to `seq` and `time` have ids that begin with `stream`. Empty: none has.
+    /// Messages up to its `seq` and `time` keep ids of the earlier form, which begin with its `stream`.
+    /// Empty: no message does.
     QJsonObject earlierIds_;
 };
 

@@ -163,8 +163,8 @@ NatsFound NatsStream::firstFrom(quint64 sequence, const QByteArray& filter) cons
                 {QStringLiteral("next_by_subj"), QString::fromUtf8(filter)}});
 }
 
-/// get() has the message in Base64, which may be beyond `max_pending`: the server then ends the connection.
-/// A consumer costs the servers more, so it is only made where get() may not work.
+/// Reads by a consumer, which costs the servers more, only where get() may not work. get() returns the
+/// message in Base64, which may exceed `max_pending`: the server then ends the connection.
 NatsFound NatsStream::placeFrom(quint64 sequence, const QByteArray& filter) const
 {
     if (nats_.payloadMax() <= fetchedMax && !nats_.wasForbidden("$JS.API.STREAM.MSG.GET." + name_))
@@ -191,7 +191,7 @@ NatsFound NatsStream::placeFrom(quint64 sequence, const QByteArray& filter) cons
     const NatsMessage message(received);
     jsMsgMetaData* data = nullptr;
     if (!message ||
-        natsMsg_GetMetaData(&data, received) != NATS_OK) // libnats drops one with the header Status
+        natsMsg_GetMetaData(&data, received) != NATS_OK) // libnats drops a message with the header Status
         return firstFrom(sequence, filter);
     const std::unique_ptr<jsMsgMetaData, Destroyer<jsMsgMetaData_Destroy>> owned(data);
     return {NatsStored{data->Sequence.Stream, data->Timestamp, {}, {}, {}}};

@@ -21,7 +21,7 @@ struct NatsStored
     QByteArray headers; ///< lines, each ending in CR LF
     QByteArray payload;
 
-    /// The first value, decoded. Empty: there is none.
+    /// The decoded value of the first header with this name. Empty: there is none.
     QString header(const char* name) const;
 };
 using NatsFound = Result<std::optional<NatsStored>>;
@@ -46,8 +46,8 @@ struct NatsStreamInfo
     qint64 limit(QStringView name) const;
     /// What `last` is in a new stream: 0, unless it has a `first_seq`.
     quint64 lastWhenNew() const;
-    /// How far the sequence that publications must name is ahead of `last`, by a refusal that came before
-    /// this info. In NATS 2.10 a stream without replicas counts the messages that a full account refuses.
+    /// How far the last sequence that the server expects is ahead of `last`. `refusal` must be older than
+    /// this info. In NATS 2.10 a stream without replicas also counts messages that a full account refuses.
     quint64 leadOfCounter(const NatsAnswer& refusal) const;
     bool hasNameOf(const QString& otherLabel) const;
 };

@@ -20,8 +20,8 @@ bool isControl(char byte)
     return (byte >= 0 && byte < ' ') || byte == 0x7f;
 }
 
-/// Dots stay, since they make the parts of a subject, unless they would leave an empty one. A name must not
-/// lead to subjects that NATS itself uses, either: $JS.API and _INBOX.
+/// Encodes a name for a subject. Dots stay as separators, unless they would leave an empty part. A leading $
+/// or _ is encoded, so that no name leads to the subjects of NATS itself: $JS.API and _INBOX.
 QByteArray inSubject(const QByteArray& name)
 {
     QByteArray text;
@@ -110,7 +110,7 @@ std::optional<QString> NatsSubjects::recipientOf(const QByteArray& subject) cons
 
 QByteArray NatsSubjects::filter() const
 {
-    // A wildcard stands for whole parts.
+    // A wildcard matches only whole parts of a subject, so the prefix is cut at its last dot.
     return suffix_ ? prefix_.left(prefix_.lastIndexOf('.') + 1) + '>' : prefix_;
 }
 

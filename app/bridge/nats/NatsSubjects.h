@@ -23,7 +23,7 @@ public:
 
     /// Checks that messages can be published to these subjects.
     Result<void> check() const;
-    /// Whether NATS takes filter().
+    /// Checks that filter() is a valid filter for NATS.
     Result<void> checkFilter() const;
     /// The subject for a recipient. It is unique if the pattern has {recipient}.
     QByteArray subjectFor(const QString& recipient) const;

@@ -12,7 +12,7 @@ Q_DECLARE_LOGGING_CATEGORY(lcBridge)
 namespace {
 
 constexpr int headersTooLarge = 10097;   ///< a code of JetStream that libnats 3.4 has no name for
-constexpr int duplicateInFlight = 10158; ///< likewise
+constexpr int duplicateInFlight = 10158; ///< another such code
 
 bool isAboutSize(const NatsAnswer& answer)
 {
@@ -132,8 +132,8 @@ Result<void> NatsTarget::admit(const Messages& messages, const Position& next)
     return publisher_.admit(messages, next.clusterId, position_.last() + lead_);
 }
 
-/// Sends the messages, and removes those that the stream has. It removes one at least, or changes the first
-/// id.
+/// Sends `rest`, and removes from it the messages that the stream has stored. Each successful call makes
+/// progress: it removes a message, or changes the id of the first.
 Result<void> NatsTarget::publish(Messages& rest, const QString& clusterId)
 {
     const quint64 lastBefore = position_.last();
@@ -176,8 +176,8 @@ Result<void> NatsTarget::publish(Messages& rest, const QString& clusterId)
     return count > 0 && isOutOfStep ? Result<void>() : refusalOf(rest.constFirst(), answer);
 }
 
-/// The stream has refused a message and stored a later one, whose expected sequence matched. Unless a second
-/// process of this bridge has sent the earlier ones, they can no longer be stored in order.
+/// Sets aside the messages that the stream has refused before it stored a later one. Unless a second process
+/// of this bridge has sent them, they can no longer be stored in order.
 Error NatsTarget::noteOvertaken(const Messages& messages, QList<NatsAnswer> answers)
 {
     while (!isNewlyStored(answers.constLast()))

@@ -138,7 +138,8 @@ Result<void> NatsTargetPosition::recover(const NatsTargetRecord& record, const N
     return confirm();
 }
 
-/// A bridge records each batch before publishing it, so its record covers all of its messages.
+/// Of the other bridges that may have published after `record`, the one that is furthest ahead. Their records
+/// cover all of their messages, because a bridge records each batch before publishing it.
 Result<std::optional<NatsTargetPosition::Rival>>
 NatsTargetPosition::foremostRival(const NatsTargetRecord& record, const NatsStreamInfo& info) const
 {
@@ -244,7 +245,7 @@ Result<std::optional<NatsTargetPosition::Trace>> NatsTargetPosition::lastTrace(q
     return {std::nullopt};
 }
 
-/// Returns 0 for another publisher's message. Messages from earlier bridge versions name no bridge.
+/// The message's seq in the cluster; 0 for another publisher's. Earlier bridge versions name no bridge.
 quint64 NatsTargetPosition::seqOf(const NatsStored& message) const
 {
     const QString bridge = message.header(natsBridgeHeader);

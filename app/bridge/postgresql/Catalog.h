@@ -26,7 +26,7 @@ using Columns = QMap<QString, Column>;
 /// `headers` may be the user's own.
 inline constexpr const char* usualHeadersColumn = "dsmsg_headers";
 
-/// Empty: there is no such table.
+/// The columns of the table. Empty: there is no such table.
 Result<Columns> columnsOf(Postgres& postgres, const QString& table);
 /// Whether the table exists and the role may read it.
 Result<bool> isReadable(Postgres& postgres, const QString& table);

@@ -67,7 +67,8 @@ public:
     QStringList additions;
 
 private:
-    /// Numeric ids are ordered, but repeat after TRUNCATE, a restore or a failover. UUIDs are the opposite.
+    /// Chooses the columns for the order of rows and for message ids. A numeric id serves only for the order,
+    /// because it repeats after TRUNCATE, a restore or a failover. A UUID serves only as the message id.
     void readOrderAndId(const QString& id)
     {
         const bool isCounted = columns_.value(id).isNumber;
@@ -140,7 +141,8 @@ QString tableFor(const BridgeSettings& settings)
         layout.outbox.refused, column("headers-column", usualHeadersColumn));
 }
 
-/// Earlier versions woke the bridge by a trigger with NOTIFY, with which no transaction can be prepared.
+/// Asks whether the table can have an index, and whether it still has the NOTIFY trigger of earlier versions.
+/// That trigger keeps transactions from being prepared.
 constexpr auto tableFacts = R"(SELECT (relkind IN ('r', 'p'))::text,
     EXISTS (SELECT FROM pg_trigger WHERE tgrelid = pg_class.oid AND tgname = 'dsmsg_tell_bridge')::text
 FROM pg_class WHERE oid = to_regclass($1))";

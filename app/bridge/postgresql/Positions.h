@@ -18,7 +18,7 @@ Result<QString> sharedSchema(Postgres& postgres, const BridgeSettings& settings)
 QString positionsIn(const QString& schema);
 /// Makes the table if it is missing, and returns the statements that it has run.
 Result<QStringList> createPositions(Postgres& postgres, const QString& table);
-/// The sign is the version of the row, so an UPDATE that changes no value renews the claim.
+/// Reads the claim. Claim::sign is the row's version, so an UPDATE that changes no value renews the claim.
 Result<Claim> readClaim(Postgres& postgres, const QString& table, const BridgeSettings& settings);
 
 } // namespace dsmsg::bridge

@@ -13,9 +13,9 @@ namespace dsmsg::bridge {
 
 namespace {
 
-/// The server ends a statement that takes too long, because it would not notice that the bridge has left.
-/// Without enable_sort the planner reads and sorts a whole outbox that has no statistics yet. A position is
-/// told to the cluster, which may then remove messages; so its commit must be on disk.
+/// The settings of each transaction. statement_timeout: the server would not notice that the bridge has left.
+/// enable_sort: the planner would read and sort a whole outbox that has no statistics yet.
+/// synchronous_commit: a position must be on disk before the cluster hears of it and removes messages.
 constexpr auto transactionSettings = R"(SELECT set_config('statement_timeout', $1, true),
     set_config('lock_timeout', '5s', true), set_config('enable_sort', 'off', true), set_config('jit', 'off', true),
     set_config('synchronous_commit', replace(current_setting('synchronous_commit'), 'off', 'on'), true))";
@@ -23,8 +23,8 @@ constexpr auto transactionSettings = R"(SELECT set_config('statement_timeout', $
 /// Added to the statement timeout, so that the server's own error arrives first.
 constexpr std::chrono::seconds silenceGrace{5};
 
-/// No timeout of the server ends a session that waits for the rest of a transaction, as from a bridge whose
-/// connection was cut before the COMMIT. Its bridge has given that transaction up by now.
+/// Ends the sessions of bridges whose connection was cut before the COMMIT. No timeout of the server ends
+/// them, and after 20 s their bridges have given the transaction up.
 constexpr auto endAbandoned = R"(SELECT pg_terminate_backend(pid)::text FROM pg_stat_activity
 WHERE usename = current_user AND datname = current_database() AND application_name = 'dsmsg-bridge'
     AND backend_xid IS NOT NULL AND wait_event = 'ClientRead' AND query_start < now() - interval '20 s')";

@@ -55,7 +55,7 @@ public:
     {
     }
 
-    /// Does nothing while it is open.
+    /// Connects, unless the connection is open.
     Result<void> open();
     void close() { connection_.reset(); }
     bool isOpen() const { return connection_ != nullptr; }
@@ -90,7 +90,7 @@ QString quotedName(QString name);
 QString quotedTable(const QString& name);
 /// An array in PostgreSQL's own notation.
 QByteArray arrayOf(const QByteArrayList& texts);
-/// With \uXXXX, as in JSON, for each character that a database of some encoding may refuse.
+/// Escapes as \uXXXX, like JSON, each character that a database of some encoding may refuse.
 QByteArray inAscii(const QString& text);
 
 } // namespace dsmsg::bridge

@@ -16,8 +16,8 @@ Q_DECLARE_LOGGING_CATEGORY(lcBridge)
 
 namespace {
 
-/// The server unpacks the payload of every row that it looks at, so the limit follows what fitted last time.
-/// It starts at one row, so that a query which was too slow is not repeated as it was.
+/// The row limit of the first query, so that one which was too slow is not repeated as it was. Later limits
+/// follow what fitted last time, because the server unpacks the payload of every row that it looks at.
 constexpr int rowsLeast = 1;
 constexpr int rowsMax = 1000;
 constexpr quint64 batchBytes = 4'000'000;
@@ -85,7 +85,7 @@ Result<void> PostgresSource::connect()
     return {};
 }
 
-/// An outbox has no position, but a bridge of another cluster would take its rows away.
+/// An outbox has no position, but needs a claim: a bridge of another cluster would take its rows away.
 Result<Claim> PostgresSource::claim()
 {
     const auto connected = connect();
@@ -172,7 +172,8 @@ QString PostgresSource::payloadBytes() const
     return outbox_.hasBinaryPayload ? outbox_.payload : bytesOf(outbox_.payload);
 }
 
-/// The payload is hashed first, because the server quotes a row's text character by character.
+/// An SQL expression for the digest of a row. The payload is hashed first, because the server quotes a row's
+/// text character by character.
 QString PostgresSource::digest() const
 {
     QStringList columns{outbox_.id,     outbox_.msgId, outbox_.recipient,
@@ -230,7 +231,7 @@ Result<Source::Batch> PostgresSource::next()
     return batch;
 }
 
-/// A message is sent only under an id that its row keeps, or it would be stored again after a crash.
+/// Stores a message id in each row that lacks one. Otherwise a crash would store the message twice.
 Result<void> PostgresSource::giveIds()
 {
     Selection nameless;
@@ -287,9 +288,9 @@ Result<void> PostgresSource::settle(const QStringList& refusals)
                   refused);
 }
 
-/// Fewer rows may be affected because another program runs the bridge, or the rows have changed; or because a
-/// policy, a rule or a trigger lets the statement succeed without effect. A row counts as updated even
-/// if a trigger has undone the change.
+/// Runs an UPDATE or DELETE on the selected rows, and checks its effect. The count of affected rows does not
+/// tell: it is lower if another process runs the bridge or rows have changed, but also if a policy, rule or
+/// trigger blocks the statement. And it includes updates that a trigger has undone.
 Result<void> PostgresSource::change(const QString& statement, const Selection& selection)
 {
     if (selection.ids.isEmpty())

@@ -19,25 +19,25 @@ constexpr auto firstPosition = R"(INSERT INTO %1 (bridge, cluster_id, seq, moved
 constexpr auto nextPosition =
     "UPDATE %1 SET cluster_id = $2, seq = $3, moved_at = now() WHERE bridge = $1 AND cluster_id = $4 AND seq = $5";
 
-/// All in one statement: row by row would take ten times as long. %2 and %3 add the headers.
+/// Inserts all messages at once: row by row would take ten times as long. %2 and %3 add the headers.
 constexpr auto insertMessages = R"(INSERT INTO %1 (msg_id, seq, recipient, sender, key, sent_at, payload%2)
     SELECT msg_id, seq, recipient, sender, nullif(key, ''), to_timestamp(ts), payload%3
     FROM moved, unnest($6::text[], $7::bigint[], $8::text[], $9::text[], $10::text[], $11::float8[], $12::json[],
         $13::json[]) AS m (msg_id, seq, recipient, sender, key, ts, payload, headers))";
-/// ON CONFLICT would also pass over a message that conflicts with another row than its own.
+/// Skips messages that are stored already. ON CONFLICT would also skip one that conflicts with a foreign row.
 constexpr auto unlessStored = R"( WHERE NOT EXISTS (SELECT FROM %1 AS old WHERE old.msg_id = m.msg_id
     AND old.recipient = m.recipient AND old.payload::text = m.payload::%2::text))";
 
 constexpr auto insertRefused = R"(INSERT INTO %1 (bridge, msg_id, seq, reason, message)
     SELECT $1, $6, $7, $8, $9::json FROM moved ON CONFLICT DO NOTHING)";
 
-/// PostgreSQL's text cannot hold the character 0; U+2400 is its symbol.
+/// Replaces the character 0, which PostgreSQL's text cannot hold, by its symbol U+2400.
 QByteArray nameInRow(QString name)
 {
     return name.replace(QChar(0), QChar(0x2400)).toUtf8();
 }
 
-/// The object that the node has written. JSON escapes the character 0, so the type json takes any header.
+/// The headers as the node wrote them. JSON escapes the character 0, so the type json takes any header.
 QByteArray headersInRow(const client::Message& message)
 {
     return message.headers.isEmpty() ? QByteArrayLiteral("{}")

@@ -44,7 +44,7 @@ bool isPublic(const QHostAddress& address)
         "168.63.129.16/32",                                  // the host of a machine in Azure
         "192.0.0.0/24", "192.88.99.0/24", "2001::/23",       // of protocols, such as Teredo
         "192.0.2.0/24", "198.51.100.0/24", "203.0.113.0/24", // for documentation
-        "2001:db8::/32", "3fff::/20",                        // likewise
+        "2001:db8::/32", "3fff::/20",                        // for documentation
         "198.18.0.0/15",                                     // for benchmarks
         "224.0.0.0/3"                                        // multicast, reserved and broadcast
     });

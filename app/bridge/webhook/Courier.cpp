@@ -15,14 +15,14 @@ constexpr Milliseconds turnMax{5};
 
 qsizetype headBytesOf(const WebhookRequest& request)
 {
-    constexpr qsizetype copies = 3; // libcurl makes two
+    constexpr qsizetype copies = 3; // the request itself, and two that libcurl makes
     qsizetype bytes = request.url.size();
     for (const auto& [name, text] : request.headers)
         bytes += name.size() + text.size();
     return copies * bytes;
 }
 
-/// IPv4 first, because a proxy gets only one of them.
+/// The addresses that the rule allows. IPv4 comes first, because a proxy gets only one address.
 Addresses allowedOf(Addresses addresses, const AddressRule& rule)
 {
     addresses.removeIf([&](const QHostAddress& address) { return !rule.allows(address); });
@@ -131,8 +131,8 @@ void Courier::lookUpCustomer(Post& post)
     resolver_.find(post.request.receiver.host(QUrl::FullyEncoded), &post, found);
 }
 
-/// The system looks up the one name in the operator's file, with all its sources. Qt has a bounded pool of
-/// threads for that, and makes one lookup of a name at a time.
+/// Looks up the host that the operator has configured, by the system's resolver with all its sources. Qt has
+/// a bounded pool of threads for that, and makes one lookup of a name at a time.
 void Courier::lookUpOwn(Post& post, const QUrl& peer)
 {
     if (!QHostAddress(peer.host()).isNull())
@@ -160,7 +160,7 @@ void Courier::start(Post& post)
         failSoon(post, Reply::Failure::Other, QLatin1String(curl_multi_strerror(code)));
 }
 
-/// Only frequent receivers keep their connection. Others would evict a useful one, by a linear search.
+/// Whether to keep the receiver's connection. A rare receiver would evict a useful one, by a linear search.
 bool Courier::isFrequent(const QUrl& receiver)
 {
     const QString peer = receiver.authority();
@@ -196,8 +196,8 @@ int Courier::setAlarm(CURLM*, long milliseconds, void* courier)
     return 0;
 }
 
-/// A request to the cluster needs many turns of the event loop. If hundreds of handshakes shared each turn,
-/// the leases would expire. A socket that is passed over is still ready in the next turn.
+/// Serves a ready socket, or leaves it to the next turn of the event loop once turnMax is spent. A request to
+/// the cluster needs many turns, so hundreds of handshakes in each would let the leases expire.
 void Courier::serve(int socket, QSocketNotifier::Type type)
 {
     if (spent_ >= turnMax)

@@ -33,7 +33,7 @@ bool showsLoad(const Reply& reply)
            reply.failure == Reply::Failure::NoConnection || reply.failure == Reply::Failure::Proxy;
 }
 
-/// A byte that is no UTF-8 becomes a character of three bytes, so the text is cut again.
+/// The body as a text of at most replyBytesKept bytes. Decoding turns an invalid byte into three.
 QString startOf(const QByteArray& body)
 {
     const QByteArray text = QString::fromUtf8(body).toUtf8();

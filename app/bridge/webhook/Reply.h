@@ -27,7 +27,7 @@ struct Reply
     Milliseconds duration{0};
 };
 
-/// The result always has an `answer`.
+/// Decides from the reply how its job is settled. The result always has an `answer`.
 client::QueueResult resultOf(const Reply& reply, const QString& host, UnixTime now);
 
 } // namespace dsmsg::bridge

@@ -42,7 +42,7 @@ Resolver::Resolver(QByteArray servers)
     });
 }
 
-/// A new channel reads resolv.conf again.
+/// Opens a new c-ares channel, which reads resolv.conf again.
 int Resolver::open()
 {
     ares_options options{};

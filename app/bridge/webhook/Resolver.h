@@ -25,7 +25,7 @@ using Addresses = QList<QHostAddress>;
 class Resolver
 {
 public:
-    /// An empty list: there is no such host. An error: the name servers have failed.
+    /// Gets the addresses. An empty list: there is no such host. An error: the name servers have failed.
     using Found = std::function<void(const Result<Addresses>&)>;
 
     /// `servers`: such as "10.0.0.2,10.0.0.3:5353"; empty: those of the system.

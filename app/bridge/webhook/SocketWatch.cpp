@@ -3,7 +3,7 @@
 
 namespace dsmsg::bridge {
 
-/// A notifier stays for the next socket with its number, so there are two for each open file at most.
+/// Reuses the notifiers of an earlier socket with this descriptor, so each descriptor has two at most.
 void SocketWatch::watch(int socket, Wanted wanted)
 {
     for (const auto type : {QSocketNotifier::Read, QSocketNotifier::Write}) {

@@ -15,7 +15,7 @@ QByteArray asHost(const QHostAddress& address)
     return address.protocol() == QAbstractSocket::IPv6Protocol ? '[' + text + ']' : text;
 }
 
-/// Names have no case in HTTP, but some handlers expect these as most senders write them.
+/// Capitalises common header names. HTTP ignores their case, but some handlers expect the usual spelling.
 QByteArray spelled(const QByteArray& name)
 {
     for (const char* usual : {"Accept-Encoding", "Authorization", "Content-Type", "User-Agent"}) {
@@ -114,7 +114,7 @@ curl_socket_t Transfer::openSocket(void* transfer, curlsocktype, curl_sockaddr* 
     return ::socket(peer->family, peer->socktype | SOCK_CLOEXEC, peer->protocol);
 }
 
-/// The status decides, so a long answer is cut off.
+/// Counts the received bytes, and cuts off an answer beyond answerBytesMax: only its status decides.
 std::size_t Transfer::count(char* /*bytes*/, std::size_t, std::size_t size, void* transfer)
 {
     std::size_t& received = static_cast<Transfer*>(transfer)->received_;
@@ -150,7 +150,7 @@ Reply Transfer::reply(CURLcode code) const
     return {int(status), said_, header("Retry-After"), header("Date")};
 }
 
-/// libcurl's detailed texts name addresses and the proxy, so they are not used.
+/// Describes a failed transfer. It avoids libcurl's detailed texts, which name addresses and the proxy.
 Reply Transfer::failure(CURLcode code) const
 {
     using enum Reply::Failure;

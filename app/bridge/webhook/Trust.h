@@ -21,7 +21,7 @@ public:
     {
     }
 
-    /// Returns false when out of memory.
+    /// Makes `context` trust these authorities. Returns false when out of memory.
     bool applyTo(SSL_CTX* context);
 
 private:

@@ -57,7 +57,7 @@ WebhookBridge::WebhookBridge(const ClusterSettings& cluster, const BridgeSetting
     }
 }
 
-/// Runs every second. While the file of the secrets is unusable, those that were read last stay.
+/// Runs every second, and rereads the secrets. While their file is unusable, the last ones stay in use.
 Result<void> WebhookBridge::begin()
 {
     if (receiver_) {
@@ -190,7 +190,7 @@ void WebhookBridge::noteTrouble(const QString& reason)
                   qUtf8Printable(app::printable(failure_)));
 }
 
-/// One failure among successes concerns only its job, and is not reported as an error of the bridge.
+/// Reports whether the bridge works. One failure among successes concerns only its job, not the bridge.
 void WebhookBridge::tellHowItGoes()
 {
     if (std::exchange(hasMoved_, false) || failure_.isEmpty())

@@ -14,7 +14,7 @@ struct WebhookOptions
     QString queue;
     int atOnce = 1;
     Milliseconds timeout{0};
-    QList<QSslCertificate> authorities; ///< for endpoints besides those of the system, else instead of them
+    QList<QSslCertificate> authorities; ///< replace the system's authorities; for endpoints, add to them
     QUrl proxy;                         ///< empty: none
 
     // to = "webhook"

@@ -20,7 +20,7 @@ QByteArray asHeaderText(const QByteArray& text)
     return plain;
 }
 
-/// An endpoint's headers must not control the framing or routing of the request.
+/// Whether an endpoint may set this header. It must not control the framing or routing of the request.
 bool mayBeFixed(const QString& lowerName)
 {
     static const QRegularExpression free(QStringLiteral(
@@ -29,7 +29,7 @@ bool mayBeFixed(const QString& lowerName)
     return free.match(lowerName).hasMatch();
 }
 
-/// A message's headers must not control the framing, routing or authentication of the request.
+/// Whether a message's header goes into the request. It must not control framing, routing or authentication.
 bool isPassedOn(const QString& lowerName, const QStringList& patterns)
 {
     static const QRegularExpression free(QStringLiteral(

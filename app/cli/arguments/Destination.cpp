@@ -32,7 +32,7 @@ struct Choice
     QString text{};
 };
 
-/// `inProfile`: the profile's value. `profileNamed`: the profile was named on the command line.
+/// Takes a setting from the option, the environment or the profile. `profileNamed`: --profile was given.
 Choice choose(const std::optional<QString>& typed, const char* variable, const QString& inProfile,
               bool profileNamed)
 {

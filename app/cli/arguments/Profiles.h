@@ -25,8 +25,9 @@ struct Profile
     QString ca, tokenFile;
 };
 
-/// `name` empty: the profile that the file calls its default, or the one named "default"; without either, and
-/// without a file, an empty profile. An error names the file, the line and what to write.
+/// Reads a profile. An empty `name` means the one that the file calls its default, or the one named
+/// "default"; without either, or without a file, the profile is empty. An error names the file, the line and
+/// what to write.
 Result<Profile> readProfile(const QString& name);
 
 } // namespace dsmsg::cli

@@ -33,7 +33,7 @@ double secondsIn(const QString& unit)
     }
 }
 
-/// Days from today; none: the text names no day.
+/// -1, 0 or 1 for "yesterday", "today" or "tomorrow"; none for any other text.
 std::optional<int> dayOf(const QString& text)
 {
     const QStringList days{u"yesterday"_s, u"today"_s, u"tomorrow"_s};

@@ -18,7 +18,7 @@ namespace dsmsg::cli {
 /// endpoints.
 QList<NodeAnswer> askEachNode(client::Client& client, const client::Call::Request& request);
 
-/// Refused when every node refuses, else Unreachable.
+/// The exit code of a failure: Refused when every node refuses, else Unreachable.
 ExitCode failureOf(const QList<NodeAnswer>& answers);
 
 /// The cell that a table shows for a node without an answer.

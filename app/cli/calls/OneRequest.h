@@ -34,7 +34,7 @@ auto showAndExit(Show show)
     };
 }
 
-/// The same for a value with a member `json`. It prints that with --json, and else the lines of `words`.
+/// A receiver that prints the value's `json` with --json, else the lines of `words`, and ends the event loop.
 template <class Words>
 auto printAndExit(const CommandLine& line, Words words)
 {

@@ -88,7 +88,7 @@ Result<Authority> authorityIn(const QDir& folder, SubjectKind subject, KeyKind k
     return made;
 }
 
-/// The name must fit a common name uncut, and its files must replace neither the authority nor another key.
+/// A device's name must fit a common name, and its files must replace neither the authority nor another key.
 bool isDeviceName(const QString& name)
 {
     static const QRegularExpression allowed(QStringLiteral(R"(\A[^/,\p{Cc}]+\z)"));

@@ -61,7 +61,7 @@ void ClusterProbe::run()
     loop.exec();
 }
 
-/// A node of an earlier version does not support tokens.
+/// Asks the node about the token in use. A failure is ignored: earlier versions do not support tokens.
 void ClusterProbe::askWhoami(std::size_t at)
 {
     const client::Call::Request request{client::HttpRequest::Method::Get, u"/whoami"_s, QString(), {}};

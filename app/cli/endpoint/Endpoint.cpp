@@ -207,7 +207,7 @@ public:
     }
 
 private:
-    /// Waits for the call that has `receiver_`. Complains and returns false if it fails.
+    /// Runs the event loop until `receiver_` gets its answer. Complains and returns false on a failure.
     bool await()
     {
         exitCode_ = QCoreApplication::exec();

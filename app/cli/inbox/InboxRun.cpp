@@ -184,8 +184,8 @@ void InboxRun::stop()
     whenAcknowledged([complete] { QCoreApplication::exit(complete ? ExitCode::Ok : ExitCode::Interrupted); });
 }
 
-/// A consumer retries. Any other run prints the error and exits, but not while a command runs, which the exit
-/// would kill.
+/// Handles a failed request. A run that follows the inbox retries by `again`. Any other run prints the error
+/// and exits, but not while a command runs, which the exit would kill.
 void InboxRun::fail(const Error& error, void (InboxRun::*again)())
 {
     const QString reason = printable(QString::fromStdString(error.text));

@@ -17,7 +17,7 @@ namespace dsmsg::cli {
 
 namespace {
 
-/// None: no message has that seq.
+/// Fetches one message. None: no message has that seq.
 Result<std::optional<client::Message>> messageAt(client::Client& client, quint64 seq)
 {
     Result<std::optional<client::Message>> found = std::optional<client::Message>();

@@ -22,7 +22,7 @@ struct Accounts
     Lines patterns;                    ///< the value of each is one right
 };
 
-/// Call it before readAcl().
+/// Adds the users of a password file to `accounts`. Call it before readAcl().
 void readPasswords(const QString& path, Accounts& accounts, SourceFiles& files);
 void readAcl(const QString& path, Accounts& accounts, SourceFiles& files);
 /// Whether a node takes this as a name or a filter.

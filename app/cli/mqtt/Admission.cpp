@@ -127,7 +127,8 @@ Line agreed(const Listeners& listeners, const char* key, SourceFiles& files)
     return first;
 }
 
-/// An anonymous client is often kept out only by the address or the firewall of its listener.
+/// Whether the anonymous access of `open` can apply to all ports without admitting more clients. Anonymous
+/// clients are often kept out only by the address or the firewall of a listener.
 bool isOpenEverywhere(const Listeners& all, const Listener& open)
 {
     for (const Listener& listener : all) {

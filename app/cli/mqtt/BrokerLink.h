@@ -41,7 +41,7 @@ public:
     explicit BrokerLink(const CommandLine& line);
 
     void send(mqtt::Type type, const QByteArray& body);
-    /// None after a second of silence, or a failure. Silence for --timeout is a failure.
+    /// The next packet. None after a second of silence, or a failure. Silence for --timeout is a failure.
     std::optional<Packet> receive();
     void leave();
 

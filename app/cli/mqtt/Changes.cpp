@@ -21,7 +21,7 @@ void confirmDone(const CommandLine& line, const Remote& remote, const QJsonObjec
         print(line.isSet("json") ? compact(answer) : phrase(format, name).toUtf8());
 }
 
-/// A topic may have commas, so a comma separates only before the name of a right.
+/// The rights of --allow. A topic may have commas, so a comma separates only before the name of a right.
 QJsonArray rightsGiven(const CommandLine& line)
 {
     const QRegularExpression separator(phrase(R"(\s*,\s*(?=\w+:|(publish|subscribe|deny)(,|$)|$))"));

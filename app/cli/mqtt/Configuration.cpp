@@ -13,14 +13,14 @@ namespace {
 
 constexpr const char* switchKeys =
     "per_listener_settings allow_anonymous listener_allow_anonymous require_certificate use_*";
-/// These belong to a listener only with per_listener_settings.
+/// Options that belong to a listener only with per_listener_settings.
 constexpr const char* securityKeys = "allow_anonymous password_file acl_file";
 constexpr const char* listenerKeys =
     "bind_interface cafile capath certfile keyfile crlfile require_certificate use_identity_as_username "
     "use_subject_as_username use_username_as_clientid listener_allow_anonymous mount_point psk_hint protocol";
 constexpr const char* globalKeys =
     "per_listener_settings max_keepalive message_size_limit max_packet_size persistent_client_expiration";
-/// These concern only Mosquitto's own process and files.
+/// Options that concern only Mosquitto's own process and files.
 constexpr const char* processKeys =
     "autosave_* connection_messages log_* persistence* retained_persistence pid_file user set_tcp_nodelay "
     "websockets_log_level";

@@ -25,7 +25,7 @@ QString nameCell(const QJsonObject& entry, const char* key)
     return name.isEmpty() ? phrase("(anonymous)") : name;
 }
 
-/// The token of a user is named "user:NAME".
+/// The name of a token for a table. A user's token, "user:NAME", is shown as NAME.
 QString principalCell(const QJsonObject& entry, const char* key)
 {
     const QString token = field(entry, key);

@@ -16,7 +16,7 @@ struct SettingsWriter
     SourceFiles& files;
     QStringList lines{};
 
-    /// A node has one value of each option, so the first listener decides.
+    /// Sets an option of the node. It has only one value, so the first listener decides.
     void set(const char* option, const QString& value, const Line& source);
     void setText(const char* option, const QString& text, const Line& source);
     void setPath(const char* option, const Line& source);

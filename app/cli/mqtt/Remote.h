@@ -32,7 +32,7 @@ class Remote
 public:
     explicit Remote(const client::Client::Options& options);
 
-    /// The answer is empty after a failure.
+    /// Sends a request and returns its answer, which is empty after a failure.
     QJsonObject ask(Method method, const char* path, const QString& query, const QJsonObject& body = {});
     /// Posts entries to the leader. With `refusal`, a refusal is written there instead of being a failure.
     QJsonObject post(const PagedRoute& route, const QJsonArray& entries, QString* refusal = nullptr);

@@ -13,7 +13,7 @@ QString base64Of(QByteArrayView bytes)
     return QString::fromLatin1(bytes.toByteArray().toBase64());
 }
 
-/// False: the properties are malformed.
+/// Adds the properties of a PUBLISH to `message`, as its ttl and headers. False: they are malformed.
 bool addProperties(QJsonObject& message, Fields properties)
 {
     using enum mqtt::PropertyId;
@@ -70,7 +70,8 @@ struct Subscriber
     qsizetype bytes = 0;
 
     void request(mqtt::Type type, const QByteArray& content);
-    /// False: the broker fell silent before it answered. With a full queue, it drops answers, too.
+    /// Sends a request, and collects messages until its answer comes. False: the broker fell silent first.
+    /// With a full queue, it drops answers, too.
     bool roundTrip(QJsonArray& messages);
     QJsonArray retainedOf(const QString& filter);
 };

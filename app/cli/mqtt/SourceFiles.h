@@ -40,7 +40,7 @@ public:
     /// Mosquitto's working directory, is found by its longest end that exists beside the configuration.
     /// Empty: there is none.
     QString locate(const Line& line) const;
-    /// The same, but a missing file stops the import.
+    /// Like locate(), but a missing file stops the import.
     QString require(const Line& line);
     /// The lines that are neither empty nor comments. None if `path` is empty.
     Lines read(const QString& path, char separator);

@@ -21,7 +21,7 @@ void print(const QString& line);
 void print(const QByteArray& line);
 /// Ends the program by SIGPIPE, as any filter does when its output is closed.
 [[noreturn]] void endWithReader();
-/// On stderr, with the program's name, and never with a token: an argument in the wrong place may be one.
+/// Prints an error on stderr, after the program's name. It hides tokens: a misplaced argument may be one.
 void complain(const QString& line);
 
 /// Writes `text`, and waits for a stalled reader until the command is told to stop. Returns 0 or an errno:

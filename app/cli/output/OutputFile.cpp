@@ -11,7 +11,7 @@ namespace dsmsg::cli {
 
 namespace {
 
-/// A device must not be replaced, which would put a regular file in its place.
+/// Whether `path` is a device or a pipe, which must not be replaced by a regular file.
 bool isDevice(const QString& path)
 {
     const QFileInfo there(path);

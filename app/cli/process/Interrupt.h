@@ -27,7 +27,7 @@ public:
             told();
         });
     }
-    /// True even before `told` is called, for work that blocks the event loop.
+    /// Whether a signal has come, even before `told` is called. For work that blocks the event loop.
     bool came() const { return !signal_ || signal_->came(); }
 
 private:

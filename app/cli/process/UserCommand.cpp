@@ -43,7 +43,7 @@ qsizetype nextCharacter(const QByteArray& text, qsizetype at)
     return at;
 }
 
-/// Linux starts no program with a variable of 128 KiB, and escapes can make headers that long.
+/// Sets DSMSG_HEADERS, unless their JSON is too long: Linux starts no program with a variable of 128 KiB.
 void setHeaders(QProcessEnvironment& environment, const client::Message& message)
 {
     constexpr std::size_t variableBytesMax = std::size_t(127) * 1024;

@@ -22,7 +22,7 @@ public:
     Warden(const Warden&) = delete;
     Warden& operator=(const Warden&) = delete;
 
-    /// Safe between fork and exec. The child calls it, so that no command ever runs unwatched.
+    /// Watches a process group. The child calls it between fork and exec, so no command ever runs unwatched.
     void watch(pid_t group) const { tell('+', group); }
     void forget(pid_t group) const { tell('-', group); }
 

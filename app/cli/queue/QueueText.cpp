@@ -26,7 +26,7 @@ QString numberIn(const QJsonObject& object, const char* name)
     return grouped(countIn(object, name));
 }
 
-/// While a node reads a backlog, the number is a lower bound.
+/// The number of ready messages. A "+" marks a lower bound, while the node still reads a backlog.
 QString readyIn(const client::QueueStatus& queue)
 {
     return grouped(queue.ready) + (queue.readyCounted ? QString() : u"+"_s);

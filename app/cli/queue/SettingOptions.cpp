@@ -25,7 +25,7 @@ bool readKeepDone(const CommandLine& line, client::QueueSettings& settings)
     return settings.keepDone.has_value();
 }
 
-/// 10 is ten a second; 100/5m and 100/h name their period.
+/// Reads --rate: 10 is ten a second; 100/5m and 100/h name their period.
 bool readRate(const CommandLine& line, client::QueueSettings& settings)
 {
     if (!line.isSet("rate"))

@@ -29,7 +29,7 @@ inline constexpr CommandLine::Option settingOptions[] = {
     {"from-first", "", "a new --filter takes the messages that are stored already, too"},
 };
 bool hasSettingOptions(const CommandLine& line);
-/// Complains and returns false when one is wrong.
+/// Reads the options above into `settings`. Complains and returns false when one is wrong.
 bool readSettingOptions(const CommandLine& line, client::QueueSettings& settings);
 /// Reads only the options that `dsmsg endpoint` has too.
 bool readSharedSettings(const CommandLine& line, client::QueueSettings& settings);

@@ -17,15 +17,15 @@ constexpr QLatin1String answerPrefix("re:");
 constexpr qsizetype addressBytesMax = 256;
 constexpr qsizetype tagDigits = 32;
 
-/// A JSON object or array stays JSON in the answer. A number becomes a text; otherwise the type would depend
-/// on the digits, as in "0012".
+/// Whether the text is a JSON object or array. Only those stay JSON in an answer. A number becomes a text;
+/// otherwise its type would depend on the digits, as in "0012".
 bool isStructure(const QByteArray& text)
 {
     const QByteArray trimmed = text.trimmed();
     return (trimmed.startsWith('{') || trimmed.startsWith('[')) && client::isJsonValue(trimmed);
 }
 
-/// `rights`: as a node writes them. `wanted`: such as "as:reply.1".
+/// Whether one of `rights`, as a node writes them, grants `wanted`, such as "as:reply.1".
 bool coverRight(const QStringList& rights, const QString& wanted)
 {
     return std::ranges::any_of(rights, [&wanted](const QString& right) {

@@ -10,13 +10,13 @@
 
 namespace dsmsg::cli {
 
-/// Leaves room for a prefix, because the id of a question also becomes part of a name.
+/// The longest id of a question. It leaves room for a prefix, because the id also becomes part of a name.
 inline constexpr qsizetype questionIdBytesMax = 250;
 
 /// The name that sends the question with this id, and receives its answer.
 QString askerOf(const QString& questionId);
-/// The same as a private address, which only `token` may read. `token` is the answer of /whoami. Empty: the
-/// rights of the token do not cover the address, or its name leaves no room.
+/// Like askerOf(), but a private address, which only `token` may read. `token` is the answer of /whoami.
+/// Empty: the rights of the token do not cover the address, or its name leaves no room.
 QString privateAskerOf(const QString& questionId, const QJsonObject& token);
 /// The id of the answer. It is fixed for each question, so the cluster stores only the first answer.
 QString answerIdOf(const QString& questionId);

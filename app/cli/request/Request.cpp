@@ -96,7 +96,7 @@ private:
     {
         if (!answer) {
             const QString why = printable(QString::fromStdString(answer.error().text));
-            // A proxy may pass on only the paths for messages.
+            // A proxy that passes on only the paths for messages hides /whoami. That is no failure.
             if (answer.error().kind != Error::Kind::Invalid || answer.error().code == Code::Unauthenticated)
                 return fail(exitCodeOf(answer.error()), why);
             complain(
@@ -118,8 +118,8 @@ private:
         });
     }
 
-    /// An earlier version may have asked this question, under the address that is not private. The id is
-    /// taken, so this request stores nothing.
+    /// Repeats the question from the address that is not private, because an earlier version may have asked
+    /// it from there. The id is taken, so this request stores nothing.
     void resumeShared(const client::SendResult& first)
     {
         draft_.sender = askerOf(draft_.msgId);

@@ -52,8 +52,8 @@ QStringList effectOf(const QJsonObject& preview)
     return lines;
 }
 
-/// The preview has its own path, because a node of an older version would ignore a parameter and set the
-/// rule.
+/// Turns the request that sets a rule into its preview. That has its own path, because a node of an older
+/// version would ignore a parameter and set the rule.
 client::Call::Request previewOf(client::Call::Request request)
 {
     request.path += u"/preview"_s;

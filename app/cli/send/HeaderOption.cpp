@@ -13,7 +13,7 @@ namespace {
 
 constexpr qsizetype typedShownMax = 60; ///< characters
 
-/// None: `typed` has none of the accepted forms.
+/// Parses the value of one --header. None: it has none of the accepted forms.
 std::optional<client::Headers> typedHeaders(const QString& typed)
 {
     if (typed.trimmed().startsWith(QLatin1Char('{')))

@@ -36,7 +36,8 @@ void checkCompleted(drafts::ImportedFile& file, const client::Draft& common)
     });
 }
 
-/// In a table of customers, a column `recipient` has addresses, each of which would become a queue.
+/// Warns of messages whose own recipient is not `wanted`. In a table of customers, a column `recipient` has
+/// addresses, each of which would become a queue.
 void noteOtherRecipients(drafts::ImportedFile& file, const QString& wanted)
 {
     const auto goesElsewhere = [&](const drafts::ImportedDraft& one) {
@@ -82,7 +83,7 @@ bool isWanted(const drafts::ImportedFile& file)
     return false;
 }
 
-/// The same table with another sender or recipient makes other messages, so they need other ids.
+/// The id prefix for a file's messages. With another sender or recipient, the same file needs other ids.
 QString idFor(const QString& ofContents, const client::Draft& common)
 {
     if (common.sender.isEmpty() && common.recipient.isEmpty())

@@ -25,8 +25,8 @@ Error unreadable(const QString& what)
     return {Error::Kind::Invalid, what.toStdString()};
 }
 
-/// A zero in the first two bytes is also how protobuf, audio and other binary files may begin. Read as
-/// UTF-16, they have control characters.
+/// Decodes a text, and refuses binary data that begins like UTF-16, with a zero in the first two bytes.
+/// Protobuf, audio and other such files have control characters when they are read as UTF-16.
 Result<std::string> textOf(const QByteArray& bytes)
 {
     auto text = plainText({bytes.constData(), std::size_t(bytes.size())});

@@ -162,7 +162,7 @@ private:
         }
     }
 
-    /// A node that has not loaded the tokens shows no status. Its readiness probe needs no token.
+    /// Asks /readyz, which needs no token: a node that has not loaded the tokens shows no status.
     void askWhyNotReady(Row& row, const std::function<void()>& done)
     {
         client::Client::Options options = options_;
@@ -183,7 +183,7 @@ private:
         return settings_.all ? agreed == std::ssize(rows_) : agreed * 2 > std::ssize(rows_);
     }
 
-    /// A node that has just started follows its leader before the others count on it again.
+    /// Whether some node does not yet count all voters as working, as just after one of them has started.
     bool isSettling() const
     {
         return settings_.all && std::ranges::any_of(rows_, [this](const Row& row) {

@@ -11,7 +11,7 @@ namespace dsmsg::cli {
 
 namespace {
 
-/// In the form of GET /tokens. Expired tokens and the lock grant no access, and are omitted.
+/// The restored tokens, as GET /tokens lists them. Omits expired ones and the lock, which grant no access.
 QJsonArray validTokens(const storage::RestoredTokens& tokens)
 {
     QJsonArray valid;

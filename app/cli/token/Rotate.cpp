@@ -31,8 +31,8 @@ public:
     {
     }
 
-    /// The previous secret must outlast the command: a repeated request may send it, and programs send it
-    /// until their file is replaced. So a shorter overlap is set in a second step.
+    /// Rotates the token. The previous secret must outlast the command: a repeated request may send it, and
+    /// programs send it until their file is replaced. So a shorter overlap is set in a second step.
     int run(QJsonObject body)
     {
         if (const int code = prepare(); code != ExitCode::Ok)

@@ -21,7 +21,7 @@ Error unfit(const QString& what)
     return {Error::Kind::Invalid, what.toStdString()};
 }
 
-/// A service may read the file as another user, or by its group.
+/// Gives `file` the owner, group and permissions of `former`, because a service may read it as another user.
 bool inheritOwner(const QFile& file, const QString& former)
 {
     struct stat status = {};
@@ -45,7 +45,7 @@ Result<void> writePending(const SecretFile& wanted)
     return unfit(filled("cannot write %1 with the owner of %2: %3", wanted.pending, wanted.path, why));
 }
 
-/// In a shared folder, another user could offer a secret that they know.
+/// Reads FILE.new, unless a stranger owns it: in a shared folder, they could plant a secret that they know.
 Result<QByteArray> readPending(const QFileInfo& pending, const QFileInfo& target)
 {
     const bool isOwn =

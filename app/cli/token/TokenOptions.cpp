@@ -27,7 +27,7 @@ QJsonArray rightsIn(const CommandLine& line)
     return rights;
 }
 
-/// A name may contain "+" and "#", so such a right is valid. But it is mostly a topic filter by mistake.
+/// Warns of "+" and "#" in a right. They are valid in a name, but are mostly mistaken for wildcards.
 void warnOfTopicWildcards(const QJsonArray& rights)
 {
     const QRegularExpression wildcard(u"(^[^:]*:|/)([+#])(/|$)"_s);

@@ -7,8 +7,8 @@ namespace dsmsg::cli {
 
 namespace {
 
-/// The first form that fits is taken. The actions that a command has by itself get their synonyms without a
-/// row.
+/// The forms of all commands; the first that fits is taken. A command's own actions need no row here to get
+/// their synonyms.
 constexpr Form formRows[] = {
     {"messages", "list", "", "", "*", "print messages"},
     {"messages", "show", "SEQ", "", "", "print one message"},

@@ -36,7 +36,7 @@ inline constexpr Noun endpoint{"endpoint", "endpoint", "/endpoints", "limit=1000
 inline constexpr Noun token{"token", "token", "/tokens", "", "tokens", "name"};
 } // namespace nouns
 
-/// All of these run the event loop, and `line` has valid clientOptions().
+/// The functions below run the event loop, and need a `line` with valid clientOptions().
 Result<QJsonObject> lookUp(const CommandLine& line, const QString& path, const QString& query = {});
 Result<bool> exists(const CommandLine& line, const Noun& noun, const QString& name);
 
@@ -44,9 +44,9 @@ Result<bool> exists(const CommandLine& line, const Noun& noun, const QString& na
 void tellMissing(const CommandLine& line, const Noun& noun, const QString& name);
 /// Reports the name and returns true only if it is known not to exist.
 bool tellIfMissing(const CommandLine& line, const Noun& noun, const QString& name);
-/// For a command that creates the name if it does not exist.
+/// Says that the name is new, and suggests the closest one. For a command that creates a missing name.
 void tellIfNew(const CommandLine& line, const Noun& noun, const QString& name);
-/// For a node that reports a missing name itself: adds the nearest one if `code` is Refused. Returns `code`.
+/// Suggests the closest name if `code` is Refused, where the node reports a missing name. Returns `code`.
 int withNearest(const CommandLine& line, const Noun& noun, const QString& name, int code);
 
 /// Runs `show` for a noun that the node only lists: prints the entry as JSON or in `words`. Returns the exit

@@ -35,7 +35,7 @@ bool isNoCommand(const QString& command, const End& end)
     return report.match(end.errors).hasMatch();
 }
 
-/// A shell exits with 128 and the number of the signal that has ended its child.
+/// Whether a stop signal from outside ended the command. A shell reports its child's signal as 128 + number.
 bool isTerminated(const End& end)
 {
     const int signal = end.kind == End::Kind::Killed ? end.code : end.code - 128;

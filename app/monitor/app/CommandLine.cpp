@@ -94,7 +94,7 @@ QString readTextSize(const QString& text, int& percent)
     return words("--text-size is '%1', but must be a number of percent from 85 to 150.").arg(text);
 }
 
-/// A token belongs to one cluster, so it is used only for the cluster that --connect names.
+/// Reads the token, and returns an error or "". It needs --connect, because a token belongs to one cluster.
 QString readToken(const QCommandLineParser& parser, CommandLine& line)
 {
     const bool inFile = parser.isSet(QStringLiteral("token-file"));

@@ -106,7 +106,7 @@ QString Session::connectWith(const QString& nodes, const QString& authority, con
     return {};
 }
 
-/// A locked keyring prompts the user first. Meanwhile the monitor connects without a token.
+/// Connects with the token from the keyring. While a locked keyring prompts the user, it connects without.
 QString Session::connectWithKept(const QString& entry, const client::Access& access, const QList<QUrl>& nodes)
 {
     asking_ = std::make_unique<QObject>();

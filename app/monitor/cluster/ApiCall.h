@@ -92,7 +92,7 @@ Q_SIGNALS:
     void answered();
 
 private:
-    /// Parsed in the requests' thread, because it may be a page of long messages.
+    /// An answer, parsed in the requests' thread because it may be a page of long messages.
     struct Answer
     {
         client::HttpReply reply;

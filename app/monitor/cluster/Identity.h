@@ -24,7 +24,7 @@ class Identity : public QObject
     Q_PROPERTY(QString ends READ ends NOTIFY changed)     ///< the token's expiry, as text; "" never
     /// Why the action is not allowed; "" when it is allowed, or the rights are not known yet.
     Q_PROPERTY(QString sendRefusal READ sendRefusal NOTIFY changed) ///< to any recipient
-    Q_PROPERTY(QString readRefusal READ readRefusal NOTIFY changed) ///< same
+    Q_PROPERTY(QString readRefusal READ readRefusal NOTIFY changed) ///< of any recipient's messages
     Q_PROPERTY(QString administerRefusal READ administerRefusal NOTIFY changed)
     Q_PROPERTY(bool managesEndpoints READ managesEndpoints NOTIFY changed) ///< some, at least
     /// The token manages endpoints, but may not observe: the nodes show it nothing else.

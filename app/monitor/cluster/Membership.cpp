@@ -52,7 +52,7 @@ void ClusterMonitor::add(const QUrl& url)
     nodes_.insert(node);
 }
 
-/// If no other node has answered in the clear, the connection goes on as if it was made by https.
+/// Switches the node to https, and the whole connection too if no other node has answered in the clear.
 void ClusterMonitor::changeToTls(NodeState* node)
 {
     const QUrl url = secured(node->url());
@@ -159,9 +159,9 @@ void ClusterMonitor::followPeers(const NodeState& node, const QJsonObject& statu
         add(addressOf(status[u"consensus"][u"leader_url"].toString()));
 }
 
-/// A node that has never answered has no id, so only its address tells whether it is a member. An address
-/// that the user gave may also be the only way to a member. It stays until all members answer at other
-/// addresses.
+/// Drops the nodes that the leader does not list as members. One that has never answered has no id, so its
+/// address decides. An address that the user gave may be the only way to a member, so it stays until all
+/// members answer at other addresses.
 void ClusterMonitor::dropFormerMembers(const NodeState& leader, const QJsonObject& status)
 {
     QStringList members{leader.id()};

@@ -38,7 +38,7 @@ public:
     void takeWaiting();
     /// Asks for /status now.
     void refresh();
-    /// A request with the token would go in the clear, and the node may take TLS only.
+    /// Whether to ask without the token first: it would go in the clear to a node that may take TLS only.
     bool needsProbe() const;
     /// The node belongs to another cluster: only /status is asked for, in case that changes.
     void setForeign(const QString& problem);

@@ -147,7 +147,7 @@ public:
     Role role() const;
     QString roleText() const;
     bool leads() const { return role() == Leader; }
-    /// A node that was removed, or has not caught up once, refuses to show messages.
+    /// Whether the node shows messages. It refuses if it was removed, or has never caught up.
     bool mayBeRead() const;
     bool answers() const { return link_ == Link::Live || link_ == Link::Polling; }
     double lag() const { return lag_; }

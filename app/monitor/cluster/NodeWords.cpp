@@ -14,8 +14,8 @@ namespace {
 
 constexpr const char* context = "NodeWords";
 
-/// Whole sentences first, then the reasons that are inserted into them. A sentence with fewer fixed words
-/// comes later.
+/// The texts to translate: whole sentences first, then the reasons that are inserted into them. A sentence
+/// with fewer fixed words comes later.
 constexpr std::array phrases{
     QT_TRANSLATE_NOOP("NodeWords", "Term %1: starting an election: %2."),
     QT_TRANSLATE_NOOP("NodeWords", "Term %1: voting for %2: %3."),

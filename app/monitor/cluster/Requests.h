@@ -59,8 +59,8 @@ private:
     client::Access access_;
     QThread thread_;
     QObject here_;                 ///< lives in thread_; the context for calls in that thread
-    client::Http* http_ = nullptr; ///< same; a child of here_, as are earlier ones with requests in flight
-    client::Http* anonymous_ = nullptr; ///< same; made when it is first needed
+    client::Http* http_ = nullptr; ///< a child of here_, as are earlier ones with requests in flight
+    client::Http* anonymous_ = nullptr; ///< sends no token; made in thread_ when it is first needed
 };
 
 } // namespace dsmsg::monitor

@@ -74,7 +74,7 @@ QList<QUrl> Example::ownNodes() const
     return isShown(embedded_.urls()) ? embedded_.urls() : QList<QUrl>();
 }
 
-/// "Break it" compares all nodes message by message, which needs a cluster at rest. So the example waits.
+/// Starts or ends the run as needed. It pauses for "Break it", which needs a cluster at rest.
 void Example::reconsider()
 {
     const bool shouldRun = running() && !(lab_.active() && lab_.underLoad());

@@ -35,13 +35,13 @@ public:
 
     /// Unless available(), the monitor first switches to the embedded cluster, which starts with `nodes`.
     Q_INVOKABLE void start(int nodes = 3);
-    /// The example's messages stay until retention removes them.
+    /// Stops the example. Its messages stay until retention removes them.
     Q_INVOKABLE void stop();
     void setPlayground(const QList<QUrl>& nodes);
 
     bool available() const { return !ownNodes().isEmpty(); }
     bool onPlayground() const { return isShown(playground_); }
-    /// A start on the playground does not hold for the embedded cluster, nor the reverse.
+    /// Whether the example was started for the connected cluster: the playground, or the embedded one.
     bool running() const { return isWanted_ && available() && onPlayground() == isForPlayground_; }
     /// Whether the example's queues, hook and endpoint exist.
     bool ready() const { return isReady_; }

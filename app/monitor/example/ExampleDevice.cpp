@@ -80,7 +80,7 @@ void ExampleDevice::logIn()
     send(firstByteOf(mqtt::Type::Connect), body);
 }
 
-/// A packet is its first byte, its length in digits of seven bits, and its body.
+/// Handles all complete packets. Each has a type byte, its length in digits of seven bits, and a body.
 void ExampleDevice::read()
 {
     silentBeats_ = 0;

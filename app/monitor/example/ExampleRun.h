@@ -34,7 +34,7 @@ private:
     struct Step
     {
         client::Call::Request request;
-        bool creates = false; ///< it fails if the name exists; the next step changes that
+        bool creates = false; ///< a conflict with an existing name counts as success
     };
 
     void planSetup();

@@ -185,7 +185,7 @@ QString FaultLab::supportText() const
         .arg(without.join(QStringLiteral(", ")));
 }
 
-/// The embedded cluster may go on while the monitor shows another one.
+/// Whether the monitor shows the embedded cluster, which may also run while another one is shown.
 bool FaultLab::embedded() const
 {
     return embedded_.running() && std::ranges::any_of(cluster_.urls(), [this](const QUrl& url) {

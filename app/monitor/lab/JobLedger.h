@@ -49,7 +49,7 @@ private:
     struct Job
     {
         quint64 taken = 0; ///< time of the first take; 0: never
-        quint64 done = 0;  ///< same
+        quint64 done = 0;  ///< time at which it was first done; 0: never
         quint64 settled = 0;
         bool again = false;
         bool anew = false;

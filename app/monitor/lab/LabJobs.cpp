@@ -135,7 +135,7 @@ void LabJobs::stopWorkers()
         workers_[i]->stop();
 }
 
-/// One request after the other, so that the jobs of a key are stored in their order.
+/// Sends the next jobs, one request at a time, so that the jobs of a key are stored in their order.
 void LabJobs::sendNext()
 {
     const int until = std::min(sent_ + atOnce, plan_.jobs);

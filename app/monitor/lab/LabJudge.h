@@ -50,7 +50,7 @@ public:
     // In this object's thread. One thing at a time, in this order.
     void load(const Load& load);
     void verify(Milliseconds patience);
-    /// Call it only while the load runs.
+    /// Stops half of the workers. Call it only while the load runs.
     void stopWorkers();
 
 Q_SIGNALS:

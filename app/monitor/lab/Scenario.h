@@ -47,7 +47,7 @@ struct Scenario
     QString iconName;
     double seconds = 12; ///< of load
     int perSecond = 200; ///< messages
-    int jobs = 0;        ///< beside them, in a queue
+    int jobs = 0;        ///< sent to a queue, besides the messages
     int workers = 0;     ///< on that queue
     QList<ScenarioStep> steps;
     bool own = false; ///< a person's, not bundled

@@ -22,7 +22,7 @@ struct PayloadFields
     QString contentType{};
 };
 
-/// An editor would change other line ends, and hides control characters.
+/// Whether a text field keeps the text: it changes line ends other than LF, and hides control characters.
 bool survivesEditing(const QString& text)
 {
     return std::ranges::none_of(text, [](QChar c) {

@@ -30,7 +30,7 @@ QString replaceFile(const QString& path, const QByteArray& contents)
     QDir().mkpath(QFileInfo(path).absolutePath());
     QSaveFile file(path);
     const bool open = file.open(QIODevice::WriteOnly);
-    // Does not inherit the permissions of the old file. After a failed open, this would overwrite the error.
+    // Sets the permissions anew, whatever the old file had. After a failed open, that would hide the error.
     if (open)
         file.setPermissions(QFile::ReadOwner | QFile::WriteOwner);
     if (open && file.write(contents) == contents.size() && file.commit())

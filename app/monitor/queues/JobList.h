@@ -33,7 +33,7 @@ class JobList : public dsmsg::monitor::PolledRows
     /// A state of the API, or "retrying"; "delayed" leaves those out.
     Q_PROPERTY(QString jobState MEMBER state_ NOTIFY questionChanged)
     Q_PROPERTY(bool more MEMBER more_ NOTIFY stateChanged)      ///< there are jobs that were not read
-    Q_PROPERTY(bool cut READ isCut NOTIFY stateChanged)         ///< and readMore() does not read them
+    Q_PROPERTY(bool cut READ isCut NOTIFY stateChanged)         ///< readMore() cannot read the rest
     Q_PROPERTY(bool oldNodes READ oldNodes NOTIFY stateChanged) ///< earlier nodes list only dead jobs
 
 public:

@@ -14,7 +14,7 @@ QString nameOfEntry(const QVariantMap& entry)
     return entry.value(QStringLiteral("name")).toString();
 }
 
-/// The greater rank stands first.
+/// The sort key of an entry. Greater keys come first.
 std::pair<double, double> rankOfEntry(const QVariantMap& entry, const QString& sort)
 {
     if (sort != u"worst")

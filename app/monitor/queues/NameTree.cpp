@@ -60,7 +60,7 @@ void NameTree::take(const QVariantMap& answer)
     finish();
 }
 
-/// Sorting page by page keeps each step short.
+/// Merges a page into the sorted names. Sorting page by page keeps each step short.
 void NameTree::add(const QVariantList& page)
 {
     const auto sorted = std::ssize(read_);
@@ -127,7 +127,8 @@ void NameTree::addLines(const Line& branch, std::vector<Line>& lines) const
     }
 }
 
-/// A branch has at least two names, and its label goes as far as all of them agree.
+/// The child of `branch` that begins with the name `at`. If two or more names share its next part, the child
+/// is a branch itself, and its label goes as far as all of them agree.
 NameTree::Line NameTree::lineAt(std::size_t at, const Line& branch) const
 {
     const QString& text = names_[at].text;

@@ -51,13 +51,13 @@ protected:
 
     /// Makes the first request of a reading.
     virtual void begin() = 0;
-    /// Ends with another ask(), or with finish().
+    /// Handles the answer to ask(). It must end with another ask(), or with finish().
     virtual void take(const QVariantMap& answer) = 0;
     /// The monitor was connected to another cluster.
     virtual void forget() = 0;
     /// Whether a regular reading could change what is shown.
     virtual bool outdated() const { return true; }
-    /// Whether the refused request was replaced by another one.
+    /// Lets a subclass replace a refused request by another one. Returns whether it did.
     virtual bool recover(int /*status*/) { return false; }
 
     void ask(const client::Call::Request& target, const QVariantMap& query);

@@ -14,7 +14,7 @@ namespace {
 
 constexpr int tellingLineMax = 240;
 
-/// "java.io.IOException: closed", "TypeError: x is null", "panic: index out of range".
+/// Whether the line begins like "java.io.IOException: closed", "TypeError: x is null" or "panic: no memory".
 bool namesException(QStringView line)
 {
     const QStringView word(line.begin(), std::ranges::find_if(line, [](QChar letter) {

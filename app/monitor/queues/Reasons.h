@@ -15,7 +15,8 @@ QString tellingLine(QStringView reason);
 /// The line with "…" in place of numbers, ids and mail addresses. Equal patterns mean the same failure.
 QString reasonPattern(const QString& line);
 
-/// `label` with the words of `pattern` where `line` differs from it. So a number that all lines share stays.
+/// Generalises a group's `label` to cover `line` too: each word in which they differ is replaced by the word
+/// of `pattern`. So a number that all lines share stays.
 QString sharedWords(const QString& label, const QString& line, const QString& pattern);
 
 } // namespace dsmsg::monitor

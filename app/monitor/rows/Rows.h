@@ -23,7 +23,7 @@ public:
     AnyRows& operator=(const AnyRows&) = delete;
 
     virtual int count() const = 0;
-    /// Rows were changed in place; without names, all of their fields.
+    /// Tells the views that these fields of the rows were changed in place; without `fields`, all of them.
     void changed(int first, int last, std::initializer_list<const char*> fields = {});
 
 protected:
@@ -83,7 +83,7 @@ public:
     auto begin() const { return rows_.begin(); }
     auto end() const { return rows_.end(); }
     const Row& operator[](int at) const { return rows_[std::size_t(at)]; }
-    /// The caller reports its change with changed().
+    /// A row to change in place. The caller must then call changed().
     Row& edit(int at) { return rows_[std::size_t(at)]; }
 
     void set(int at, Row row)
@@ -122,7 +122,7 @@ public:
             while (at > 0 && std::invoke(gone, (*this)[at - 1]))
                 --at;
             remove(at, end - at);
-            end = at - 1; // that one stays
+            end = at - 1; // skips the row before `at`, which stays
         }
     }
     void clear() { remove(0, count()); }

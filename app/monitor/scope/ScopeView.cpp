@@ -37,7 +37,7 @@ bool hasPulses(const ScopePicture& picture)
                                [&](const ScenePulse& pulse) { return picture.kinds & bit(pulse.kind); });
 }
 
-/// Both pictures must have the same nodes.
+/// Whether the timers of all nodes are equal. Both pictures must have the same nodes.
 bool sameTimers(const ScopePicture& a, const ScopePicture& b)
 {
     return std::ranges::equal(a.scene.nodes, b.scene.nodes, [](const SceneNode& one, const SceneNode& other) {

@@ -10,8 +10,8 @@
 
 namespace dsmsg::monitor {
 
-/// False when the condition did not come true within the timeout. Only a failure waits that long, so the
-/// default is generous enough for a busy machine.
+/// Waits for the condition; false after the timeout. Only a failure waits that long, so the default is
+/// generous enough for a busy machine.
 bool await(const std::function<bool()>& condition, Milliseconds patience = Milliseconds(60'000));
 /// Lets everything that is queued happen.
 void handleEvents();

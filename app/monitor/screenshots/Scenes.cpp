@@ -5,7 +5,7 @@ namespace dsmsg::monitor {
 
 namespace {
 
-constexpr double fewRows = 0.8; ///< of a page whose list is short
+constexpr double fewRows = 0.8; ///< Scene::blankMax of a page whose list is short
 constexpr double nearlyFull = 0.3;
 
 Scene page(const char* name, const char* caption, double blankMax = 0.5)

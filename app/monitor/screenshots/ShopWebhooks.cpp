@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 constexpr int deliveryRounds = 14;
 
-/// Mailgun signs within the body, so a request without headers can stand for it.
+/// A signed event of Mailgun. Its signature is in the body, so the request needs no headers.
 QString mailgunEvent(int number, const QByteArray& secret)
 {
     const QString time = QString::number(QDateTime::currentSecsSinceEpoch());

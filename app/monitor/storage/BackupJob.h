@@ -25,8 +25,8 @@ class BackupJob : public QObject
     Q_PROPERTY(QString path MEMBER path_ NOTIFY changed)
     Q_PROPERTY(double progress MEMBER progress_ NOTIFY changed) ///< of the reading, 0 to 1; an estimate
     Q_PROPERTY(double bytes MEMBER bytes_ NOTIFY changed)
-    Q_PROPERTY(double messages MEMBER messages_ NOTIFY changed) ///< when it is done
-    Q_PROPERTY(double lastSeq MEMBER lastSeq_ NOTIFY changed)   ///< same
+    Q_PROPERTY(double messages MEMBER messages_ NOTIFY changed) ///< in the finished backup
+    Q_PROPERTY(double lastSeq MEMBER lastSeq_ NOTIFY changed)   ///< of the finished backup
     Q_PROPERTY(QString error READ error NOTIFY changed)         ///< when it has failed
 
 public:
@@ -46,7 +46,7 @@ public:
 
     /// Does nothing while a backup is running. An existing file is refused.
     Q_INVOKABLE void start(const QUrl& file);
-    /// The state changes when the partial file is gone.
+    /// Stops the backup. The state changes when the partial file is gone.
     Q_INVOKABLE void cancel();
 
     State state() const { return state_; }

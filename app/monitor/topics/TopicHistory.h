@@ -31,7 +31,7 @@ class TopicHistory : public dsmsg::monitor::FollowedRows
     /// `lines` has the difference to the value before.
     Q_PROPERTY(bool compares MEMBER compares_ NOTIFY choiceChanged)
     Q_PROPERTY(dsmsg::monitor::ValueLines* lines READ lines CONSTANT)
-    /// The row of that value, with `first` if there is none before it, and `same` if that one is equal.
+    /// The row of the shown value, with `first` if no value precedes it, and `same` if an equal one does.
     Q_PROPERTY(QVariantMap shown READ shown NOTIFY shownChanged)
     /// The paths of the numbers in the newest value that has any, see numbersInValue().
     Q_PROPERTY(QStringList numbers READ numbers NOTIFY numbersChanged)

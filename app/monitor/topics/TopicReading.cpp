@@ -160,8 +160,8 @@ void TopicRows::checkNext()
         later(topicCheckRest, [this] { checkNext(); });
 }
 
-/// `seq`: of the value when the check began. `min_seq` keeps a node that lags from answering with an older
-/// one.
+/// Asks for the last message of the level's topic, and corrects the level's value. `seq`: of that value when
+/// the check began. `min_seq` keeps a node that lags from answering with an older one.
 void TopicRows::check(Level* level, quint64 seq, quint64 before)
 {
     const Step next = [this] { checkNext(); };

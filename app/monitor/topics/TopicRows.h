@@ -21,7 +21,7 @@ class TopicRows : public dsmsg::monitor::FollowedRows
 {
     Q_OBJECT
     QML_ELEMENT
-    /// Parts of a name. A filter with + or # goes to the cluster instead, and so reaches beyond the bounds.
+    /// Words to find in topics. A filter with + or # goes to the cluster, and so also finds unread topics.
     Q_PROPERTY(QString search READ search WRITE setSearch NOTIFY searchChanged)
     Q_PROPERTY(QString filter READ filter NOTIFY searchChanged) ///< of all requests
     /// The rows that a view shows now.
@@ -34,7 +34,7 @@ class TopicRows : public dsmsg::monitor::FollowedRows
     /// The time of the oldest message that was read, if older ones may exist; else 0.
     Q_PROPERTY(double readSince READ readSince NOTIFY stateChanged)
     Q_PROPERTY(QString retainedRefusal READ retainedRefusal NOTIFY stateChanged)
-    /// The filters of the rules `unstored`.
+    /// The topic filters of the cluster's `unstored` rules.
     Q_PROPERTY(QStringList unstored MEMBER unstored_ NOTIFY unstoredChanged)
 
 public:

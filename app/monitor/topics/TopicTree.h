@@ -48,7 +48,7 @@ public:
     /// Sets an older value, or none, because the cluster has removed the level's message.
     void replace(Level& level, TopicValue value);
 
-    /// Only the topics that contain all words, in any case. A search unfolds what it finds.
+    /// Shows only the topics that contain all words, ignoring letter case. A search unfolds what it finds.
     void search(const QStringList& words);
     void setFolded(Level& level, bool folded);
     void setAllFolded(bool folded);

@@ -81,7 +81,7 @@ TopicPage readTopicPage(const client::HttpReply& reply, TopicPage::Keep keep)
 
 bool NaturalOrder::operator()(QStringView a, QStringView b) const
 {
-    // Of two runs of digits the shorter one comes first. So the names agree up to `at`.
+    // Finds the first difference. If it is within numbers, the one with fewer digits comes first.
     for (qsizetype at = 0; at < a.size() && at < b.size(); ++at) {
         if (a[at] == b[at])
             continue;

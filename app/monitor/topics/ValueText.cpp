@@ -23,7 +23,7 @@ constexpr qsizetype plottedNumbersMax = 100;
 
 using ValueSpan = std::span<const ValueLine>;
 
-/// By the longest common subsequence. Beyond comparedPairsMax, all lines count as changed.
+/// Appends a diff, by the longest common subsequence. Beyond comparedPairsMax, all lines count as changed.
 void appendChangedLines(ValueSpan before, ValueSpan after, std::vector<ValueLine>& lines)
 {
     const std::size_t width = after.size() + 1;

@@ -38,7 +38,7 @@ void addHookCounts(QVariantMap& sum, const QVariantMap& hook, const QString& nod
     if (timeOfRefusal(last) <= 0)
         return;
     QVariantList refusals = sum.value(u"refusals"_s).toList();
-    // Nodes of release 1.0 tell only the last one.
+    // Nodes of release 1.0 report only the last refusal.
     const QVariantList own = hook.value(u"refusals"_s, QVariantList{last}).toList();
     for (const QVariant& refusal : own) {
         QVariantMap placed = refusal.toMap();

@@ -21,8 +21,8 @@ struct FindingWords
     const char* icon;
     const char* text;   ///< %1 is the name
     const char* detail; ///< %1 is the count, and %2 the time
-    const char* one;    ///< in the summary; empty: the sentence about the nodes says it already
-    const char* many;   ///< same; %1 is their number
+    const char* one;    ///< the summary of one finding; empty: the sentence about the nodes covers it
+    const char* many;   ///< the summary of several findings; %1 is their number
     bool sums = false;  ///< the summary adds their counts up
 };
 
@@ -110,7 +110,7 @@ QString inLanguage(const char* text)
     return QCoreApplication::translate("WorkFindings", text);
 }
 
-/// An empty name leads to the list.
+/// Links the concern to the page or drawer of its cause. A finding without a name links to the list.
 void leadToCause(Concern& concern, const Finding& finding)
 {
     const auto lead = [&](const char* place, const char* argument, const QString& value) {
@@ -151,7 +151,7 @@ void leadToCause(Concern& concern, const Finding& finding)
     }
 }
 
-/// Null `words`: a kind of a later version, which is shown in the node's words.
+/// Puts a finding into words. `words` is null for a kind of a later version: the node's own text is shown.
 Concern concernOf(const Finding& finding, const FindingWords* words)
 {
     Concern concern{.kind = finding.kind,

@@ -70,7 +70,7 @@ void Poll::ask(const QUrl& leader, const QList<QUrl>& nodes)
         queuePace_ = {};
         for (auto& [url, node] : nodes_)
             node.pace = {};
-        // Its findings about the work may still hold. Those about the cluster are outdated.
+        // The old leader's findings about the work may still hold. Those about the cluster are outdated.
         ofLeader_.findings.removeIf([](const Finding& one) { return one.isAboutCluster(); });
     }
     std::erase_if(nodes_, [&](const auto& node) { return !nodes.contains(node.first); });

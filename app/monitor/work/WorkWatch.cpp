@@ -21,7 +21,7 @@ QString toneOfSeverity(VerdictSeverity severity)
     return QLatin1String(tones.at(static_cast<std::size_t>(severity)));
 }
 
-/// Stays the same while the numbers of a concern change.
+/// A key that identifies a concern, and stays the same while its numbers change.
 QString keyOfConcern(const work::Concern& concern)
 {
     const bool isUnique = concern.kind != u"unseen" && concern.kind != u"expiry" && !concern.isAboutCluster;
