@@ -21,7 +21,7 @@ public:
     }
     std::size_t free() const { return bytesMax - std::min(bytesMax, used()); }
 
-    /// Messages are in memory for an answer, from hold() to release().
+    /// Counts messages that were read for an answer against the budget, until release().
     void hold(std::size_t bytes) { read_.fetch_add(bytes, std::memory_order_relaxed); }
     void release(std::size_t bytes) { read_.fetch_sub(bytes, std::memory_order_relaxed); }
     std::size_t held() const { return read_.load(std::memory_order_relaxed); }

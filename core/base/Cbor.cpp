@@ -103,8 +103,8 @@ cbor_callbacks makeCallbacks()
     return callbacks;
 }
 
-/// An item that is no integer, string, array or map. Returns its length; 0: it is of no kind used here, or
-/// not whole.
+/// Reads an item that is not an integer, string, array or map. Returns its length; 0: its kind is not
+/// supported, or it is truncated.
 template <class Item>
 std::size_t readOther(std::string_view data, Item& item)
 {

@@ -21,7 +21,7 @@ using std::chrono::sys_seconds;
 
 constexpr sys_seconds ticksBegin = std::chrono::sys_days(std::chrono::year(1) / 1 / 1);
 constexpr sys_seconds ticksEnd = std::chrono::sys_days(std::chrono::year(10'000) / 1 / 1);
-/// No zone has set its clocks back by more than a day.
+/// How far a search looks back for repeated local times. No zone has set its clocks back by over a day.
 constexpr std::chrono::days repetitionMax(2);
 
 /// The time [begin, end), in which a zone has one offset.
@@ -44,8 +44,8 @@ ZonePeriod periodFrom(const QTimeZone& zone, sys_seconds begin)
     return {begin, std::min(end, ticksEnd), std::chrono::seconds(zone.offsetFromUtc(at))};
 }
 
-/// Invalid unless `name` is a zone of the IANA database. Their names begin with a capital; other files of the
-/// same folder, such as `localtime`, differ between machines.
+/// The IANA zone of that name, or an invalid zone. IANA names begin with a capital; other files in the
+/// zoneinfo folder, such as `localtime`, differ between machines.
 QTimeZone zoneNamed(std::string_view name)
 {
     if (name == "UTC")

@@ -20,7 +20,7 @@ namespace dsmsg {
 class Cron
 {
 public:
-    /// Invalid: the text says which field or zone is wrong, and gives an example.
+    /// Fails with Invalid, whose text says which field or zone is wrong, and gives an example.
     static Result<Cron> parse(std::string_view expression, std::string_view timezone);
     /// The first tick strictly after `time`; none: there is none.
     std::optional<UnixTime> after(UnixTime time) const;

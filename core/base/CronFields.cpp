@@ -65,7 +65,7 @@ constexpr unsigned weekdayBit(unsigned weekday, unsigned week)
     return 7 * week + weekday % 7;
 }
 
-/// "fri#2" or "5l".
+/// Parses a weekday in one week of the month, such as "fri#2" or "5l".
 std::optional<CronFields::Values> weekdayOfMonth(const QByteArray& item)
 {
     const bool isLast = item.endsWith('l');
@@ -76,7 +76,7 @@ std::optional<CronFields::Values> weekdayOfMonth(const QByteArray& item)
                            : std::nullopt;
 }
 
-/// One item of a list, in lower case and with `*` for `?`.
+/// Parses one item of a field's list. `item` is in lower case, and has `*` in place of `?`.
 std::optional<CronFields::Values> cronItem(const QByteArray& item, const CronField& field)
 {
     if (&field == &dayField && item == "l")

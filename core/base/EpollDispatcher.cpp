@@ -18,7 +18,7 @@ namespace {
 
 using Steady = std::chrono::steady_clock;
 
-/// By QSocketNotifier::Type.
+/// The epoll event for each QSocketNotifier::Type.
 constexpr std::array<std::uint32_t, 3> wantedEvents{EPOLLIN, EPOLLOUT, EPOLLPRI};
 
 constexpr std::size_t eventsOfTurn = 512;
@@ -88,8 +88,8 @@ int EpollDispatcher::timeout(bool mayWait, bool withTimers) const
     return static_cast<int>(std::clamp<std::int64_t>(left.count(), 0, 1'000'000));
 }
 
-/// A socket enables and disables its write notifier for each answer that is sent at once. So epoll gets only
-/// the net changes, at the end of a turn.
+/// Registers the net changes of the notifiers with epoll, once per turn. Most changes cancel out: a socket
+/// enables and disables its write notifier for each answer that is sent at once.
 void EpollDispatcher::tellEpoll()
 {
     for (const int descriptor : std::exchange(changed_, {})) {
@@ -135,14 +135,14 @@ void EpollDispatcher::unregisterSocketNotifier(QSocketNotifier* notifier)
     watches_.erase(found);
 }
 
-/// False: no notifier waits for the descriptor any more.
+/// Activates the descriptor's notifiers that wait for `events`. False: there was none.
 bool EpollDispatcher::activate(int descriptor, std::uint32_t events)
 {
     bool any = false;
     for (std::size_t type = 0; type < wantedEvents.size(); ++type) {
         if ((events & (wantedEvents[type] | EPOLLHUP | EPOLLERR)) == 0)
             continue;
-        const auto found = watches_.find(descriptor); // again: the previous notifier may have closed it
+        const auto found = watches_.find(descriptor); // each time: a handler may have closed it
         if (found == watches_.end() || found->second.notifiers[type] == nullptr)
             continue;
         QEvent event(QEvent::SockAct);

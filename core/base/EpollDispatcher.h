@@ -65,11 +65,11 @@ private:
     std::unordered_map<int, Watch> watches_;
     std::vector<int> changed_; ///< descriptors whose notifiers differ from their epoll registration
     std::unordered_map<int, Timer> timers_;
-    std::set<std::pair<Moment, int>> due_; ///< of timers_
+    std::set<std::pair<Moment, int>> due_; ///< the due time and the id of each timer
     std::atomic<bool> woken_ = false;      ///< wake_ is or will be written
     std::atomic<bool> interrupted_ = false;
     bool postedHere_ = false; ///< this thread has posted an event since the last check
-    bool alone_ = false;      ///< a single event woke it, so more are unlikely in this turn
+    bool alone_ = false;      ///< the last poll returned a single event, so more are unlikely in this turn
 };
 
 } // namespace dsmsg

@@ -13,10 +13,10 @@ namespace dsmsg {
 
 namespace {
 
-constexpr std::size_t hostsMax = 256; ///< whose addresses a client remembers
+constexpr std::size_t hostsMax = 256; ///< the most hosts whose addresses a client remembers
 constexpr Milliseconds clientTimeout{5000};
 
-/// Empty if the host has no address.
+/// The distinct addresses that getaddrinfo() finds for the host, as text; empty if it fails.
 std::vector<std::string> resolve(const std::string& host, int flags)
 {
     addrinfo hints{};
@@ -38,7 +38,7 @@ std::vector<std::string> resolve(const std::string& host, int flags)
     return addresses;
 }
 
-/// A loopback address never changes.
+/// Whether the address is a loopback one. Such an address never changes.
 bool isLoopback(const std::string& address)
 {
     return address == "::1" || address.starts_with("127.");
@@ -134,7 +134,7 @@ QUrl MovedHosts::locate(const QUrl& url) const
 {
     const auto host = hosts_.find(url.host());
     const std::string address = host == hosts_.end() ? std::string() : host->second->current();
-    // Qt tries every address of a name in one go: "localhost" has two, and a node listens at one of them.
+    // A loopback host keeps its name, so that Qt tries both addresses of "localhost"; a node may use either.
     if (address.empty() || isLoopback(address))
         return url;
     QUrl located = url;

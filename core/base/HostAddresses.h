@@ -23,7 +23,7 @@ namespace dsmsg {
 /// The addresses of a host, as text, the best first; none when it is not known. May block; called in any
 /// thread.
 using HostLookup = std::function<std::vector<std::string>(const std::string& host)>;
-/// Asks the system.
+/// The HostLookup that asks the system's resolver.
 std::vector<std::string> lookUpHost(const std::string& host);
 
 class HostAddresses : public QObject
@@ -61,8 +61,8 @@ private:
     QTimer timeout_;
 };
 
-/// For connections that QNetworkAccessManager makes: a host is looked up here after a connection to it has
-/// failed.
+/// Lets the requests of a QNetworkAccessManager follow a host to a new address. A host is looked up here
+/// after a connection to it has failed.
 class MovedHosts
 {
 public:
@@ -74,7 +74,7 @@ public:
     /// `url`, with an address in place of the name if the host was looked up and is another machine. The
     /// request must then say the Host itself.
     QUrl locate(const QUrl& url) const;
-    /// There was no connection to the host of `url`, a URL as it was before locate().
+    /// Reports that connecting to the host of `url` failed. Pass the URL as it was before locate().
     void notReached(const QUrl& url);
 
 private:

@@ -20,8 +20,8 @@
 
 namespace dsmsg {
 
-/// Members of an object under none of the names that were asked for; names are valid strings, quotes
-/// included, and empty when there is none.
+/// The members of an object that the caller did not ask for. A member's name is a valid JSON string with its
+/// quotes, or empty if there is no such member.
 struct OtherMembers
 {
     std::string_view first;
@@ -51,7 +51,7 @@ void forEachMember(std::string_view validObject,
 
 /// The text of a valid string; none when it holds half of a surrogate pair, which no UTF-8 can express.
 std::optional<std::string> decodeString(std::string_view validString);
-/// The number that `value` is, or that stands in its string, as many programs send it; else empty.
+/// The text of a JSON number, also of one that was sent in quotes, as many programs do; else empty.
 std::string_view numberIn(const JsonValue& value);
 /// None when the number is infinite as a double.
 std::optional<double> decodeDouble(std::string_view validNumber);

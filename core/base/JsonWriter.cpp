@@ -47,7 +47,7 @@ std::uint32_t escapedUnit(std::string_view json, std::size_t at)
     return unit;
 }
 
-/// `json` is valid from `at` on.
+/// Replaces each escaped lone surrogate by U+FFFD. Starts at `at`, from where `json` must be valid JSON.
 void replaceHalfPairs(std::string& json, std::size_t at)
 {
     constexpr std::size_t escapeSize = 6;

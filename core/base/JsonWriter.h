@@ -31,7 +31,7 @@ public:
     JsonWriter& beginArray();
     JsonWriter& endArray();
     JsonWriter& key(std::string_view name);
-    /// A name in the source has nothing to escape. A page of messages has thousands of them.
+    /// A fast path for literal keys, which need no escaping. A page of messages has thousands of them.
     template <std::size_t Size>
     JsonWriter& key(const char (&name)[Size])
     {

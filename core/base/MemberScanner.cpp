@@ -24,7 +24,8 @@ std::size_t positionOf(std::string_view rawName, std::span<const std::string_vie
     return decoded ? find(*decoded) : position;
 }
 
-/// One typo away, or in another letter case. Short names are excluded: they resemble many unrelated ones.
+/// Whether `rawName` is `wanted` in another letter case, or one typo away. Typos do not count for short
+/// names, which resemble many unrelated ones.
 bool isNearMiss(std::string_view rawName, std::string_view wanted)
 {
     constexpr std::size_t lettersMin = 6;

@@ -34,7 +34,7 @@ private:
 
     OtherMembers others_;
     std::vector<std::pair<std::string_view, std::size_t>>
-        nearMisses_; ///< a name, and which one it is near to
+        nearMisses_; ///< a member's name, and the index of the wanted name that it resembles
 };
 
 } // namespace dsmsg

@@ -13,7 +13,7 @@ namespace dsmsg {
 
 namespace {
 
-/// One for each thread. getrandom() gives up to 256 bytes whole, whatever signal comes.
+/// One thread's buffer of random bits. It has 256 bytes, the most that getrandom() never cuts short.
 class Supply
 {
 public:

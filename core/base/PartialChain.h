@@ -21,8 +21,8 @@ inline bool isPartialChain(const QSslError& error)
            QSslSocket::activeBackend() == QLatin1String("openssl");
 }
 
-/// For a slot of the signal sslErrors. It names the errors: ignoreSslErrors() without a list would ignore all
-/// errors of later connections to that host.
+/// Ignores the partial-chain errors; call it from a slot of sslErrors. It passes a list, because without one
+/// ignoreSslErrors() would ignore all errors of later connections to that host.
 template <class Connection>
 void acceptPartialChain(Connection& connection, QList<QSslError> errors)
 {

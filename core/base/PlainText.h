@@ -14,9 +14,9 @@
 
 namespace dsmsg {
 
-/// `bytes` are UTF-8, with or without a byte-order mark, or UTF-16, which is recognized by its mark or by the
-/// zero byte of its first character. Anything else is refused, with an error that begins with the place:
-/// "line 3 is not UTF-8: ...".
+/// Converts to plain UTF-8. `bytes` are UTF-8, with or without a byte-order mark, or UTF-16, which is
+/// recognized by its mark or by the zero byte of its first character. Anything else is refused, with an error
+/// that begins with the place: "line 3 is not UTF-8: ...".
 Result<std::string> plainText(std::string_view bytes);
 
 /// As plainText(), for one line of a text that is not UTF-16. The error has no line number.
@@ -25,7 +25,7 @@ Result<std::string> plainLine(std::string_view line);
 /// Strips the byte-order mark of UTF-8, which also appears where two files were concatenated.
 std::string_view withoutMark(std::string_view text);
 
-/// `bytes` are UTF-16 or begin with a mark. Else plainText() gives them back as they are, or refuses them.
+/// Whether plainText() would convert `bytes`: they are UTF-16, or begin with a byte-order mark.
 bool isMarked(std::string_view bytes);
 
 /// As plainText(), for text that comes in pieces, of any size, and is read by lines: UTF-16 becomes UTF-8,

@@ -22,8 +22,8 @@ enum class Release : std::uint8_t
 };
 
 inline constexpr Release thisRelease = Release::V1_2;
-/// The oldest release that can be in one cluster with this one. It rises over time, so a stored format names
-/// its release instead.
+/// The oldest release that can be in one cluster with this one. It rises over time, so a stored format must
+/// name a fixed release instead of this constant.
 inline constexpr Release oldestMember = Release::V1_1;
 
 constexpr std::uint8_t levelOf(Release release)
@@ -31,7 +31,7 @@ constexpr std::uint8_t levelOf(Release release)
     return static_cast<std::uint8_t>(release);
 }
 
-/// The oldest release that knows a value, and the field of that value which needs it.
+/// The oldest release that can read a value, and the field that requires this release.
 struct Need
 {
     Release release = Release::V0_1;

@@ -9,7 +9,7 @@ namespace dsmsg {
 
 namespace {
 
-/// A slew can add at most this interval times followedPpm without being noticed.
+/// How often a new Mark is taken. A slew can add at most this interval times followedPpm unnoticed.
 constexpr std::chrono::nanoseconds markInterval = std::chrono::seconds(1);
 /// Allows for the delay between the readings of the two clocks.
 constexpr std::chrono::nanoseconds readingNoise = std::chrono::microseconds(2);

@@ -26,8 +26,8 @@ public:
         std::chrono::nanoseconds raw{};
     };
 
-    /// Corrections of a frequency are smaller: crystals are off by 100 ppm. Two clocks that each follow so
-    /// much of a slew still differ by less than the 500 ppm that nodes assume.
+    /// The largest deviation from the hardware's rate that is followed. It covers crystals, which are off by
+    /// 100 ppm, and keeps two slewed clocks within the 500 ppm of each other that nodes assume.
     static constexpr int followedPpm = 150;
 
     /// `base` outlives this. `read` reads the kernel's clocks; tests replace it.

@@ -8,8 +8,8 @@
 
 namespace dsmsg {
 
-/// `first` has the opcode and its flags. Frames of a client are `masked`: with zeros, which change nothing
-/// and cost nothing.
+/// Appends a frame header; `first` is the byte with the opcode and flags. A client's frames must be `masked`.
+/// The mask is all zeros, so the payload stays as it is.
 inline void appendWebSocketHead(std::string& out, unsigned char first, std::size_t payloadBytes,
                                 bool masked = false)
 {

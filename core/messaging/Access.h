@@ -23,14 +23,14 @@ struct Credential
         Vouched, ///< the forwarding node vouches for it: its own audit message, or its --admin-token-file
     };
     Kind kind = Kind::None;
-    Constant<std::string> secretHash{}; ///< of a Token
+    Constant<std::string> secretHash{}; ///< set for Kind::Token
 };
 
 /// Issues, changes or revokes the token of that name.
 struct SetToken
 {
     std::string name;
-    std::optional<Token> token; ///< of the same name
+    std::optional<Token> token; ///< its name must be `name`; none: the token is revoked
     /// The fingerprint of the token that `token` modifies; none: `token` is new.
     std::optional<std::uint64_t> replaces{};
     bool operator==(const SetToken&) const = default;
@@ -60,7 +60,7 @@ public:
     /// `name`: without the hookPrefix. Null: there is none.
     TokenPtr hookNamed(std::string_view name) const;
 
-    /// Equal for the same tokens.
+    /// A hash of all tokens, by which two sets of them are compared.
     std::uint64_t fingerprint() const { return fingerprint_; }
     /// The valid token that the client presented. Otherwise Refused, with a text for the client.
     Result<TokenPtr> authenticate(const Credential& credential, UnixTime now) const;

@@ -18,7 +18,7 @@ std::vector<Grant> consumedBy(const Token& token)
             grants.push_back(
                 {Act::Consume, grant.act == Act::Consume ? grant.names : queueOfEndpoint(grant.names)});
     }
-    // By prefix, and of equal ones the pattern first: a grant follows the one that includes it.
+    // Sort by prefix, and "a*" before "a", so that a grant follows the one that includes it.
     std::ranges::sort(grants, {}, [](const Grant& grant) {
         return std::pair(grant.prefix(), !grant.names.ends_with('*'));
     });

@@ -53,7 +53,7 @@ std::size_t countCovered(const auto& byName, const Grant& grant, std::size_t eno
     return count;
 }
 
-/// The same, where each entry is one thing. `byName` outlives the result.
+/// NamedThings::count for a map in which each entry counts once. `byName` outlives the result.
 auto countingIn(const auto& byName)
 {
     return [&byName](const Grant& grant, std::size_t enough) {

@@ -21,7 +21,7 @@
 
 namespace dsmsg::messaging {
 
-/// Bounds of the applied state, as those in Orders.h.
+/// A limit of the replicated state. It must be equal on every node, so it is not an option.
 inline constexpr std::size_t bridgesMax = 100;
 
 struct Bridge
@@ -76,14 +76,14 @@ public:
 
     /// Whether a part belongs to this registry.
     static bool owns(const StatePart& part);
-    /// Loads the parts that it owns. Corrupt: they are not what set() returned.
+    /// Loads the bridges from the registry's own parts. Corrupt: one is not in the format that set() writes.
     Result<void> load(const std::vector<StatePart>& parts);
 
     /// A report without `through` keeps the previous position, and one with `trouble` but no `setAside` keeps
     /// the previous count. Returns the part to store; none: the limit of bridges is reached.
     std::optional<StatePart> set(const SetBridge& order);
 
-    /// Shared, since it is read in other threads.
+    /// All bridges, behind a shared pointer because other threads read them.
     const std::shared_ptr<const Bridges>& all() const { return bridges_; }
 
 private:

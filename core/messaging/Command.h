@@ -18,7 +18,7 @@
 namespace dsmsg::messaging {
 
 /// `watermark`: what is older counts as delivered (DeliveryOrder.h). The default moves nothing.
-/// `version`: that of a release (Formats::command). A node refuses a version that it does not know.
+/// Encodes a command. `version` is a release's Formats::command; a node refuses one that it does not know.
 std::string encodeBatch(std::span<const Message> messages, UnixTime watermark = {},
                         std::span<const Order> orders = {},
                         std::uint64_t version = formatsOf(Release::V1_0).command, UnixTime stamp = {});

@@ -5,7 +5,7 @@ namespace dsmsg::messaging {
 
 namespace {
 
-/// About 63 000 years. Added to any time before the year 11 000, it is a time that a command can carry.
+/// The longest delay, about 63 000 years. Added to any time before the year 11 000, it still fits a command.
 constexpr std::chrono::seconds delayMax{2'000'000'000'000};
 
 constexpr const char* neverDue = "ttl ends before the message is due, so no worker could get it. ttl counts "
@@ -37,7 +37,7 @@ Message messageOf(Draft&& draft, UnixTime receiveTs, const Correction& correctio
 {
     if (draft.delay)
         draft.at = receiveTs + *draft.delay;
-    // A job that replaces a running one waits for its end.
+    // Jobs of one unique name share a key, so that a job that replaces a running one waits for its end.
     if (draft.job && !draft.job->unique.empty() && draft.key.empty())
         draft.key =
             "unique:" + toHex(hashMessageId(draft.job->unique, draft.idSpace + '\xff' + draft.recipient));

@@ -23,9 +23,9 @@ struct Draft : Properties
     std::optional<Duration> delay{};              ///< like `at`, but counted from the arrival
 };
 
-/// Why no leader takes this draft, whenever it arrives; empty: nothing is wrong with its times.
+/// Why the draft's times are invalid, regardless of when it arrives; empty: they are valid.
 std::string flawOf(const Draft& draft);
-/// Also checks the times against the arrival at `now`.
+/// Like flawOf(draft), but also checks the times against an arrival at `now`.
 std::string flawOf(const Draft& draft, UnixTime now);
 /// The sentence for Denied::Cause::Conflict. It shows nothing of the first message.
 std::string idBelongsToAnother(const std::string& msgId);

@@ -13,7 +13,7 @@
 
 namespace dsmsg::messaging {
 
-inline constexpr std::size_t hooksMax = 1000; ///< a bound of the applied state, as those in Orders.h
+inline constexpr std::size_t hooksMax = 1000; ///< not an option, because it must be equal on every node
 /// This prefix plus a hook's name is the name of its token, its sender and its id space.
 inline constexpr std::string_view hookPrefix = "hook:";
 

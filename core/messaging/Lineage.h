@@ -26,7 +26,8 @@ struct Shared
 
 /// A new id for the cluster that goes on from `former` after `shared`.
 ClusterId idOfSuccessor(const ClusterId& former, const Shared& shared, Random& random);
-/// None: `cluster` is not the direct successor of `former`, or its id is from a version without lineage.
+/// Decodes from the id `cluster` what it shares with `former`. None: `cluster` is not the direct successor of
+/// `former`, or its id is from a version without lineage.
 std::optional<Shared> sharedWith(const ClusterId& former, const ClusterId& cluster);
 
 } // namespace dsmsg::messaging

@@ -23,7 +23,7 @@ namespace dsmsg::messaging {
 using IdHash = Bits128;
 IdHash hashMessageId(std::string_view msgId, std::string_view idSpace = {});
 
-/// For tables of ids, which are hashes already.
+/// The hasher for hash tables that are keyed by an IdHash, which needs no further hashing.
 struct HashOfId
 {
     std::size_t operator()(const IdHash& id) const noexcept
@@ -101,7 +101,7 @@ struct Message : Properties
     bool operator==(const Message&) const = default;
 };
 
-/// Equal for the same content, sender and recipient. Whitespace between the tokens of a JSON text is ignored.
+/// A checksum of content, sender and recipient. Whitespace between the tokens of a JSON text is ignored.
 std::uint32_t contentMark(const auto& message)
 {
     if (message.contentType.empty())

@@ -80,8 +80,8 @@ void readRemnant(CborReader& reader, MessageView& message, std::uint64_t fields)
     message.briefId = fields == briefFields && reader.boolean();
 }
 
-/// Earlier leaders added a delay of up to timeMax to their time, and no node could apply the entry. Such a
-/// message is due at timeMax. checkCommand() refuses new ones.
+/// Reads a due time, and clamps it to timeMax. Leaders of earlier versions could write up to twice that, and
+/// their entries must still be applied. checkCommand() refuses new ones.
 UnixTime readDue(CborReader& reader)
 {
     const Duration due = readDuration(reader, 2 * timeMax);

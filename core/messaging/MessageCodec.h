@@ -19,7 +19,7 @@
 
 namespace dsmsg::messaging {
 
-/// In microseconds. Fails the reader beyond +-`most`.
+/// Reads a duration in microseconds. Fails the reader if it is beyond +-`most`.
 Duration readDuration(CborReader& reader, std::int64_t most);
 
 /// A message's fields as views into the encoded batch.
@@ -51,7 +51,7 @@ struct MessageView : PropertiesView
 void encodeMessage(CborWriter& writer, const Message& message);
 
 Result<MessageView> decodeMessage(std::string_view encoded);
-/// Reads only the head of `encoded`.
+/// Whether an encoded message is a tombstone. Reads only its first bytes.
 bool isTombstone(std::string_view encoded);
 
 enum class TombstoneForm : std::uint8_t

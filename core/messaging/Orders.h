@@ -77,7 +77,7 @@ struct RetentionRule
     RetentionLimits limits;
     bool isFilter = false; ///< `recipient` is the text of a TopicFilter. Such a rule forgets no ids
 
-    /// Equal for rules that replace each other. The scope of the cluster's rule sorts first.
+    /// The rule's key: a rule replaces the one with the same scope. The cluster's rule sorts first.
     std::string scope() const
     {
         return recipient ? (isFilter ? '\2' : '\1') + *recipient : std::string(1, '\0');
@@ -128,7 +128,7 @@ struct RemovedMessage
     Seq seq;
     std::string recipient;
     std::uint64_t bytes = 0; ///< contentBytes()
-    std::optional<UnixTime> idNeededUntil{}; ///< of a brief id
+    std::optional<UnixTime> idNeededUntil{}; ///< set if the message has Properties::briefId
     bool operator==(const RemovedMessage&) const = default;
 };
 

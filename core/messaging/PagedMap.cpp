@@ -66,7 +66,7 @@ inline PagedMap::Item PagedMap::Node::at(std::size_t index) const
     return {{entries.data() + at, keyBytes}, {entries.data() + at + keyBytes, valueBytes}};
 }
 
-/// Looks at the entry of the last search and at its neighbour first.
+/// A binary search that first tries the result of the last search, and its neighbour.
 std::size_t PagedMap::Node::lowerBound(std::string_view key) const
 {
     std::size_t low = 0;
@@ -166,7 +166,7 @@ PagedMap::Nodes::iterator PagedMap::load(std::string_view key) const
     return nodes_.try_emplace(std::move(leaf->first), std::move(node)).first;
 }
 
-/// Keeps the unwritten leaves, and of the others those that were used last.
+/// Shrinks the cache to its limit by dropping the least recently used leaves. Unwritten leaves stay.
 void PagedMap::evict() const
 {
     if (grown_ <= sizes_.cacheBytes / 4)
@@ -235,7 +235,7 @@ void PagedMap::put(std::string_view key, std::string_view value)
         split(place, index);
 }
 
-/// Keys mostly ascend. Splitting after the new key then leaves full leaves instead of half-full ones.
+/// Splits a leaf, if possible after the new key. Keys mostly ascend, so leaves end up full, not half full.
 void PagedMap::split(Nodes::iterator node, std::size_t inserted)
 {
     Node& left = node->second;

@@ -14,14 +14,14 @@ namespace dsmsg::messaging {
 
 namespace {
 
-/// Deeper JSON counts as text.
+/// The deepest nesting that is accepted as JSON. A deeper body counts as text.
 constexpr std::uint32_t formDepthMax = 256;
 constexpr std::string_view jsonType = "application/json";
 constexpr std::string_view unknownType = "application/octet-stream";
-/// curl's default content type for any body. No real form begins like JSON.
+/// curl's default content type for any body, so it may stand for JSON. No real form begins like JSON.
 constexpr std::string_view formType = "application/x-www-form-urlencoded";
 
-/// JSON is UTF-8, whether its type says so or not.
+/// Whether a body of this type may be plain JSON. "charset=utf-8" changes nothing: JSON is always UTF-8.
 bool meansJson(std::string_view contentType)
 {
     const std::string_view type = mediaType(contentType);
@@ -54,7 +54,7 @@ std::string_view withBlanks(std::string_view object, std::string_view value)
     return object.substr(colon + 1, close - colon - 1);
 }
 
-/// None: the payload is not the JSON form of bytes.
+/// Decodes the JSON form of bytes (Payload.h). None: the payload is not in that form.
 std::optional<Body> unwrapped(std::string_view payload)
 {
     constexpr std::array<std::string_view, 4> names{"content_type", "json", "text", "base64"};

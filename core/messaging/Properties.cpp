@@ -73,7 +73,7 @@ void put(CborWriter& writer, const Headers& headers)
     }
 }
 
-/// Encoded as a byte string, so that a view can refer to it.
+/// Writes the options wrapped in a byte string, so that a PropertiesView can refer to them.
 void put(CborWriter& writer, const std::optional<JobOptions>& options)
 {
     CborWriter encoded;

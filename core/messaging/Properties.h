@@ -32,8 +32,8 @@ inline constexpr std::int64_t timeMax = std::int64_t{1} << 61;
 inline constexpr std::size_t headersMax = 256;
 inline constexpr std::size_t headerBytesMax = 64 * 1024; ///< of all names and texts of one message
 inline constexpr std::int8_t priorityMax = 9;
-/// A brief id is known this long after its arrival, even if its message is removed: longer than nodes repeat
-/// a request.
+/// How long after its arrival an id with `briefId` stays known, even if its message is removed. This is
+/// longer than nodes retry a request.
 inline constexpr Duration briefIdTime = std::chrono::minutes(1);
 
 /// An empty value means that the message does not have the property.
@@ -94,7 +94,8 @@ bool isSet(const Value& value)
         return !value.empty();
 }
 
-/// Clients may have sent any "group" before it became a property, so a value of another type is ignored.
+/// Whether a value that is not text is ignored for this property. That holds for "group", which clients may
+/// have sent with any type before it became a property.
 template <class Value>
 constexpr bool ignoresOtherThanText(Value Properties::*member)
 {
@@ -139,7 +140,8 @@ JobOptions jobOptionsIn(const PropertiesView& view);
 
 /// A CBOR map from tags to values, of the properties that are set.
 void writeProperties(CborWriter& writer, const Properties& properties);
-/// Both fail the reader at an unknown tag or a value out of its range. `data` is what the reader reads.
+/// These two decode the map, and fail the reader at an unknown tag or a value out of its range. `data` is the
+/// reader's buffer.
 Properties readProperties(CborReader& reader);
 PropertiesView viewProperties(CborReader& reader, std::string_view data);
 

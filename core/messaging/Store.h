@@ -44,11 +44,11 @@ struct KeptMessages
     bool operator==(const KeptMessages&) const = default;
 };
 
-/// All zero until the first brief id, or the first Order for which setsForgetting() holds. Earlier programs
-/// refuse any other state.
+/// The progress of forgetting the ids of removed messages. All zero until the first brief id, or the first
+/// Order for which setsForgetting() holds. Earlier programs refuse a state in which it is not zero.
 struct ForgettingState
 {
-    UnixTime since{};            ///< of that Order; tombstones without a stamp are older
+    UnixTime since{};            ///< when forgetting began; tombstones without a stamp are older
     UnixTime lastRemoval{};      ///< the stamp of the newest tombstones
     std::uint64_t forgotten = 0; ///< messages
 
@@ -143,8 +143,8 @@ struct StateChunk
     std::optional<AppliedState> finished; ///< set when nothing follows: what the whole of it stands for
     std::vector<InboxCursor> cursors;     ///< all, ascending by recipient, when finished
     std::vector<RetentionRule> rules;     ///< same
-    std::vector<Token> tokens{};          ///< same, by name
-    std::vector<StatePart> parts{};       ///< same, by key
+    std::vector<Token> tokens{};          ///< all, ascending by name, when finished
+    std::vector<StatePart> parts{};       ///< all, ascending by key, when finished
     /// The seqs removed since earlier pieces were read. In the last piece, all before finished->kept.first
     /// count as removed, too.
     std::vector<SeqRange> removed;
@@ -158,13 +158,13 @@ struct StateChunk
     UnixTime forgetsSince{};
     DeliverySeq deliveredAfter{};
     std::vector<DeliveryRun> deliveries{}; ///< the order of delivery after `deliveredAfter`
-    std::vector<SeqRange> forgotten{};     ///< as `removed`
+    std::vector<SeqRange> forgotten{};     ///< the seqs forgotten since earlier pieces were read
     UnixTime lastRemoval{}; ///< of the ForgettingState, for `removed` in a chunk that is not finished
-    /// Its receiver is to index topics. Earlier programs refuse such a chunk, so a backup has it only with
-    /// the topicsMark.
+    /// Whether the receiving store must index topics. Earlier programs refuse such a chunk, so a backup sets
+    /// this only if the state has the topicsMark.
     bool withTopics = false;
 
-    /// The sender does not know the bookmark, so the leaves start over. Such a chunk is empty.
+    /// Whether this chunk is the empty answer to an unknown bookmark, after which the leaves start over.
     bool rewinds() const { return fromBookmark != 0 && toBookmark == 0 && !finished; }
     bool namesRemovals() const { return !removed.empty() || !forgotten.empty(); }
     /// The position from which the next chunk continues. Not valid if this one rewinds().
@@ -187,7 +187,7 @@ struct Tombstone
     Seq seq;
     std::optional<std::uint32_t> recipient; ///< recipientMark()
     std::optional<UnixTime> removedAt;
-    std::optional<UnixTime> idNeededUntil{}; ///< of a brief id
+    std::optional<UnixTime> idNeededUntil{}; ///< set if the message had Properties::briefId
 
     bool operator==(const Tombstone&) const = default;
 };
@@ -254,10 +254,10 @@ public:
     /// Ascending by recipient, the cluster's first.
     virtual Result<std::vector<RetentionRule>> rules() = 0;
     virtual Result<void> setToken(const SetToken& order) = 0;
-    /// Ascending by name.
+    /// All tokens, ascending by name.
     virtual Result<std::vector<Token>> tokens() = 0;
     virtual Result<void> setPart(const StatePart& part) = 0;
-    /// Ascending by key.
+    /// All parts, ascending by key.
     virtual Result<std::vector<StatePart>> parts() = 0;
     /// The leaf with the greatest `first` up to `key`.
     virtual Result<std::optional<Leaf>> leafAt(std::string_view key) = 0;
@@ -387,10 +387,10 @@ public:
     }
     virtual Result<AppliedState> applied() = 0;
     virtual Result<std::optional<Seq>> cursor(const std::string& recipient) = 0;
-    /// At most `limit`, which is positive, ascending by recipient: those after `after`, or from the first.
+    /// Up to `limit` (> 0) cursors, ascending by recipient: those after `after`, or from the first.
     virtual Result<std::vector<InboxCursor>> cursorsAfter(const std::optional<std::string>& after,
                                                           std::size_t limit) = 0;
-    /// With at most `limit` of the lowest cursors.
+    /// A summary of the inboxes, which lists at most `limit` of the lowest cursors.
     virtual Result<InboxSummary> inboxes(std::size_t limit) = 0;
     /// Of the inboxes from `first` to `last`, those that have a filter, ascending.
     virtual Result<std::vector<InboxFilter>> inboxFilters(const std::string& /*first*/,

@@ -23,9 +23,9 @@ bool hasNames(Act act)
     return act != Act::Observe && act != Act::Administer && act != Act::Deliver;
 }
 
-/// The filter of a grant, with its placeholders filled. A value that is missing or has a wildcard voids a
-/// right, which gives an empty filter. It widens a denial from that level on, unless the
-/// client is anonymous, and so has no name to deny.
+/// The filter of a grant, with %u and %c filled in. If a value is missing or has a wildcard, a right gets an
+/// empty filter, and a denial covers everything from that level on. The exception is a denial by %u for an
+/// anonymous client, which has no name to deny: its filter is empty, too.
 std::string filled(const Grant& grant, std::string_view user, std::string_view client)
 {
     std::string filter;
@@ -67,7 +67,8 @@ std::optional<Act> byFilter(Act act)
     return act == Act::Send ? Act::Publish : Act::Subscribe;
 }
 
-/// The queues of endpoints show secrets and the messages to other names, so no right to consume covers them.
+/// The right that `act` on `name` requires. Consume does not suffice for the queues of endpoints, because
+/// they show secrets and the messages to other names.
 Act actFor(Act act, std::string_view name)
 {
     if (act != Act::Consume || !name.starts_with('$'))
@@ -207,7 +208,7 @@ bool Token::mayRead(std::string_view recipient) const
     return may(Act::Read, recipient) || (!isUser() && may(Act::Consume, recipient));
 }
 
-/// A queue outlives a connection, so no client id counts here.
+/// Rights that depend on the client id (%c) do not count here, because a queue outlives a connection.
 std::string Token::whyNotReadAll(const TopicFilter& filter) const
 {
     const std::string stem(filter.stem());

@@ -26,7 +26,7 @@ inline constexpr std::string_view auditRecipient = "dsmsg.audit";
 /// The sender of messages that name none.
 inline constexpr std::string_view unnamedSender = "unknown";
 
-/// Bounds of the applied state, as those in Orders.h.
+/// Limits of the replicated state. They must be equal on every node, so they are not options.
 inline constexpr std::size_t tokensMax = 10'000;
 inline constexpr std::size_t tokenBytesMax = 2048; ///< one encoded token: room for dozens of names
 
@@ -82,7 +82,7 @@ struct Grant
 };
 
 Need needOf(const std::vector<Grant>& grants);
-/// "send:orders", "observe"
+/// Formats a grant, as in "send:orders" or "observe".
 std::string toText(const Grant& grant);
 /// Parses what toText() writes; a right without a name is for all names. Fails with Invalid.
 Result<Grant> readGrant(std::string_view text);
@@ -96,7 +96,7 @@ struct TokenLimits
     std::uint32_t rate = 0;          ///< requests and messages a second, on each node
     std::uint32_t connections = 0;   ///< on each node
     std::uint32_t subscriptions = 0; ///< streams and long polls, on each node
-    std::uint32_t queues = 0;        ///< that it may consume; inbox cursors and bridges likewise
+    std::uint32_t queues = 0;        ///< queues that it may consume; also limits inbox cursors and bridges
 
     bool operator==(const TokenLimits&) const = default;
 };
@@ -139,7 +139,7 @@ struct Token
     }
     std::string encoded() const;
     std::uint64_t fingerprint() const;
-    /// Only for the token of a hook.
+    /// The name without the hookPrefix. Call it only for the token of a hook.
     std::string_view hookName() const { return std::string_view(name).substr(hookPrefix.size()); }
 
     bool may(Act act, std::string_view what) const { return may(act, what, clientId); }

@@ -153,7 +153,7 @@ void Acceptor::setAccepting(bool accepting)
 void Acceptor::closePorts()
 {
     for (QTcpServer* server : servers()) {
-        // A fixed number, because clients may go on connecting. It empties the longest backlog.
+        // Drain the backlog. The bound covers the longest one, and ends the loop if clients keep coming.
         constexpr int waitingMax = 8192;
         for (int taken = 0; taken < waitingMax && server->isListening(); taken += acceptsPerTurn)
             acceptNew(server->socketDescriptor());
@@ -243,7 +243,7 @@ void Acceptor::refuse(QTcpSocket* socket, RefusalWriter refusal)
         sayRefusal(socket, refusal);
 }
 
-/// Called when the first bytes of the request have arrived, because the answer depends on the kind of client.
+/// Sends the refusal. Called once the request's first bytes are there, which tell the kind of client.
 void Acceptor::sayRefusal(QTcpSocket* socket, RefusalWriter refusal)
 {
     const QByteArray request = socket->readAll();
@@ -302,7 +302,7 @@ void Acceptor::look(QTcpSocket* socket)
     if (!passProxyHeader(socket) || awaitsHandshake(socket))
         return;
     if (options_.tls && options_.tls->required() && !isEncrypted(*socket)) {
-        // A device cannot read the refusal, which is in HTTP.
+        // Log the reason for an MQTT device, which cannot read the HTTP refusal.
         if (socket->peek(1).startsWith(mqttConnect) && troubles_.met("MQTT without TLS", SystemClock().now()))
             qCWarning(
                 lcAcceptor,
@@ -335,7 +335,7 @@ void Acceptor::look(QTcpSocket* socket)
         Qt::QueuedConnection);
 }
 
-/// Also called in the TLS thread.
+/// Chooses HTTP or MQTT by the port and the first byte. Also called in the TLS thread.
 const Acceptor::Destination& Acceptor::protocolOf(const QTcpSocket& socket, char firstByte) const
 {
     if (isAtMqttPort(socket))

@@ -37,9 +37,9 @@ void BulkQueue::add(const Frame& frame)
     waiting_.push_back(frame);
 }
 
-/// When a peer answers a heartbeat but not the bulk before it, Raft suspects a loss and probes or resends.
-/// While this queue is not empty, the heartbeat has merely overtaken the bulk, so the repetition is dropped.
-/// After a real loss, Raft repeats the message at the next answer.
+/// Whether `message` is a needless probe or resend. Raft suspects a loss when a peer answers a heartbeat but
+/// not the bulk before it. While this queue is not empty, the heartbeat has merely overtaken the bulk. After
+/// a real loss, Raft repeats the message at the next answer.
 bool BulkQueue::repeats(const raft::Message& message)
 {
     if (const auto* snapshot = std::get_if<raft::InstallSnapshot>(&message))

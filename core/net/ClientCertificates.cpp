@@ -30,8 +30,8 @@ bool vouchFor(const std::vector<Certificate>& authorities, X509* certificate)
     return false;
 }
 
-/// Chains must end at a root in the file. Otherwise a missing link could hide that they lead to the nodes'
-/// authority.
+/// Adds the authorities of --mqtt-client-ca to `store`. Their chains must end at a root in the file;
+/// otherwise a missing link could hide that they lead to the nodes' authority.
 Result<void> addClientAuthorities(X509_STORE& store, const ClientAuthorityFiles& files)
 {
     const auto refusal = [&files](std::string_view why) {
@@ -70,8 +70,8 @@ Result<void> addRevocations(X509_STORE& store, const std::string& file)
     return {};
 }
 
-/// OpenSSL does not verify a resumed session again, and renews its ticket, so a certificate would never
-/// expire.
+/// Refuses to resume a session whose client certificate has expired. OpenSSL does not verify a resumed
+/// session again, and renews its ticket, so the certificate would be accepted for ever.
 SSL_TICKET_RETURN judgeSessionTicket(SSL* /*connection*/, SSL_SESSION* session,
                                      const unsigned char* /*keyName*/, std::size_t /*keyNameSize*/,
                                      SSL_TICKET_STATUS status, void* /*data*/)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The certificates by which MQTT clients prove their names. Their authority is never that of the nodes,
-// because every certificate of that one counts as a node.
+// The certificates by which MQTT clients prove their names. They need an authority of their own, because
+// every certificate from the nodes' authority counts as a node.
 #pragma once
 
 #include <string>
@@ -19,8 +19,8 @@ struct ClientAuthorityFiles
     std::string nodeAuthority; ///< may be empty
 };
 
-/// The handshakes of `context` then succeed with a valid certificate, or with none. Invalid: the text says
-/// which file cannot be used, and why.
+/// Makes `context` ask for a client certificate. A handshake then succeeds with a valid one, or with none.
+/// Invalid: the text says which file cannot be used, and why.
 Result<void> askForCertificates(SSL_CTX& context, const ClientAuthorityFiles& files);
 
 /// The first common name of the client's verified certificate. Empty if there is none, or if it has control

@@ -23,7 +23,7 @@ public:
     struct Reader
     {
         std::function<bool()> ready;                ///< false: input goes to the socket's buffer
-        std::function<void(std::string_view)> take; ///< instead of readyRead()
+        std::function<void(std::string_view)> take; ///< gets the input, in place of a readyRead() signal
     };
 
     /// `socket` outlives this, and lives in this thread. A TLS socket is never accessed directly.

@@ -14,19 +14,19 @@ namespace dsmsg::net {
 
 struct Expiry
 {
-    std::string kind; ///< "certificate", "authority", both also after "peer_", or "token"
+    std::string kind; ///< "certificate", "authority", "peer_certificate", "peer_authority" or "token"
     UnixTime ends;
     std::string warning{}; ///< what is wrong and what to do, without a full stop; empty: all is well
 };
 
-/// True in the last 30 days, but only in the last quarter of a lifetime: automatic renewals usually come when
-/// a third is left.
+/// Whether to warn of the expiry: in the last 30 days or the last quarter of the lifetime, whichever is
+/// shorter. Automatic renewals usually come when a third is left.
 inline bool endsSoon(UnixTime begins, UnixTime ends, UnixTime now)
 {
     return ends - now < std::min<UnixTime::duration>(std::chrono::days(30), (ends - begins) / 4);
 }
 
-/// "2031-05-17 09:30 UTC"
+/// Formats a time as "2031-05-17 09:30 UTC".
 inline std::string utcText(UnixTime time)
 {
     const auto seconds = std::chrono::floor<std::chrono::seconds>(time.time_since_epoch());

@@ -19,7 +19,7 @@ enum class Kind : std::uint64_t
     TimeProbe = 7,
     TimeReply = 8,
     Part = 9,
-    OpaqueFrame = 40, // RaftCodec.cpp has those before it
+    OpaqueFrame = 40, // the numbers in between are for RaftCodec.cpp
 };
 
 // --- writing: one overload a frame ---

@@ -19,7 +19,7 @@ namespace dsmsg::net {
 namespace {
 
 constexpr std::uint64_t unansweredPingsMax = 5;
-/// The lower limit that applies while the host has another address to try.
+/// Replaces unansweredPingsMax while dialling a host that has another address to try.
 constexpr std::uint64_t unansweredPingsAtOneOfMany = 2;
 constexpr Milliseconds lookupTimeMax{2'000};
 /// Older ones are not waited for: what is that late says nothing about the time.
@@ -269,7 +269,7 @@ void OutgoingLink::writeBulk()
             Qt::QueuedConnection);
 }
 
-/// The warning is rate-limited, because Raft keeps resending the message.
+/// Warns of a message that is too large to send. Rate-limited, because Raft keeps resending it.
 void OutgoingLink::complainOfSize()
 {
     if (!hub_.troubles_.met(url_ + " takes no such size", hub_.clock_.now()))

@@ -31,7 +31,7 @@ std::string list(const std::vector<std::string>& urls)
     return text;
 }
 
-/// Both nodes log this sentence, so it names the old one.
+/// The refusal of a peer whose release is too old. Both nodes log it, so it names the outdated node.
 std::string tooOld(const Hello& hello, std::uint8_t level, std::uint8_t clusterLevel)
 {
     const std::string oldest(formatsOf(oldestMember).name);

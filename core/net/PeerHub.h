@@ -57,8 +57,8 @@ struct PeerLinkStatus
     /// The level that the peer reported last. None if it has not answered since this node started.
     std::optional<std::uint8_t> level;
     bool isForeign = false;      ///< the problem is that it belongs to another cluster
-    std::uint64_t quorum = 0;    ///< its setting, as reported last; 0: unknown
-    std::optional<bool> syncs{}; ///< the same for sync_quorum
+    std::uint64_t quorum = 0;    ///< the peer's --quorum, as reported last; 0: unknown
+    std::optional<bool> syncs{}; ///< whether the peer is set to sync_quorum, as reported last
 };
 
 /// A question for the time and its answer, with the own stamps.
@@ -107,7 +107,7 @@ public:
     /// Sends if the link is up and not clogged; else the message is lost, which Raft expects. Never blocks.
     /// False when there is no link; true says nothing about what becomes of it.
     bool send(ServerId to, const raft::Message& message);
-    /// False: there is no link, its buffer is full, or the peer runs a version that does not know parcels.
+    /// Sends a frame to a peer. False: no link, a full buffer, or a peer too old to know such frames.
     bool pass(ServerId to, OpaqueFrame opaque);
     /// Who is to be dialled from now on; links to others are given up, after a while, so that who leaves
     /// still hears of it.

@@ -20,11 +20,11 @@ class QWebSocket;
 
 namespace dsmsg::net {
 
-/// How every version refuses a hello that is signed with another secret. The dialling node compares it.
+/// The refusal of a hello that is signed with another secret. Never reword it: dialling nodes compare it.
 inline constexpr std::string_view otherSecret =
     "the cluster secret differs. Give both nodes the same --cluster-secret-file";
 
-/// How every version refuses a node of another cluster.
+/// The refusal of a node of another cluster. All versions use this text.
 inline constexpr std::string_view otherCluster = "it belongs to another cluster";
 
 /// The link that this node dials and sends on. Goes on dialling, with back-off, until it is destroyed.

@@ -31,7 +31,7 @@ Result<QByteArray> bytesOfFile(const std::string& name)
     return file.read(pemFileBytesMax);
 }
 
-/// Text around PEM may be in any encoding, so bytes that are not Unicode text are kept.
+/// Decodes a file as Unicode, or else as Latin-1: the text around a PEM block may be in any encoding.
 QString textOfFile(const QByteArray& bytes)
 {
     const auto text = plainText(bytes.toStdString());
@@ -76,7 +76,7 @@ struct KeyAttempt
     QByteArray passphrase{};
     bool encrypted = false;
 
-    /// Null: no key, or a wrong passphrase. Never prompts, because a node runs unattended.
+    /// Decodes a key; null if there is none, or the passphrase is wrong. Never prompts: nodes run unattended.
     PrivateKey open(const QByteArray& block)
     {
         EVP_PKEY* key = nullptr;
@@ -147,7 +147,7 @@ Result<PrivateKey> readPrivateKey(const std::string& file, const std::string& pa
     if (!typed)
         return unreadablePem("it is encrypted, and " + passphraseFile +
                              " cannot be read: " + typed.error().text);
-    // As "openssl -passin file:" reads the line, then without what an editor adds.
+    // Try the first line as "openssl -passin file:" reads it, then without a byte-order mark, CR or blanks.
     const QString line = textOfFile(*typed).section(QRegularExpression(QStringLiteral("[\r\n]")), 0, 0);
     for (const QByteArray& passphrase :
          {typed->split('\n').front(), line.toUtf8(), line.trimmed().toUtf8()}) {

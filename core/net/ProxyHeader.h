@@ -25,7 +25,7 @@ struct ProxyHeader
     QHostAddress client{}; ///< null: the header names no TCP client, as in a health check
 };
 
-/// `bytes` are the first of a connection.
+/// Parses the PROXY header, if any, in the first bytes of a connection.
 ProxyHeader readProxyHeader(std::string_view bytes);
 
 } // namespace dsmsg::net

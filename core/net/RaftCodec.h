@@ -14,7 +14,7 @@ namespace dsmsg::net {
 
 /// Begins the frame's array and writes its kind and fields.
 void writeMessage(CborWriter& out, const raft::Message& message);
-/// The same, where `writeData` writes the data of each entry as a byte string.
+/// Like writeMessage(), but calls `writeData` to write the data of each entry as a byte string.
 void writeAppendEntries(CborWriter& out, const raft::AppendEntries& request,
                         const std::function<void(std::string_view)>& writeData);
 /// Reads the fields of `kind`; the array's head and the kind are consumed already. Fails `in` for an unknown

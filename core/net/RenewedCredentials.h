@@ -36,7 +36,7 @@ private:
         , host_(std::move(host))
     {
     }
-    /// Changes when a file is written, replaced, or made readable.
+    /// A fingerprint of the files' metadata. It changes when a file is written, replaced, or made readable.
     std::vector<std::int64_t> look() const;
     /// Why `waiting_` must not replace what is in use; empty: it may.
     std::string objectionTo(const State& current, UnixTime now) const;
@@ -46,7 +46,7 @@ private:
     std::vector<std::int64_t> seen_;
     std::optional<Result<TlsCredentials>> waiting_; ///< what the files hold, unless that is in use
     UnixTime reviewed_;
-    mutable std::mutex lock_; ///< of state_
+    mutable std::mutex lock_; ///< guards state_
     std::shared_ptr<const State> state_;
 };
 

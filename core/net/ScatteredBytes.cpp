@@ -9,7 +9,7 @@ namespace dsmsg::net {
 
 namespace {
 
-/// Smaller data is faster to copy than to share.
+/// The size from which an entry's data is shared. Smaller data is faster to copy.
 constexpr std::size_t sharedBytesLeast = 16 * std::size_t{1024};
 
 /// The CBOR head of a byte string: its length, with the major type 2 (RFC 8949, section 3).

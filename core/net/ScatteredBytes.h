@@ -25,7 +25,7 @@ public:
 
     std::size_t size() const { return size_; }
     bool empty() const { return size_ == 0; }
-    /// Valid as long as this object.
+    /// The bytes in order, as views that are valid as long as this object.
     const std::vector<std::string_view>& pieces() const { return pieces_; }
 
 private:
@@ -33,7 +33,7 @@ private:
     void share(std::string_view bytes);
 
     std::vector<std::string_view> pieces_;
-    std::vector<std::shared_ptr<const void>> owners_; ///< of the pieces
+    std::vector<std::shared_ptr<const void>> owners_; ///< keep the memory of the pieces alive
     std::size_t size_ = 0;
 };
 

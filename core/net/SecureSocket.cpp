@@ -81,7 +81,7 @@ const char* SecureSocket::certificateFlaw() const
     return result == X509_V_OK ? nullptr : X509_verify_cert_error_string(result);
 }
 
-/// Qt watches the socket for new bytes again only after a read has asked for more than Qt had buffered.
+/// Also sets `drained_`: Qt watches the socket again only after a read has asked for more than it buffered.
 int SecureSocket::readSealed(char* to, int most)
 {
     const auto count = static_cast<int>(read(to, most));

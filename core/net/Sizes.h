@@ -11,7 +11,7 @@ namespace dsmsg::net {
 /// The greatest payload of a message that nodes can send each other. A greater --max-payload-bytes counts as
 /// this.
 inline constexpr std::size_t payloadBytesMax = 64u << 20;
-/// A frame with such a message, its names and its framing.
+/// The largest frame: the largest payload, plus room for the message's names and the framing.
 inline constexpr std::size_t frameBytesMax = payloadBytesMax + (1u << 20);
 
 } // namespace dsmsg::net

@@ -80,7 +80,7 @@ bool putInOrder(std::vector<Certificate>& chain, const PrivateKey& key)
     return true;
 }
 
-/// Null: OpenSSL refuses the certificates, as it does for a short key.
+/// Builds the server context for a chain and its key. Null: OpenSSL refuses them, as it does a short key.
 std::shared_ptr<SSL_CTX> contextOf(const std::vector<Certificate>& chain, const PrivateKey& key)
 {
     std::shared_ptr<SSL_CTX> context(SSL_CTX_new(TLS_server_method()), &SSL_CTX_free);
@@ -101,7 +101,7 @@ std::shared_ptr<SSL_CTX> contextOf(const std::vector<Certificate>& chain, const 
     return taken ? context : nullptr;
 }
 
-/// The stack does not own the certificates.
+/// The certificates as an OpenSSL stack, which does not own them.
 std::shared_ptr<STACK_OF(X509)> stackOf(const std::vector<Certificate>& certificates)
 {
     std::shared_ptr<STACK_OF(X509)> stack(sk_X509_new_null(),

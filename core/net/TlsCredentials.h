@@ -52,19 +52,19 @@ public:
         std::vector<Expiry> expiries; ///< of the certificate, then of its authority if that is known
     };
 
-    /// Invalid: the text says which file cannot be used, and why.
+    /// Reads the files. Fails with Invalid, whose text says which file cannot be used, and why.
     static Result<TlsCredentials> load(const Files& files);
 
-    /// `host` is where this node is reached; empty: unknown.
+    /// Finds the flaws and expiries as of `now`. `host` is where this node is reached; empty: unknown.
     Review review(const std::string& host, UnixTime now) const;
     /// Whether one of the two certificates is valid for a name of the other.
     bool sharesNameWith(const TlsCredentials& other) const;
-    /// For links between nodes.
+    /// The TLS settings for links between nodes.
     const QSslConfiguration& configuration() const { return configuration_; }
-    /// For sessions with clients.
+    /// The OpenSSL context for sessions with clients.
     const std::shared_ptr<SSL_CTX>& context() const { return context_; }
-    /// The same at the ports for MQTT. Tickets are valid only in their context, so none outlasts a new
-    /// revocation list.
+    /// The context for clients at the MQTT ports. Session tickets are valid only in their context, so none
+    /// outlasts a new revocation list.
     const std::shared_ptr<SSL_CTX>& mqttContext() const { return mqttContext_; }
 
 private:
@@ -74,7 +74,7 @@ private:
 
     Files files_;
     std::vector<Certificate> chain_;       ///< the own certificate, then its issuers
-    std::vector<Certificate> authorities_; ///< the one that ends last comes first
+    std::vector<Certificate> authorities_; ///< ordered by expiry, the latest first
     bool authoritiesDamaged_ = false;
     QSslConfiguration configuration_ = QSslConfiguration::defaultConfiguration();
     std::shared_ptr<SSL_CTX> context_;

@@ -49,7 +49,7 @@ Result<std::shared_ptr<TlsIdentity>> TlsIdentity::open(TlsFiles files)
     if (!files.peerCertificate.empty())
         all.push_back({files.peerCertificate, files.peerKey, files.passphrase, {}});
     all.back().authority = files.authority;
-    // Also for the certificate towards nodes: its renewal must not bring in the clients' authority.
+    // The peer certificate gets these files too, so that its renewal cannot bring in the clients' authority.
     if (!files.mqttClientAuthority.empty()) {
         for (TlsCredentials::Files& each : all)
             each.mqtt = {files.mqttClientAuthority, files.mqttClientRevocations, files.authority};
@@ -121,7 +121,7 @@ std::vector<TlsDoubt> TlsIdentity::doubtsOf(const RenewedCredentials& credential
     const auto state = credentials.state();
     std::vector<TlsDoubt> doubts;
     for (const TlsFlaw& flaw : state->review.flaws) {
-        // Other nodes may trust further authorities, and a certificate that is not valid yet will be.
+        // Other flaws are not fatal: peers may trust further authorities, and "not valid yet" will pass.
         const bool fatal =
             nodesVerify && required() && (flaw.kind == Kind::Ended || flaw.kind == Kind::Misnamed);
         const bool slight = !nodesVerify && (flaw.kind == Kind::Untrusted || flaw.kind == Kind::Misnamed);

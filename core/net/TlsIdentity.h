@@ -38,8 +38,8 @@ struct TlsFiles
     TlsUse use = TlsUse::Optional;
     std::string peerCertificate{}; ///< for other nodes; empty: they get `certificate`, as clients do
     std::string peerKey{};
-    std::string passphrase{}; ///< its first line opens encrypted keys
-    std::string host{};       ///< that the node advertises; empty: unknown
+    std::string passphrase{}; ///< a file whose first line decrypts the keys
+    std::string host{};       ///< the host that the node advertises; empty: unknown
     bool hasPeers = false;    ///< other nodes will verify the certificate
     /// The authority of client certificates at the MQTT ports; empty: clients are not asked for one.
     std::string mqttClientAuthority{};
@@ -68,7 +68,7 @@ bool provesNode(const QTcpSocket& socket);
 class TlsIdentity
 {
 public:
-    /// Invalid: the text says which file cannot be used, and why.
+    /// Loads the credentials. Fails with Invalid, whose text says which file cannot be used, and why.
     static Result<std::shared_ptr<TlsIdentity>> open(TlsFiles files);
     ~TlsIdentity();
 
@@ -90,7 +90,8 @@ public:
     /// thread may call it.
     void refresh();
     std::vector<TlsDoubt> doubts() const;
-    /// The warning of a certificate also names its serious flaws, and a renewal that is not used.
+    /// When the certificates and authorities expire. A certificate's warning also names its serious flaws,
+    /// and a renewal that is not used.
     std::vector<Expiry> expiries() const;
 
 private:

@@ -181,7 +181,7 @@ struct Raft::Impl
     void rebindSlots();
     std::uint8_t levelOfMet() const;
     void raiseLevel();
-    /// What the server said of itself on its link; null: it has none.
+    /// How `server` identified itself on its link; null: there is no link to it.
     const PeerIdentified* linkTo(ServerId server) const;
     Configuration withModes(Configuration members) const;
     void noteModes();
@@ -236,7 +236,7 @@ struct Raft::Impl
     std::map<ServerId, bool> votes;
     WriteId ownVote; ///< the write that carries the vote for ourselves
     bool campaignIsTransfer = false;
-    Instant votesAskedAt; ///< as a candidate, the first time in this term
+    Instant votesAskedAt; ///< when this candidate first asked for votes in this term
     bool madeWay = false; ///< it yielded to a pre-candidate since it last heard a leader
 
     // Leader
@@ -271,8 +271,8 @@ struct Raft::Impl
 
     // Formation
     std::map<std::string, PeerIdentified> identified; ///< by URL, links that are up
-    /// Identified, then replaced in the log by another incarnation, and not heard since: the link only seems
-    /// up.
+    /// The peers that the log has replaced by another incarnation, and that were not heard from since. Their
+    /// links only seem to be up.
     std::set<ServerId> replaced;
     std::set<std::string> formedPeers; ///< while unformed: URLs whose node said it belongs to a cluster
     bool settled = false;              ///< the Form entry of this log is known to be committed, for ever

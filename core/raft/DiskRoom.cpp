@@ -29,7 +29,7 @@ bool Raft::Impl::mayWrite(Cost cost) const
     return space.sufficient && (!someAreFull || majorityHasRoom());
 }
 
-/// A voter that is away cannot stand in for one whose disk is full.
+/// Whether a majority of the voters has disk space. A voter that is away counts as having none.
 bool Raft::Impl::majorityHasRoom() const
 {
     const auto hasRoom = [this](ServerId server) {

@@ -38,8 +38,8 @@ void Raft::Impl::armElectionTimer()
     campaignWhenDurable = false;
 }
 
-/// No voter has refused, and answers may still be on their way over slow links. Another campaign would make
-/// them void.
+/// Whether this candidate should keep waiting: no voter has refused, and votes may still be in flight over
+/// slow links. A new campaign would make them void.
 bool Raft::Impl::awaitsVotes() const
 {
     constexpr int timeoutsMax = 8;
@@ -136,8 +136,9 @@ bool Raft::Impl::wouldGrant(ServerId from, const RequestVote& request) const
     return request.term == term() && (!hardState.votedFor || hardState.votedFor == from);
 }
 
-/// Two nodes whose requests cross would both win their pre-votes and then refuse each other's votes, on slow
-/// links repeatedly. So one of them yields, but only once: the other may be unable to win.
+/// Whether this pre-candidate yields to `from`. Two nodes whose requests cross would both win their pre-votes
+/// and then refuse each other's votes, on slow links repeatedly. So one of them yields, but only once: the
+/// other may be unable to win.
 bool Raft::Impl::makesWayFor(ServerId from, const RequestVote& request) const
 {
     const auto theirs = std::tuple(request.lastLogTerm, request.lastLogIndex, from);

@@ -82,9 +82,9 @@ void Raft::Impl::forgetConfigurations(LogIndex through)
         configurations.erase(configurations.begin());
 }
 
-/// Only a committed configuration made this node a member: a leader that is deposed while it takes a node in
-/// has not done so. Before a leader is heard, after a start, the commit index may be behind what was
-/// committed, and the newest configuration counts.
+/// Detects that this node was removed from the cluster. Only a committed configuration counts as having made
+/// it a member, because a leader may be deposed while it adds a node. After a start the commit index may be
+/// stale, so until a leader is heard, the newest configuration decides on the removal.
 void Raft::Impl::noteRemoval()
 {
     for (const auto& [index, configuration] : configurations)

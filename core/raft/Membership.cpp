@@ -233,8 +233,8 @@ void Raft::Impl::resign()
 }
 
 /// Makes voters of those that have caught up and are still there: one that went away since would be counted
-/// in every quorum from then on, and of two voters one alone decides nothing. Nor one that is being probed:
-/// it may be about to reseed. Nor one with a full disk, which would cost the majority that has room.
+/// in every quorum from then on, and of two voters one alone decides nothing. Also skips a member that is
+/// being probed, which may soon reseed, and one with a full disk, which could cost the majority with room.
 void Raft::Impl::promoteReady()
 {
     if (!mayChangeMembers())
@@ -265,7 +265,7 @@ std::uint8_t Raft::Impl::levelOfMet() const
     return level;
 }
 
-/// A member that is away counts, too: it comes back to the same log, and must be able to read it.
+/// Raises the cluster's level once all members support it, absent ones too: they return to the same log.
 void Raft::Impl::raiseLevel()
 {
     const auto isMet = [this](const Member& member) {
@@ -302,7 +302,7 @@ Configuration Raft::Impl::withModes(Configuration members) const
     return members;
 }
 
-/// The modes go through the log, so that every later leader knows that of a voter which it has never met.
+/// Writes changed replication modes into the log, so that later leaders know them even for absent voters.
 void Raft::Impl::noteModes()
 {
     const auto hasChanged = [this](const Member& member) {
@@ -315,7 +315,8 @@ void Raft::Impl::noteModes()
         changeMembers(config(), "a member has another replication mode");
 }
 
-/// Also uses the modes from the links: the log lags behind them, and has no modes during an upgrade.
+/// Whether this node or any voter is set to sync_quorum. Besides the log it asks the links, because the log
+/// lags behind them, and has no modes during an upgrade.
 bool Raft::Impl::anySyncs() const
 {
     return identity.syncs || std::ranges::any_of(config().members, [this](const Member& member) {
@@ -325,8 +326,8 @@ bool Raft::Impl::anySyncs() const
            });
 }
 
-/// A leader never writes older formats than those of oldestMember, so the level must say so before its first
-/// command. The entry changes no quorum, so it need not wait for a change of members that is in progress.
+/// Raises the cluster's level to oldestMember before the leader's first command, as it writes no older
+/// format. The entry changes no quorum, so it need not wait for a change of members that is in progress.
 void Raft::Impl::raiseToOldestMember()
 {
     Configuration raised = config();

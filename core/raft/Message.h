@@ -20,7 +20,7 @@ enum class ReadLevel : std::uint8_t
 {
     Leader = 0,       ///< as fresh as the node that believes it leads
     Linearizable = 1, ///< a quorum has confirmed, after the read began, that it still leads
-    Acknowledged = 2, ///< the same, and with the entries that the leader may have acknowledged alone
+    Acknowledged = 2, ///< Linearizable, plus the entries that the leader may have acknowledged alone
 };
 
 /// Pre-vote asks whether a campaign could win, without moving anybody's term (dissertation 9.6).
@@ -57,7 +57,7 @@ struct AppendEntries
     std::vector<EntryPtr> entries;
 };
 
-/// No log is that long. An AppendEntries after such an entry is a regression probe (RegressionProbe.cpp).
+/// An index that no log reaches. A prevLogIndex from here on marks a regression probe (RegressionProbe.cpp).
 inline constexpr LogIndex firstProbeIndex{std::uint64_t{1} << 61};
 inline bool isRegressionProbe(const AppendEntries& request)
 {

@@ -55,8 +55,8 @@ public:
     bool refused(LogIndex rejected, LogIndex next);
     /// What was in flight may be lost: search anew from what is known.
     void restart();
-    /// The follower has lost what it had acknowledged: search anew from `next`, with nothing known. What it
-    /// acknowledges up to `lateThrough` may be from before.
+    /// Resets a follower that has lost acknowledged entries: the search for its match restarts at `next`.
+    /// Acknowledgements up to `lateThrough` may date from before the loss.
     void setBack(LogIndex next, LogIndex lateThrough);
     /// A single probe may be repeated: its answer is overdue.
     void allowProbe() { probing_ = false; }
@@ -76,7 +76,7 @@ public:
     /// Notes an acknowledgement for the rounds of a joining member (dissertation 4.2.1): each round brings
     /// what the leader had at its beginning; a round within `roundMax` shows that the member has caught up.
     void measureCatchUp(LogIndex leaderLast, Instant now, Duration roundMax);
-    /// It has all entries, or has just finished such a round. An older round says nothing: it may have been
+    /// Whether the member has all entries, or just ended a quick round. Since an older one it may have been
     /// away.
     bool caughtUp(LogIndex leaderLast, Instant now, Duration roundMax) const
     {
@@ -103,7 +103,7 @@ public:
     std::uint64_t answeredRound = 0;  ///< the latest heartbeat round that it answered
     LogIndex sentCommit;              ///< the highest commit index told
     std::optional<RegressionProbe> regressionProbe; ///< not answered yet
-    bool forgetful = false;           ///< it was set back: for a while it counts for no quorum
+    bool forgetful = false;           ///< it lost acknowledged entries: for a while it counts for no quorum
     SnapshotProgress snapshot;        ///< with the piece that was sent last
 
 private:

@@ -56,8 +56,8 @@ struct Received
 enum class Cost : std::uint8_t
 {
     Grows,   ///< messages: refused below the reserve
-    Nothing, ///< next to nothing: taken down to the last reserve
-    Frees,   ///< same, and every follower has to get it, also one whose disk is below its reserve
+    Nothing, ///< tiny entries: accepted down to the last reserve
+    Frees,   ///< removals: accepted like Nothing, and sent even to followers that are below their reserve
 };
 
 /// Whose disks the proposer of an entry waits for.

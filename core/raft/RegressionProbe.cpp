@@ -57,7 +57,7 @@ bool Raft::Impl::isSpare(ServerId server) const
     return reachedByQuorum<int>(config(), isThere) > 0;
 }
 
-/// Called again after heartbeats while the probe is unanswered: it may be lost.
+/// Sends the probe. Called again after heartbeats until it is answered, because it may get lost.
 void Raft::Impl::probeForRegression(ServerId server, Progress& peer)
 {
     const Term termOfMatch = log.termAt(peer.match());

@@ -12,7 +12,7 @@ namespace dsmsg::raft {
 
 namespace {
 
-/// After a commit, the next one is expected within this.
+/// How long after a commit clients still count as writing.
 constexpr Milliseconds writersLinger{20};
 
 Duration timeFor(std::size_t bytes, std::size_t bytesPerSecond)
@@ -79,7 +79,7 @@ void Raft::Impl::replicateTo(ServerId server, Progress& peer)
                 sendProbe(server, peer);
             return;
         }
-        // A follower that is short of space may refuse: one entry shows it.
+        // A follower that is short of space may refuse, so it gets only one entry per message.
         const std::size_t bytesMax = peer.noSpace ? 0 : settings.appendBytesMax;
         auto entries = log.read(peer.next(), log.last(), bytesMax);
         if (!entries.empty()) {
@@ -98,8 +98,8 @@ void Raft::Impl::replicateTo(ServerId server, Progress& peer)
     }
 }
 
-/// A read from disk delays the next such read: for longer while clients write and do not need this follower.
-/// When a majority needs it, nothing is committed.
+/// Paces the disk reads for a lagging follower. The lower rate applies while clients write and do not need
+/// this follower. If the majority needs it, commits stop, and so the full rate returns.
 void Raft::Impl::payForCatchUp(const Progress& peer, std::size_t bytes)
 {
     const bool givesWay = now < writersUntil && peer.match() >= awaitedByMore;
@@ -211,7 +211,7 @@ void Raft::Impl::onHeartbeatReply(ServerId from, const HeartbeatReply& answer)
     peer.noSpace = answer.noSpace;
     peer.refusesForSpace = peer.refusesForSpace && answer.noSpace;
     yieldToRoom();
-    // Reads begin a round as soon as the last is answered: far sooner than an entry or a piece is stored.
+    // Rate-limit the check for losses: reads start heartbeat rounds far faster than a follower stores data.
     if (peer.checkIsDue(now, settings.heartbeatInterval / 2))
         repeatWhatMayBeLost(from, peer);
     replicateTo(from, peer);

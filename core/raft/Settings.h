@@ -21,8 +21,8 @@ struct Settings
     std::size_t uncommittedBytesMax = 64u << 20; ///< proposals beyond this are refused as Busy
     /// Entries read from disk for followers that were away, all together: the foreground needs the same disk.
     std::size_t catchUpBytesPerSecond = 64u << 20;
-    /// The catch-up rate while entries are committed without those followers; on top of twice what the log
-    /// grows by.
+    /// The catch-up rate while entries are committed without the lagging followers. Twice the growth of the
+    /// log is allowed on top.
     std::size_t catchUpBesideWritersBytesPerSecond = 16u << 20;
     std::size_t pendingReadsMax = 4096;    ///< linearizable reads that wait for their round
     std::size_t cacheBytesMax = 64u << 20; ///< entries kept in memory beyond what is still needed

@@ -33,7 +33,8 @@ LogBase Raft::Impl::baseAt(LogIndex index) const
 
 // --- the leader ---
 
-/// The log of a recovered node begins with entries of its former cluster, whose id a follower would take on.
+/// The first entry that may be sent to a follower. The log of a recovered node begins with entries of its
+/// former cluster, whose id a follower would adopt.
 LogIndex Raft::Impl::firstToSend() const
 {
     for (auto later = configurations.rbegin(); std::next(later) != configurations.rend(); ++later) {

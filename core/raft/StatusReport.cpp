@@ -8,7 +8,7 @@
 
 namespace dsmsg::raft {
 
-/// Another incarnation answers at the member's URL.
+/// Whether another incarnation now answers at the member's URL.
 bool Raft::Impl::hasLostItsData(ServerId server) const
 {
     const Member* member = config().find(server);

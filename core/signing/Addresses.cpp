@@ -28,7 +28,7 @@ std::string escaped(std::string_view text, std::string_view kept)
     return result;
 }
 
-/// As JavaScript's encodeURIComponent() writes each name and value.
+/// The query with each name and value encoded as by JavaScript's encodeURIComponent().
 std::string reencoded(std::string_view query)
 {
     std::string text;

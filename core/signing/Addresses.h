@@ -12,7 +12,7 @@ namespace dsmsg::signing {
 struct Address
 {
     explicit Address(std::string_view url);
-    /// Without user and password, which are never signed.
+    /// The URL without user and password, which are never signed.
     std::string text() const;
 
     std::string_view scheme; ///< with ://

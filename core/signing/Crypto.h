@@ -9,7 +9,7 @@
 namespace dsmsg::signing {
 
 std::string encoded(std::string_view bytes, Digits digits);
-/// For Hex and Base64. Empty: `text` is malformed.
+/// Decodes Hex or Base64. The result is empty if `text` is malformed.
 std::string decoded(std::string_view text, Digits digits);
 
 std::string sha256Hex(std::string_view text);
@@ -17,7 +17,7 @@ std::string hmacOf(std::string_view hash, std::string_view key, std::string_view
 /// Compares in constant time. Nothing equals an empty secret.
 bool equalsSecret(std::string_view shown, std::string_view secret);
 
-/// A key of Ed25519 is raw, and one of ECDSA is a SubjectPublicKeyInfo in DER.
+/// Whether `key` is well-formed: raw bytes for Ed25519, a SubjectPublicKeyInfo in DER for ECDSA.
 bool isPublicKey(Proof proof, std::string_view key);
 bool isSignedBy(Proof proof, std::string_view key, std::string_view text, std::string_view signature);
 

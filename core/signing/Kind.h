@@ -42,7 +42,7 @@ struct Reply
 
     To to = To::Event;
     std::string_view place{};                     ///< identifies the sort; empty: any request
-    std::string_view value{};                     ///< at `place`; empty: any text
+    std::string_view value{};                     ///< the text required at `place`; empty: any text
     std::string_view body = R"({"status":"ok"})"; ///< a pattern
     std::string_view contentType = "application/json";
     int status = 200;
@@ -60,11 +60,11 @@ struct Kind
     std::string_view keyMark{};   ///< the prefix of a secret; optional before an encoded one
     std::string_view keyAdvice{}; ///< the hint shown for a malformed secret
 
-    std::string_view signature{};  ///< places; empty: the hook names a header, and the hash
+    std::string_view signature{};  ///< where to find it (Parts.h); empty: the hook names header and hash
     std::string_view separators{}; ///< between several signatures
     std::string_view mark{};       ///< the prefix of each signature
     Digits digits = Digits::Hex;
-    std::string_view signs = "{body}"; ///< a pattern
+    std::string_view signs = "{body}"; ///< the pattern of the signed text
     std::string_view unescapes{};      ///< characters that are percent-decoded in {url}
     std::string_view bodyHash{};       ///< the parameter with the SHA-256 of a body that is no {form}
 
@@ -74,21 +74,21 @@ struct Kind
     std::chrono::seconds tolerance{300}; ///< between {time} and the node's clock
 
     std::string_view id{};         ///< the place of an id that stays the same in a redelivery
-    std::string_view composedId{}; ///< a pattern, for events without one
+    std::string_view composedId{}; ///< the pattern of an id for events that have none at `id`
     std::string_view counter{};    ///< precedes a number in the body that changes in a redelivery
-    std::string_view keeps{};      ///< a header that only looks like a credential
+    std::string_view keeps{};      ///< a header that is stored although it looks like a credential
 
     std::span<const Reply> replies{}; ///< the first match wins; without one, the default Reply
     int refusal = 403;
 
     bool hasPublicKey() const { return proof == Proof::Ed25519 || proof == Proof::Ecdsa; }
     bool signsUrl() const { return signs.find("{url}") != std::string_view::npos; }
-    /// Null: the source sends no GET.
+    /// The reply to the GET by which the source checks the address; null: it sends none.
     const Reply* getCheck() const;
 };
 
 std::span<const Kind> kinds();
-/// Null: there is none.
+/// Null if no kind has that name.
 const Kind* kindNamed(std::string_view name);
 /// The names of all kinds, separated by commas.
 std::string kindsInWords();

@@ -36,7 +36,8 @@ inline constexpr std::array discord{
 inline constexpr std::array woocommerce{
     Reply{UnsignedCheck, "form:webhook_id"}};
 
-/// The accepted age of a timestamp, for sources whose retries may keep the first one. Their ids are signed, so a replay is a duplicate.
+/// The accepted age of a timestamp, for sources whose retries may keep the first one. Their ids are signed,
+/// so a replay is a duplicate.
 inline constexpr std::chrono::hours allRetries{48};
 
 inline constexpr std::string_view standardKeyAdvice =

@@ -64,7 +64,7 @@ Parts::Found inForm(std::string_view path, std::string_view form)
     return {};
 }
 
-/// RFC 7578.
+/// Finds the field `name` in a multipart form (RFC 7578).
 Parts::Found inMultipart(std::string_view name, std::string_view contentType, std::string_view body)
 {
     constexpr std::size_t boundaryMax = 72; // with quotes

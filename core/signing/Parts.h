@@ -36,9 +36,9 @@ struct Parts
     std::string_view path{};
 
     bool hasForm() const;
-    /// Also finds the header under its alias.
+    /// The value of a header, found by its name or else by its alias; empty: it is missing.
     std::string_view header(std::string_view lowerName) const;
-    /// The text is empty if there is none.
+    /// The value at `place`. Its text is empty if the request has none there.
     Found at(std::string_view place) const;
     std::string firstAt(std::string_view places) const;
 };

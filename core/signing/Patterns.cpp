@@ -20,7 +20,8 @@ std::string sortedForm(const Parts& request)
     return text;
 }
 
-/// Empty if the counter is missing: such a body has an unknown form, and different events may share it.
+/// The value of {digest}. Empty if the body lacks the counter: its form is then unknown, and different events
+/// may have equal bodies.
 std::string digestOf(std::string_view body, std::string_view counter)
 {
     if (counter.empty())

@@ -24,7 +24,7 @@ std::string eventIdOf(const Kind& kind, const Parts& request);
 
 /// How to answer this POST.
 const Reply& replyTo(const Kind& kind, const Parts& request);
-/// `key`: the one that has signed the request, if any.
+/// Fills the pattern of the reply's body. `key` is the key that has signed the request, if any.
 std::string bodyOf(const Reply& reply, const Kind& kind, const Parts& request, std::string_view key);
 
 } // namespace dsmsg::signing

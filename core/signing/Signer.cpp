@@ -19,7 +19,7 @@ bool removeHeader(Outgoing& request, std::string_view name)
     return std::erase_if(request.headers, [name](const auto& header) { return header.first == name; }) != 0;
 }
 
-/// Sets a header. In the body it only replaces a text, so `text` must need no escaping there.
+/// Writes `text` to each place. In the body it only replaces an existing value, and is not escaped.
 void put(Outgoing& request, std::string_view places, const std::string& text)
 {
     for (const std::string_view place : markedIn(places, "|")) {
@@ -34,8 +34,8 @@ void put(Outgoing& request, std::string_view places, const std::string& text)
     }
 }
 
-/// The source's own id stays, because handlers detect duplicates by it. A signed id is the same under its
-/// alias.
+/// Sets the id header, unless the source has set it: handlers detect duplicates by the source's id. If the id
+/// is signed, the header and its alias get the same value.
 void putId(const Kind& kind, Outgoing& request)
 {
     if (headerOf(kind.id).empty())

@@ -84,8 +84,8 @@ std::vector<std::uint32_t> firstPositions(std::span<const IdHash> ids)
     return firsts;
 }
 
-/// The log has verified the checksum of the entry, so it is what the leader wrote, and every node has the
-/// same. Reported as damage, it would make nodes set their data aside.
+/// Turns Corrupt into Invalid for an entry that cannot be applied. The log has verified its checksum, so
+/// every node has these bytes. Reported as damage, the entry would make all nodes set their data aside.
 Error cannotApply(const raft::Entry& entry, const Error& why)
 {
     if (why.kind != Error::Kind::Corrupt)

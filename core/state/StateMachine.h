@@ -65,7 +65,7 @@ public:
     {
         return sessions_.rows().members(queue);
     }
-    /// Between transactions. The result is valid until the next call.
+    /// The topics that bypass the log. Call it between transactions; the result is valid until the next call.
     Result<const UnstoredTopics*> unstoredTopics();
     const RecentRemovals& recentRemovals() const { return recentRemovals_; }
 
@@ -114,18 +114,18 @@ private:
     /// Restores the state in memory after a failure. Returns `error`, or the error of the recovery.
     Error recover(const Error& error);
     // --- StateMachineRemovals.cpp ---
-    /// True: a slice was removed, and more is left. False: the entry can be applied at once.
+    /// Carries out one slice of a large removal. True: more is left. False: the entry can be applied now.
     Result<bool> removeSlice(const raft::Entry& entry);
     Result<bool> keepsAny(std::span<const SeqRange> ranges);
     // --- StateMachineTopics.cpp ---
     void loadTopics(const std::vector<StatePart>& parts);
     Result<void> markTopics();
     Result<void> setInboxFilter(const std::string& inbox, const std::optional<TopicFilter>& filter);
-    /// None: the command is not about sessions.
+    /// Applies the command's Order for MQTT sessions. None: it has no such Order.
     std::optional<SessionState::Effect> applySessions(const Batch& batch, const AppliedState& state,
                                                       AppliedEntry& out);
 
-    /// `before`: the cursor's current position. Not carried out if it would exceed the limit of cursors.
+    /// Stores a cursor, unless that would exceed the limit of cursors. `before` is its current position.
     Result<OrderOutcome> placeCursor(const InboxCursor& cursor, std::optional<Seq> before);
 
     Store& store_;

@@ -81,7 +81,8 @@ Result<void> StateMachine::commit()
     return done ? done : recover(done.error());
 }
 
-/// The node keeps running on a full disk. Readers must not see rolled-back changes, nor lose what they saw.
+/// After DiskFull the node keeps running, so this reloads the state and applies the published tail again.
+/// Readers must not see rolled-back changes, nor lose what they saw.
 Error StateMachine::recover(const Error& error)
 {
     loaded_ = false;

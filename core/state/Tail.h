@@ -60,7 +60,7 @@ class Tail
 {
 public:
     const std::shared_ptr<const TailEntry>& newest() const { return newest_; }
-    /// The oldest first.
+    /// The entries of the tail that ends at `newest`, the oldest first.
     static std::vector<const TailEntry*> entriesUpTo(const TailEntry* newest);
     std::optional<Seq> find(const IdHash& id) const;
     /// Whether the tail should be committed: more entries would save little by sharing the commit.

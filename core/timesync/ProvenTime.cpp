@@ -9,7 +9,7 @@ namespace {
 
 /// The kernel's clock confirms the median of the voters' clocks if they differ by no more than this.
 constexpr Duration agreementMax = std::chrono::minutes(1);
-/// Slewing changes the rate of a clock by less than a tenth.
+/// The clocks may deviate by 1/N of the elapsed time, since slewing changes their rate by under a tenth.
 constexpr int slewPart = 8;
 /// The most running time that counts between two updates. A longer gap means that the machine was suspended.
 constexpr Duration runningMax = std::chrono::minutes(1);

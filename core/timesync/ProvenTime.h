@@ -52,7 +52,7 @@ public:
         std::optional<UnixTime> kernel; ///< this machine's clock, while a time source synchronises it
     };
 
-    /// The clocks are ahead of proven time.
+    /// Describes a leap of the clocks ahead of proven time that is not trusted yet.
     struct Doubt
     {
         Duration ahead{};
@@ -68,7 +68,7 @@ public:
 
     /// The proven time. While it is unknown, the epoch, so that no message counts as old.
     UnixTime at(Instant now) const;
-    /// None while the proven time is unknown.
+    /// The state to save for the next start; none while the proven time is unknown.
     std::optional<Note> note(Instant now) const;
     std::optional<Doubt> doubt() const;
     /// Whether a time source synchronises this machine's clock, and the other clocks agree with it.

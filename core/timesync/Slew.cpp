@@ -11,7 +11,7 @@ namespace {
 constexpr double rateMax = 0.1;
 /// A slew has ended when the clock has not moved for this long, which covers two samples.
 constexpr Duration over = std::chrono::milliseconds(2500);
-/// Older movements do not matter to any timestamp (correctionAgeMax).
+/// How long a movement of the clock is remembered. Older ones affect no timestamp (correctionAgeMax).
 constexpr Duration forgotten = std::chrono::seconds(60);
 
 } // namespace

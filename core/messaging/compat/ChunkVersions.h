@@ -13,11 +13,11 @@ inline constexpr std::uint64_t partChunkVersion = 5;
 /// The fields of version 5, from a store that marks its tombstones.
 inline constexpr std::uint64_t markedChunkVersion = 6;
 inline constexpr std::uint64_t leafChunkVersion = 7;
-/// From a state that forgets.
+/// Adds the fields of a state that forgets the ids of removed messages.
 inline constexpr std::uint64_t forgettingChunkVersion = 9;
-/// The fields of version 9. The state need not forget.
+/// The fields of version 9, also from a state that forgets no ids.
 inline constexpr std::uint64_t hookChunkVersion = 10;
-/// The same fields, from a state that indexes topics.
+/// The fields of version 9, from a state that indexes topics.
 inline constexpr std::uint64_t topicsChunkVersion = 11;
 
 } // namespace dsmsg::messaging

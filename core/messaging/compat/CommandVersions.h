@@ -21,7 +21,7 @@ inline constexpr std::uint64_t stampedVersion = 14;
 /// The state indexes topics, and the queue of a shared subscription ends with its last member.
 inline constexpr std::uint64_t topicsVersion = 17;
 
-/// False once a cluster is upgraded, so that none of its nodes can go back to release 1.0.
+/// Whether release 1.0 knows the command's version. After a later version, no node can go back to 1.0.
 bool allowsDowngrade(std::string_view command);
 
 } // namespace dsmsg::messaging

@@ -13,7 +13,7 @@ namespace dsmsg::messaging {
 namespace {
 
 constexpr std::uint32_t statusGone = 410;
-/// Two failures that lie days apart do not show that a receiver was down all the time.
+/// The fewest failures in a row for disableAfter to apply: two, days apart, do not prove a lasting outage.
 constexpr std::uint64_t failuresToDisable = 5;
 constexpr std::uint32_t usualEndpointConcurrency = 10;
 constexpr std::uint32_t endpointConcurrencyMax = 100;
@@ -26,7 +26,7 @@ bool isWebAddress(const std::string& text)
            (url.scheme() == u"https" || url.scheme() == u"http");
 }
 
-/// Null: the header can be sent.
+/// Why an endpoint may not be configured with this header; null: it may.
 const char* flawOfFixedHeader(std::string name, std::string_view value)
 {
     std::ranges::transform(name, name.begin(), toLowerAscii);
@@ -108,7 +108,7 @@ std::string EndpointHealth::whyDisable(const QueueRule& rule, UnixTime certain) 
            " attempts in a row have failed, for longer than disable_after; mend the receiver, and resume the endpoint";
 }
 
-/// The pauses are those that Standard Webhooks suggest. They last longer than the usual disableAfter, so a
+/// The backoff is the one that Standard Webhooks suggests. In total it exceeds the usual disableAfter, so a
 /// receiver that is down is disabled before any of its events is dead.
 QueueRule usualEndpointRule(const std::string& queue)
 {

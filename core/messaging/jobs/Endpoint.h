@@ -44,7 +44,7 @@ struct Endpoint
 
     /// Whether a request of its kind has room for the signatures of previous secrets.
     bool signsWithSeveral() const;
-    /// As QueueRule::endpoint has it.
+    /// The bytes that are stored in QueueRule::endpoint.
     std::string encoded() const;
     static Endpoint decoded(std::string_view bytes);
     static const Table table;
@@ -62,7 +62,7 @@ struct EndpointHealth
     UnixTime throttledUntil{};
 
     void note(const Attempt& attempt);
-    /// The endpoint gets a fresh start.
+    /// Resets the count of failures, and ends any throttling.
     void clearFailures();
     /// Why the endpoint with this rule is to be disabled; empty: it is not. `certain`: a time that has
     /// certainly come.

@@ -28,9 +28,9 @@ struct HttpAnswer
 {
     std::uint32_t status = 0; ///< 0: there was no answer
     Duration duration{};      ///< 0: the worker has posted nothing
-    std::string body{};       ///< its beginning
-    Duration retryAfter{};    ///< the least wait of the job
-    Duration pause{};         ///< of the whole endpoint
+    std::string body{};       ///< the beginning of the answer's body
+    Duration retryAfter{};    ///< the least wait before the job's next attempt
+    Duration pause{};         ///< how long the whole endpoint is throttled
 
     bool isGiven() const { return duration > Duration::zero(); }
     bool operator==(const HttpAnswer&) const = default;

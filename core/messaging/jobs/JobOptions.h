@@ -9,7 +9,7 @@ namespace dsmsg::messaging {
 struct JobOptions
 {
     std::string unique{}; ///< a name that only one open job of its recipient and its id space has
-    bool replace = false; ///< the message is stored all the same, and cancels the waiting job of its name
+    bool replace = false; ///< cancels the waiting job of the same `unique`, instead of being its duplicate
     std::optional<std::uint32_t> attempts{};
     std::vector<Duration> backoff{};
     std::optional<Duration> maxTime{};

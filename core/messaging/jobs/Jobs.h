@@ -24,7 +24,7 @@
 
 namespace dsmsg::messaging {
 
-/// Bounds of the applied state, as those in Orders.h.
+/// Limits of the replicated state. They must be equal on every node, so they are not options.
 inline constexpr std::size_t queuesMax = 50'000;
 inline constexpr std::size_t workerBytesMax = 200;
 inline constexpr std::size_t reasonBytesMax = 4096;
@@ -49,7 +49,7 @@ struct QueueRule
     Duration maxTime{}; ///< of one attempt, however often it is extended; 0: no limit
     /// How long the message of a done or cancelled job stays. None: as long as retention keeps it.
     std::optional<Duration> keepDone{};
-    /// Its jobs are the messages that match, and not those to its name.
+    /// If set, the queue's jobs are the messages that match, instead of the messages to its name.
     std::optional<TopicFilter> filter{};
 
     // Only the queue of an endpoint has these.
@@ -96,7 +96,7 @@ enum class Suspicion : std::uint8_t
 {
     None,
     Alone, ///< it is the only job of its take
-    Apart  ///< also, a worker has only one such job at a time
+    Apart  ///< as Alone, and a worker has only one such job at a time
 };
 
 struct Job
@@ -104,7 +104,7 @@ struct Job
     Seq seq;
     JobState state = JobState::Waiting;
     std::uint32_t attempts = 0; ///< leases that count
-    std::uint64_t lease = 0;    ///< the number of the last one; 0: there was none
+    std::uint64_t lease = 0;    ///< the number of the last lease; 0: there was none
     std::uint64_t key = 0;      ///< hashOf() the job's key, in LegacyQueues only; 0: none
     std::uint64_t take = 0;     ///< hashOf() the take id; 0: none. Cancelled: see successor()
     Duration time{}; ///< Leased: for so long. Waiting: the wait that ends at `at`; 0: that is a fixed time
@@ -125,8 +125,8 @@ struct Job
 /// The wait as Job::time stores it; 0 if it is out of range.
 Duration noteworthyWait(Duration wait);
 
-/// The messages of a key that wait, from `from` up to the position of the queue, except for jobs. Earlier
-/// versions have made lines; this one only dissolves them.
+/// The waiting messages of one key that have no Job record, from `from` up to the position of the queue. Only
+/// earlier versions create lines; this version only removes them.
 struct Line
 {
     std::uint64_t key = 0;
@@ -179,7 +179,7 @@ struct JobOffer
 };
 
 // Reading fails the reader when a value is out of bounds.
-/// Seqs count from `from`, which spares most of their bytes.
+/// Encodes a job. Its seq is written relative to `from`, which saves most of its bytes.
 void writeJob(CborWriter& writer, const Job& job, Seq from);
 Job readJob(CborReader& reader, Seq from);
 void writeJobChange(CborWriter& writer, const JobChange& change);

@@ -18,7 +18,7 @@ inline constexpr std::size_t schedulesMax = 10'000;
 inline constexpr std::size_t schedulesPerQueueMax = 1000;
 inline constexpr std::size_t scheduleBytesMax = std::size_t{64} * 1024; ///< of its message
 inline constexpr std::size_t scheduleBytesPerQueueMax = std::size_t{4}
-                                                        << 20; ///< so that one answer lists them
+                                                        << 20; ///< one answer must be able to list them all
 
 struct Schedule
 {

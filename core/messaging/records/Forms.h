@@ -9,7 +9,7 @@ namespace dsmsg::messaging::forms {
 
 inline constexpr std::uint64_t leaseLeast = 100'000;
 inline constexpr std::uint64_t leaseMost = std::uint64_t{366} * 24 * 3600 * 1'000'000;
-/// Half of what a record may store, so that the longest duration is not at the very edge.
+/// The longest duration that a client may give, in microseconds: half of what a record can store.
 inline constexpr std::uint64_t durationMost = std::uint64_t{1} << 59;
 inline constexpr std::size_t pausesMax = 32;
 inline constexpr std::size_t textsMax = 256; ///< in a list that a client gives

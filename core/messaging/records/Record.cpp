@@ -150,7 +150,7 @@ std::size_t arrayLengthFor(const Table& table, FieldSet fields)
     return found == lengths.end() ? 0 : *found;
 }
 
-/// False: no release writes this array.
+/// Reads a record in its array form (compat/ArrayForms.h). False: no release writes such an array.
 bool readArray(CborReader& reader, RecordRef record)
 {
     const Table& table = record.fieldTable();

@@ -51,8 +51,8 @@ FieldValue member(void* record)
 /// The values that a client may give, and how they are shown. See Forms.h for the usual ones.
 struct Form
 {
-    std::uint64_t least = 0;     ///< of a number; of a duration in microseconds
-    std::uint64_t most = 0;      ///< the same; of a text in bytes, where 0 is the node's limit for names
+    std::uint64_t least = 0;     ///< the minimum of a number, or of a duration in microseconds
+    std::uint64_t most = 0;      ///< the maximum; for a text in bytes, where 0 is the limit for names
     std::string_view expected{}; ///< the range in words, after "must be"; empty: the type says enough
     bool mayBeZero = false;      ///< 0 is allowed although it is below `least`
     bool isNullIfUnset = false;  ///< 0 or an empty text is shown as null
@@ -100,7 +100,7 @@ const void* defaultsOf()
     return &blank;
 }
 
-/// Fields by their tags.
+/// A set of fields: bit n stands for the field with tag n.
 using FieldSet = std::bitset<64>;
 
 /// Any struct with a `static const Table table`, for reading.
@@ -121,7 +121,7 @@ public:
 
     const Table& fieldTable() const { return *table_; }
     std::span<const Field> fields() const { return table_->fields; }
-    /// Only a RecordRef may write through the result.
+    /// Points to the member that holds `field`. Only a RecordRef may write through the result.
     FieldValue operator[](const Field& field) const { return field.in(const_cast<void*>(record_)); }
     /// The fields that differ from their defaults.
     FieldSet setFields() const;
@@ -157,8 +157,8 @@ Need needOf(const Table& table, const FieldSet& fields);
 Need needOf(RecordView record);
 void copyFields(RecordView from, const FieldSet& fields, RecordRef to);
 
-/// Each value has one encoding. It is that of release 1.0 (compat/ArrayForms.h) if 1.0 knows all fields that
-/// are set, and otherwise that of writeFields().
+/// Writes the record's one valid encoding: the array of release 1.0 (compat/ArrayForms.h) if 1.0 knows all
+/// fields that are set, and otherwise the map of writeFields().
 void writeRecord(CborWriter& writer, RecordView record);
 /// `record` must start with its defaults. Fails the reader at an unknown tag, or at a value out of bounds.
 void readRecord(CborReader& reader, RecordRef record);
@@ -170,9 +170,9 @@ Struct readRecord(CborReader& reader)
     return record;
 }
 
-/// A CBOR map from tags to values.
+/// Writes `fields` as a CBOR map from tags to values.
 void writeFields(CborWriter& writer, RecordView record, const FieldSet& fields);
-/// Returns the fields that the map has.
+/// Reads the map of writeFields() into `record`, and returns which fields it had.
 FieldSet readFields(CborReader& reader, RecordRef record);
 
 /// A change to some fields of a record.

@@ -17,10 +17,10 @@
 
 namespace dsmsg::messaging {
 
-/// Bounds of the applied state, as those in Orders.h.
+/// Limits of the replicated state. They must be equal on every node, so they are not options.
 inline constexpr std::uint64_t sessionsMax = 200'000;
 inline constexpr std::uint64_t storedFiltersMax = 2'000'000; ///< of all sessions
-inline constexpr std::uint64_t sessionFiltersMax = 2000;     ///< stored for one
+inline constexpr std::uint64_t sessionFiltersMax = 2000;     ///< stored for one session
 inline constexpr std::uint64_t retainedMax = 500'000;
 
 /// The id space of the messages that MQTT clients publish.
@@ -190,7 +190,7 @@ enum class StepRefusal : std::uint8_t
     LimitReached,
     DiskFull,
     Busy,
-    OverLimit ///< of its token
+    OverLimit ///< the client's token has reached one of its limits
 };
 
 struct RefusedStep

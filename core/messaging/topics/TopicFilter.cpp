@@ -47,7 +47,7 @@ Result<TopicFilter> TopicFilter::parse(std::string_view text)
 
 bool filterIncludes(std::string_view wide, std::string_view narrow)
 {
-    // As a recipient, the "#" of `narrow` would pass for one level.
+    // filterMatches() takes a "#" in `narrow` for one level, so that case needs a check of its own.
     const bool isDeepEnough =
         !narrow.ends_with('#') ||
         (wide.ends_with('#') && std::ranges::count(wide, '/') <= std::ranges::count(narrow, '/'));

@@ -37,7 +37,7 @@ private:
     bool atEnd_ = false;
 };
 
-/// Whether a wildcard in the first level cannot match it: the audit recipient, and names starting with "$".
+/// Whether wildcards in the first level skip `recipient`: the audit recipient, and names starting with "$".
 bool hidesFromWildcards(std::string_view recipient);
 
 /// For the texts of two valid filters: whether `wide` matches all that `narrow` matches.
@@ -49,7 +49,7 @@ bool filterMatches(std::string_view filter, std::string_view recipient);
 class TopicFilter
 {
 public:
-    /// Invalid: it is no filter; the text says why.
+    /// Fails with Invalid, and the reason, if `text` is not a valid filter.
     static Result<TopicFilter> parse(std::string_view text);
     /// "#", which matches every recipient that does not hide from wildcards.
     static TopicFilter all() { return TopicFilter("#"); }

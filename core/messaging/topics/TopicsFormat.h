@@ -13,9 +13,9 @@
 namespace dsmsg::messaging {
 
 inline constexpr std::size_t filteredInboxesMax =
-    10'000; ///< a bound of the applied state, as those in Orders.h
+    10'000; ///< not an option, because it must be equal on every node
 
-/// The key of a part. Unlike the keys of other parts, it is not a CBOR array.
+/// The key of the StatePart that marks such a state. Unlike other parts' keys, it is not a CBOR array.
 inline constexpr std::string_view topicsMark = "#";
 /// This prefix plus the name of an inbox is the key of the part that holds the inbox's filter.
 inline constexpr std::string_view inboxFilterMark = "#i";

@@ -32,12 +32,12 @@ struct ClientOrigin
 class ClientSocket
 {
 public:
-    /// Any call of the socket may call these. They must not destroy the socket.
+    /// The socket's callbacks. They may run inside any call of the socket, and must not destroy it.
     class Listener
     {
     public:
         virtual ~Listener() = default;
-        /// False: what arrives waits for read().
+        /// Whether input goes straight to bytesArrived(). Otherwise it waits for read().
         virtual bool takesBytes() const = 0;
         virtual void bytesArrived(std::string_view bytes) = 0;
         /// Bytes wait for read().
@@ -54,12 +54,12 @@ public:
     /// Returns 0 if no bytes are available.
     virtual std::size_t read(std::span<char> to) = 0;
     virtual void dropInput() = 0;
-    /// Acknowledges what has arrived. A client may hold the end of a request back until then, as Qt's does,
-    /// and the kernel would take 40 ms for it.
+    /// Sends the TCP acknowledgement now, which the kernel would delay by 40 ms. A client may hold back the
+    /// end of its request until then, as Qt's does.
     virtual void acknowledgeNow() = 0;
 
     virtual void write(std::string_view bytes) = 0;
-    /// What the kernel has not taken yet.
+    /// The number of written bytes that the kernel has not taken yet.
     virtual std::size_t unsent() const = 0;
     /// Breaks the connection when written bytes stay unacknowledged for this long: a machine that has
     /// vanished sends no FIN.

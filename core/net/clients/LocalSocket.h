@@ -20,7 +20,7 @@ public:
     explicit LocalSocket(QTcpSocket* socket);
     ~LocalSocket() override;
 
-    /// What Qt may read ahead of the listener.
+    /// The most bytes that Qt may read ahead of the listener.
     static constexpr qint64 readBufferBytes = 16 * qint64{1024};
 
     void start(Listener& listener) override;
@@ -42,7 +42,7 @@ private:
     void endTls();
 
     QTcpSocket* socket_;      ///< a child of this object; null after passOn()
-    SecureSocket* const tls_; ///< the same as socket_; null: it is another kind
+    SecureSocket* const tls_; ///< socket_, if that is a SecureSocket; else null
     std::optional<DirectSocketIo> direct_;
 };
 

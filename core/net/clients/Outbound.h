@@ -27,7 +27,7 @@ public:
     };
     using Take = std::function<void(const Note& note, std::string_view bytes)>;
 
-    /// `take` runs in the thread of `receiver`, in the order of the notes, and not once that is destroyed.
+    /// `take` gets the notes in order, in the thread of `receiver`, as long as `receiver` exists.
     Outbound(QObject& receiver, Take take)
         : receiver_(receiver)
         , take_(std::move(take))

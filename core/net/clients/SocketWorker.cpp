@@ -59,7 +59,7 @@ private:
         events_.add(id_, SocketEvent::Arrived, 0, bytes);
     }
 
-    /// False: nothing was waiting.
+    /// Reads one buffer of input, and reports it. False: no bytes were waiting.
     bool readSome()
     {
         std::array<char, LocalSocket::readBufferBytes>
@@ -76,7 +76,7 @@ private:
         }
     }
 
-    /// With TLS more bytes may be unsent than were written.
+    /// Reports the bytes that the kernel has taken. With TLS, unsent() may exceed what was written.
     void written() override
     {
         const std::size_t left = std::min(unreported_, socket_.unsent());

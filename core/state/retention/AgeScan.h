@@ -29,7 +29,7 @@ private:
     bool isHeld(Seq seq, const std::string& topic) const;
     bool isNeededByBridge(Seq seq, const std::string& topic) const;
     Result<void> recheck(UnixTime latest, RemovalDraft& draft);
-    /// False: it has reached a message that must stay, as must all later ones.
+    /// Adds the page's removable messages to `draft`. False: no later message can be removed now.
     bool goThrough(const Page& page, UnixTime latest, UnixTime stamp, RemovalDraft& draft);
 
     MessageReader& reader_;
@@ -37,7 +37,7 @@ private:
     const BridgeRegistry& bridges_;
     Seq walked_;                      ///< up to here only those in `held_` are left
     UnixTime waitsFor_{};             ///< the arrival of the next message
-    std::map<Seq, std::string> held_; ///< with their topics
+    std::map<Seq, std::string> held_; ///< the old messages that must stay for now, with their topics
     Seq rechecked_;
 };
 

@@ -7,12 +7,12 @@ namespace dsmsg::messaging {
 
 namespace {
 
-/// DoneTimes does not say how large the messages are, so few are read at once.
+/// How many jobs of DoneTimes are read at once. Few, because the sizes of their messages are unknown.
 constexpr std::size_t timedPerRead = 32;
 constexpr std::uint32_t untimedPerRead = 256;
 constexpr int readsPerWalkedPage = 8;
 constexpr Duration restMin = std::chrono::seconds(1);
-/// Far more than it takes to pass a message.
+/// How much each skipped message delays the next look at them all. Far more than skipping one takes.
 constexpr Duration restPerPass = std::chrono::milliseconds(1);
 
 } // namespace
@@ -34,7 +34,7 @@ void DoneScan::Progress::comeBackIfRested(UnixTime now)
     passes = 0;
 }
 
-/// All later messages of a queue without a filter are needed, too.
+/// Whether a bridge needs this message and so all later ones of the queue. False for a queue with a filter.
 bool DoneScan::isNeededByBridge(const queues::QueueHead& queue, Seq seq) const
 {
     return !queue.rule.filter && std::ranges::any_of(*bridges_.all(), [&](const auto& named) {
@@ -45,7 +45,7 @@ bool DoneScan::isNeededByBridge(const queues::QueueHead& queue, Seq seq) const
 bool DoneScan::isNeededElsewhere(const queues::QueueHead& queue, const StoredMessage& stored) const
 {
     const Message& message = stored.message;
-    // The client that has asked for a test event is to see its attempt.
+    // A test event stays for a minute, so that the client that asked for it can see its attempt.
     bool isKept = message.group == testGroup && message.receiveTs + std::chrono::minutes(1) > now_;
     ledger_.forEachQueueOf(message.recipient, [&](const queues::QueueHead& other) {
         if (&other != &queue && other.rule.keepDone && stored.seq > other.beganAfter)
@@ -160,7 +160,7 @@ Result<RetentionScan::Found> DoneScan::find(UnixTime now, std::optional<UnixTime
             progress = {queue.number, queue.keepChanges, queue.reach, queue.beganAfter};
         progress.comeBackIfRested(now);
 
-        // Later jobs are mostly not delivered, and would be read in vain.
+        // Jobs after `oldestHeld` are mostly not delivered yet, and would be read in vain.
         const UnixTime latest = std::min(now - *queue.rule.keepDone, oldestHeld.value_or(now));
         auto taken = takeUntimed(queue, progress, latest, draft);
         if (taken)

@@ -6,8 +6,8 @@
 // Most such jobs are in DoneTimes. Those that were settled before the setting, or by a purge of the whole
 // queue, are not: one walk along the queue finds them, and their time counts from their arrival.
 //
-// Several queues may have a message, and it stays until all of them let it go. The scan passes such a
-// message, and comes back later. It rests longer the more it has passed.
+// A message may belong to several queues, and stays until none of them needs it. The scan skips ("passes")
+// such a message, and returns to it later: the more it has skipped, the later.
 #pragma once
 
 #include <map>
@@ -19,7 +19,7 @@ namespace dsmsg::messaging {
 class DoneScan
 {
 public:
-    /// All of them must outlive this.
+    /// All arguments must outlive this object.
     DoneScan(MessageReader& reader, const queues::QueueState& queues, const BridgeRegistry& bridges)
         : reader_(reader)
         , queues_(queues)
@@ -54,7 +54,7 @@ private:
 
     bool isNeededByBridge(const queues::QueueHead& queue, Seq seq) const;
     bool isNeededElsewhere(const queues::QueueHead& queue, const StoredMessage& stored) const;
-    // Each takes the jobs whose time is `latest` or earlier.
+    // These two add the jobs whose time is `latest` or earlier to `draft`.
     Result<void> takeTimed(const queues::QueueHead& queue, Progress& progress, UnixTime latest,
                            RemovalDraft& draft);
     Result<void> takeUntimed(const queues::QueueHead& queue, Progress& progress, UnixTime latest,

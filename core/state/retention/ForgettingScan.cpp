@@ -91,7 +91,7 @@ void ForgettingScan::removed(std::span<const RemovedMessage> messages, UnixTime 
         note({message.seq, recipientMark(message.recipient), at, message.idNeededUntil}, at);
 }
 
-/// An agenda entry stays until nothing in its range is due, because a proposal may be lost.
+/// Adds the due tombstones to `seqs`. They stay on the agenda until they are gone: a proposal may be lost.
 Result<void> ForgettingScan::visitDue(std::vector<Seq>& seqs, std::size_t& bytesLeft)
 {
     const UnixTime since = store_.applied().forgetting.since;

@@ -29,9 +29,10 @@ public:
     {
     }
 
-    /// `now` is cluster time. Do not call again before the last result is applied or its proposal is lost.
+    /// Finds the tombstones that are due at the cluster time `now`. Do not call it again before the last
+    /// result is applied or its proposal is lost.
     Result<Found> find(UnixTime now);
-    /// Must be called for every removal.
+    /// Puts new tombstones on the agenda. Must be called for every removal.
     void removed(std::span<const RemovedMessage> messages, UnixTime at);
 
 private:
@@ -49,7 +50,7 @@ private:
 
     static Delays delaysOf(std::span<const RetentionRule> rules);
     void restart(Delays delays);
-    /// None: never.
+    /// When the tombstone's id is to be forgotten; none: never.
     std::optional<UnixTime> dueOf(const Tombstone& tombstone, UnixTime since) const;
     void note(const Tombstone& tombstone, UnixTime since);
     Result<void> visitDue(std::vector<Seq>& seqs, std::size_t& bytesLeft);

@@ -17,7 +17,7 @@ struct RemovalQuota
     std::uint64_t messages = removalsMax;
     std::uint64_t bytes = 32U << 20; ///< rows of large messages take long to rewrite
 
-    /// Twice what has arrived since the last search, but bounded, because a removal stalls the apply thread.
+    /// A quota of twice what has arrived since the last search; bounded, as removals stall the apply thread.
     static RemovalQuota after(std::uint64_t arrivedMessages, std::uint64_t arrivedBytes);
 };
 
@@ -33,7 +33,7 @@ public:
     bool isFull() const { return left_.messages == 0 || left_.bytes == 0; }
     /// False if the draft is full; the message is then not added.
     bool take(const StoredMessage& stored);
-    /// Omits the last messages if the ranges would touch too many rows.
+    /// The seqs to remove. Omits the last messages if the ranges would touch too many rows.
     std::vector<SeqRange> ranges() const;
 
 private:

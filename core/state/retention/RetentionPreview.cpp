@@ -49,7 +49,7 @@ void RetentionPreview::count(const Page& page)
     }
 }
 
-/// False: the rule keeps the rest.
+/// Counts the page's messages that the rule would remove. False: the rule keeps all later ones.
 bool RetentionPreview::take(const Page& page)
 {
     for (const StoredMessage& stored : page.messages) {

@@ -20,7 +20,7 @@ struct RetentionEffect
     std::uint64_t bytes = 0;                         ///< by contentBytes()
     std::optional<UnixTime> oldest;                  ///< receive_ts; none: nothing is removed
     std::optional<UnixTime> newest;                  ///< same
-    std::map<std::string, std::uint64_t> recipients; ///< messages of each, of RetentionPreview::recipientsMax
+    std::map<std::string, std::uint64_t> recipients; ///< message counts, for up to recipientsMax recipients
     std::uint64_t ofOthers = 0;                      ///< messages of further recipients
     bool complete = false;                           ///< false: the counts are lower bounds
     std::string waits;                               ///< why removal by age is delayed; empty: it is not

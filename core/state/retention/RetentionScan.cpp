@@ -11,7 +11,7 @@ namespace {
 /// Read at once, at most.
 constexpr std::uint32_t pageMessages = 256;
 constexpr std::size_t pageBytes = 1u << 20;
-/// Counting pauses while so many outdated messages of a rule are still there.
+/// The most superseded messages of a rule that may await removal before the scan pauses its counting.
 constexpr std::size_t outdatedMax = 500'000;
 
 bool isLeased(const StoredMessage& stored, const queues::JobLedger& ledger)
@@ -42,7 +42,7 @@ bool isSparedByRules(const StoredMessage& stored, const queues::QueueState& queu
 Result<RetentionScan::Found> RetentionScan::find(UnixTime now, RemovalQuota quota, UnixTime stamp)
 {
     stamp_ = stamp;
-    // For all rules together. A rule for a recipient reads each message twice: to count it, and to remove it.
+    // The read budget of all rules. A recipient's rule reads each message twice: to count and to remove it.
     pagesLeft_ = 2 * std::max(quota.messages / pageMessages, quota.bytes / pageBytes / 2);
     RemovalDraft draft(quota);
     if (auto found = findExpired(now, quota.messages, draft); !found)

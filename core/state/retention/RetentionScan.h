@@ -56,7 +56,7 @@ public:
         bool takes(const StoredMessage& stored);
     };
 
-    /// Reads from `store` outside of transactions and by `reader`. All of them must outlive this.
+    /// Reads from `reader`, and from `store` outside of transactions. All arguments must outlive this object.
     RetentionScan(Store& store, MessageReader& reader, const queues::QueueState& queues,
                   const BridgeRegistry& bridges)
         : store_(store)
@@ -112,7 +112,7 @@ private:
 
     void removed(const std::string& scope, const RemovedMessage& message);
     Hold holdOn(const StoredMessage& stored, const Walk& walk) const;
-    /// False: the walk has reached its end.
+    /// Adds the page's removable messages to `draft`. False: the walk has reached its end.
     bool goThrough(const Page& page, Walk& walk, Passed& passed, RemovalDraft& draft);
     Result<void> findExpired(UnixTime now, std::uint64_t most, RemovalDraft& draft);
     // True: not done, for lack of pages.

@@ -24,7 +24,8 @@ struct RetainedPage
     std::optional<std::string> next; ///< the topic from which the next page goes on; none: this is the last
 };
 
-/// Looks at no more than `rowsMax` rows, from the topic `from` on, and jumps over those that cannot match.
+/// Finds a page of the retained messages that match `filter`. Looks at no more than `rowsMax` rows, from the
+/// topic `from` on, and jumps over those that cannot match.
 RetainedPage findRetained(const queues::QueueRows& rows, const TopicFilter& filter, std::string from,
                           std::size_t rowsMax);
 

@@ -61,7 +61,7 @@ CborWriter& SessionRows::fresh()
     return writer_;
 }
 
-/// The length comes first, so that no name is a prefix of another.
+/// The key of `name` in a list. The length comes first, so that no name's key is a prefix of another's.
 std::string SessionRows::keyOf(List list, std::string_view name) const
 {
     return rows_.key(0, list, name.size()).append(name);
@@ -248,8 +248,8 @@ void SessionRows::putWill(std::string_view client, const Will& will)
     rows_.put(keyOf(Wills, client), writer_.buffer());
 }
 
-/// The payload of a retained will may have a time in it. Other wills often share a topic, and name their
-/// device in the payload.
+/// The key that identifies a client by its token and will. The payload counts, because wills often share a
+/// topic and name their device there; but not for a retained will, whose payload may have a time in it.
 std::string SessionRows::keyOf(const SessionOwner& owner, const Will& will) const
 {
     return rows_.key(0, ByWill,

@@ -44,7 +44,7 @@ public:
     {
     }
 
-    /// None: no run was ever opened.
+    /// The stored totals of all sessions; none: no run was ever opened.
     std::optional<SessionCounts> counts() const;
     void put(const SessionCounts& counts);
 
@@ -62,7 +62,7 @@ public:
 
     // --- sessions ---
     std::optional<SessionHead> head(std::string_view client) const;
-    /// Sessions are ordered by the length of their client ids, and then by those.
+    /// The session after `client`, in the order of the length of client ids, and then of their bytes.
     std::optional<SessionHead> headAfter(std::string_view client) const;
     /// These three return none if there is no such session.
     std::optional<SessionHead> connectedBy(SessionLink link) const;
@@ -99,7 +99,7 @@ public:
     std::uint64_t addMembers(std::string_view name, std::int64_t members);
 
 private:
-    /// "r" is the list of Retained.cpp, and "s" that of the schedules.
+    /// The letter of each list in the keys of rows. Retained.cpp has taken "r", and the schedules "s".
     enum List : char // NOLINT(performance-enum-size)
     {
         Successions = 'b',

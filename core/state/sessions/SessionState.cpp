@@ -19,8 +19,9 @@ bool holds(const Access& access, const SessionOwner& owner, const auto& test)
     return token && test(*token);
 }
 
-/// A client id belongs to its token, as long as that token exists. A user may take over from an anonymous
-/// client, and from a name without a user, which may have been deleted.
+/// Whether `owner` may take over a session of `before`. A client id belongs to its token, as long as that
+/// token exists. A user may take over from an anonymous client, and from a name without a user, which may
+/// have been deleted.
 bool mayTakeOver(const Access& access, const SessionOwner& before, const SessionOwner& owner)
 {
     const auto any = [](const Token&) { return true; };
@@ -32,7 +33,7 @@ bool mayTakeOver(const Access& access, const SessionOwner& before, const Session
 
 } // namespace
 
-/// The wills of one entry are one row of the state, and so one piece of a snapshot.
+/// Bounds the wills of one entry, because they form one row of the state, and so one piece of a snapshot.
 bool SessionState::Pass::hasRoomForWill() const
 {
     return willBytes < std::size_t{256} * 1024;
@@ -175,7 +176,7 @@ bool SessionState::takeOver(Pass& pass, SessionHead& before, const steps::Connec
     return resumes;
 }
 
-/// One batch of a dead node may still have been in flight.
+/// Without an announced stop, the last batch marks the end of a run: it may have arrived after its node died.
 bool SessionState::hasMovedOn(const SessionHead& head) const
 {
     const std::uint64_t stop = rows_.stopOf(head.link.run);
@@ -247,7 +248,7 @@ SessionState::StepResult SessionState::carryOut(Pass&, SessionHead& head, const 
     return std::nullopt;
 }
 
-/// The rules by which the dispatcher lets a token's worker take from a queue, and create it.
+/// Checks that the owner may use or create a shared subscription's queue, by the rules for workers.
 SessionState::StepResult SessionState::admitShare(const Access& access, const SessionOwner& owner,
                                                   const std::string& queue) const
 {
@@ -278,7 +279,7 @@ bool SessionState::openQueue(const std::string& name, Seq after)
            queues_.carryOut(JobChange{name, after, false, {}, {}, {}});
 }
 
-/// A session that ends with its connection keeps its filters only on its own node.
+/// Stores a subscription. An unshared one of a session that ends with its connection stays on its node only.
 SessionState::StepResult SessionState::carryOut(Pass& pass, SessionHead& head, const Subscription& step)
 {
     if (head.expiry <= Duration::zero() && !step.isShared())

@@ -79,7 +79,7 @@ private:
     using StepResult = std::optional<StepRefusal>;
 
     void lookAhead();
-    /// Null: the connection has no session.
+    /// The session of a connection, from the cache `publishers_`; null: it has none.
     SessionHead* publisherAt(SessionLink link);
     void retime(UnixTime now);
     StepResult carryOut(Pass& pass, SessionLink link, const Step& step);

@@ -253,8 +253,8 @@ bool hasOrderedLeaves(const StateChunk& chunk)
            });
 }
 
-/// Release 1.0 can read a chunk, also in a backup, unless the chunk has what only this release knows. To
-/// make a backup, it reads only the tokens and rules. It copies the rest unread.
+/// The version in which to encode a chunk: one that release 1.0 reads, unless the content needs a later one.
+/// A backup by 1.0 decodes only tokens and rules, and copies the rest unread, so only their fields count.
 std::uint64_t versionOf(const StateChunk& chunk, Release reader)
 {
     const auto isLater = [](const auto& record) {

@@ -20,7 +20,7 @@ namespace dsmsg::messaging {
 /// How much of commands one chunk carries, in bytes.
 inline constexpr std::size_t chunkBytes = 128 * 1024;
 
-/// Versioned, with a CRC-32. `reader`: see SnapshotReader::release.
+/// Encodes a chunk with a version and a CRC-32. `reader`: see SnapshotReader::release.
 std::string encodeChunk(const StateChunk& chunk, Release reader = oldestMember);
 /// Invalid: damaged, not consistent in itself, or from a newer version. Trusts nothing.
 Result<StateChunk> decodeChunk(std::string_view encoded);

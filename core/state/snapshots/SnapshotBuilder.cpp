@@ -229,7 +229,8 @@ Result<void> SnapshotBuilder::addDeliveries(const StateChunk& chunk, AppliedStat
     return store_.addDeliveries(runs);
 }
 
-/// The store rewrites a row once for each call, so ranges are batched. A range may have few kept messages.
+/// Removes the kept messages in `ranges`, which may be sparse. Works in batches, because the store rewrites a
+/// row once for each call.
 Result<void> SnapshotBuilder::removeKept(std::span<const SeqRange> ranges, AppliedState& state)
 {
     std::vector<SeqRange> batch;

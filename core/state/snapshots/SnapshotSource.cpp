@@ -10,18 +10,18 @@ namespace dsmsg::messaging {
 
 namespace {
 
-constexpr std::uint64_t bookmarkBit = std::uint64_t{1} << 62; // no seq has it
+constexpr std::uint64_t bookmarkBit = std::uint64_t{1} << 62; // tells a bookmark from a seq
 constexpr std::size_t placesMax = 4096;
 constexpr std::size_t placesPerReaderMax = 64; // requests may be repeated, or come late
 constexpr std::size_t uncheckedRangesMax = 64;
-constexpr std::size_t growthMax = 32; // the most by which a piece is multiplied
+constexpr std::size_t growthMax = 32; // the largest factor by which a piece may grow
 constexpr std::size_t grownBytesMax = std::size_t{4} << 20;
-/// Checking a row sends almost nothing over the link.
+/// A piece may check this many times its size in rows for removals, since checking sends almost nothing.
 constexpr std::size_t checkedBytesPerMessageByte = 8;
 /// Fewer removals than this are deferred to a later piece. So the reader rewrites its rows less often, and a
 /// short backup needs no later format.
 constexpr std::uint64_t removalsPerPieceLeast = 4096;
-/// The last piece must take all leaves that workers have changed since the piece before it.
+/// Leaves get this many times a piece's size: the last piece must hold all that changed since the one before.
 constexpr std::size_t leafBytesPerMessageByte = 4;
 constexpr std::size_t bytesPerRun = 4;
 
@@ -30,7 +30,7 @@ std::size_t timesOrMost(std::size_t bytes, std::size_t factor)
     return std::min(bytes, SIZE_MAX / factor) * factor;
 }
 
-/// A hash of all that the reader was sent, so two sources agree on a bookmark only if they sent the same.
+/// The next bookmark: a hash of all that was sent, so two sources agree on it only if they sent the same.
 std::uint64_t bookmarkAfter(const StateChunk& chunk, std::uint64_t stamp, DeliverySeq delivered)
 {
     CborWriter writer;
@@ -74,7 +74,7 @@ std::optional<SnapshotSource::Place> SnapshotSource::placeOf(std::uint64_t posit
     Place place{
         .reader = reader.id, .position = position, .through = Seq(position), .appliedBytes = appliedBytes_};
     if (position > 0 && reader.release < Release::V1_1)
-        return place; // all recent removals are the best guess
+        return place; // what this reader has missed is unknown, so it gets all recent removals
     place.serial = recent_.serial();
     if (const AppliedState state = store_.applied();
         position > 0 && state.kept.messages < state.lastSeq.value)

@@ -69,7 +69,7 @@ private:
         std::uint64_t appliedBytes = 0;
     };
 
-    /// None: it is a bookmark that this source does not know.
+    /// The reader's progress at `position`. None: that is a bookmark which this source does not know.
     std::optional<Place> placeOf(std::uint64_t position, const SnapshotReader& reader) const;
     void remember(Place place);
     // Each adds what follows `place` to the chunk, and moves `place` past it. True: more is left.

@@ -59,7 +59,7 @@ bool parseNumber(std::string_view text, Number& out, int base)
     return failure == std::errc() && end == text.data() + text.size();
 }
 
-/// False for a text without a checksum, because an unknown format may have none.
+/// Whether the text has a checksum that is wrong. A missing one is fine: an unknown format may have none.
 bool contradictsItsChecksum(std::string_view text)
 {
     const std::size_t last = text.rfind("\ncrc ");

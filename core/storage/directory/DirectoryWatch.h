@@ -22,7 +22,7 @@ public:
     {
     }
 
-    /// Costs a few system calls. Io: a file that an earlier call saw was deleted or replaced.
+    /// Checks the files, in a few system calls. Io: a file that an earlier call saw was deleted or replaced.
     Result<void> look();
 
 private:

@@ -33,7 +33,7 @@ struct Remains
     std::optional<ServerId> server;
     std::optional<Mark> mark;
 };
-/// Io: a file cannot be read at present, so the result would be incomplete.
+/// Reads the Remains. Io: a file cannot be read at present, so the result would be incomplete.
 Result<Remains> remainsOf(const QString& path);
 
 /// Moves everything in the directory into `damaged-<n>/` inside it, with a file that says why and when,

@@ -27,7 +27,7 @@ Result<void> createDirectory(const QString& path);
 Result<void> replaceFile(const QString& path, std::string_view contents);
 /// Renames a file or directory over whatever has the name; durable after syncDirectory().
 Result<void> renameFile(const QString& from, const QString& to);
-/// NotFound when there is no such file; durable after syncDirectory().
+/// Deletes a file, durably only after syncDirectory(). NotFound: there is no such file.
 Result<void> removeFile(const QString& path);
 /// A database with its -wal and -shm, as far as they are there.
 Result<void> removeDatabase(const QString& path);
@@ -68,7 +68,7 @@ public:
     {
         return calls_->write(file_, from, bytes, at);
     }
-    /// Fewer than `bytes` only at the end of the file.
+    /// Returns the number of bytes read, which is less than `bytes` only at the end of the file.
     ssize_t readAll(char* to, std::size_t bytes, off_t at) const;
     bool writeAll(std::string_view bytes, off_t at) const;
     int punch(off_t at, off_t bytes) const { return calls_->punch(file_, at, bytes); }

@@ -30,7 +30,7 @@ sqlite3_vfs* below(const sqlite3_vfs* vfs)
     return faultVfs(vfs).below();
 }
 
-/// A connection opens its database before the WAL, so the WAL can share the database's LogWrites.
+/// Gives the file its write buffers. A WAL shares the LogWrites of its database, which is opened first.
 void gatherWrites(FaultFile& file, const char* name, int flags)
 {
     if ((flags & SQLITE_OPEN_MAIN_DB) != 0) {

@@ -62,7 +62,7 @@ struct RowContent
     std::optional<FileExtent> extent{};
     std::string_view tail{};
 
-    /// None: the columns contradict each other.
+    /// Decodes the two columns of a row. None: the columns contradict each other.
     static std::optional<RowContent> of(std::int64_t crcColumn, std::string_view blob);
     std::int64_t crcColumn() const;
     QByteArray blob() const; ///< may share `head`

@@ -13,7 +13,8 @@ namespace {
 
 constexpr int filesPerLook = 32;
 constexpr int fileHolesPerStep = 32;
-/// A removal copies the rest of its rows into the database, so their old space must be freed soon.
+/// After so many removed bytes, garbage is collected early. A removal copies the rest of its rows into the
+/// database, so their old space must be freed soon.
 constexpr std::uint64_t muchRemovedBytes = 32U << 20;
 /// Holes are punched into a file when they free at least 1/N of it.
 constexpr std::uint64_t garbagePartLeast = 8;
@@ -104,7 +105,7 @@ Result<void> EntryFileCollector::step()
     return {};
 }
 
-/// A failure only wastes disk space. The next process tries again.
+/// Deletes the file, or punches the hole. A failure only wastes disk space until the next start retries.
 void EntryFileCollector::free(const Garbage& garbage)
 {
     const QString path = files_.pathOf(garbage.file);

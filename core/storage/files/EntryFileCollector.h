@@ -15,7 +15,7 @@
 
 namespace dsmsg::storage {
 
-/// Call it only between transactions of the state.
+/// Use the collector only between transactions of the state.
 class EntryFileCollector
 {
 public:
@@ -30,7 +30,7 @@ public:
     /// Looks for garbage in some of the files that have changed; about once a second.
     Result<void> look();
     bool hasWork() const;
-    /// Frees about one file's worth, or looks early if much was removed.
+    /// Frees some garbage of one file. If none is known and much was removed, calls look() instead.
     Result<void> step();
 
 private:

@@ -102,7 +102,7 @@ void EntryFileWriter::truncateAfter(LogIndex last)
     std::erase_if(added_, [last](const FiledEntry& entry) { return entry.index > last; });
 }
 
-/// Never DiskFull: after a failed sync, the next one may succeed without the data.
+/// Fails with Io even on a full disk, to prevent a retry: a second sync may succeed without the data.
 Result<void> EntryFileWriter::sync()
 {
     if (next_ == committed_)

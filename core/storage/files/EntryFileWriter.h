@@ -31,17 +31,17 @@ public:
 
     // Begins a transaction of the log, whose last entry is now `last`. After a failure, call it again.
     void begin(LogIndex last);
-    /// None: the entry stays in the database.
+    /// Writes the entry's data to a file, and returns where. None: the entry stays in the database.
     Result<std::optional<FileExtent>> append(const raft::Entry& entry);
     void truncateAfter(LogIndex last);
-    /// Call after append(), if canSeal() was true. False: no seal was written, so the row must be synced.
+    /// Writes the seal, after append() and only if canSeal(). False: none was written, so sync the row.
     bool seal(const raft::Entry& entry, Term nodeTerm);
     Result<void> sync();
     void committed(LogIndex base);
 
     /// Lets the state free the space before the log's first entry. The base must be durable.
     void release() { catalog_.logRestsAt(committed_); }
-    /// Io: the file that is being written was deleted.
+    /// Fails with Io if the file that is being written was deleted.
     Result<void> check() const;
 
 private:

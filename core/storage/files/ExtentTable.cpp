@@ -10,7 +10,7 @@ namespace dsmsg::storage {
 
 namespace {
 
-/// Never 0, so that only a file without rows has the sum 0.
+/// An extent's share of its file's checksum. Never 0, so that only a file without rows has the sum 0.
 std::int64_t checksum(const FileExtent& extent)
 {
     std::array<char, 12> fields{};

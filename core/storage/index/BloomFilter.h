@@ -46,7 +46,7 @@ public:
 
     void add(const IndexKey& key);
     bool mayContain(const IndexKey& key) const { return mayContain(key, Pattern(key)); }
-    /// For a key that is looked for in many filters.
+    /// Takes the key's precomputed Pattern, for a key that is looked up in many filters.
     bool mayContain(const IndexKey& key, const Pattern& pattern) const
     {
         const Block& block = blocks_[blockOf(key)];

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Every msg_id that was applied, and its seq. Forgotten ones stay until the runs are sifted.
+// Every msg_id that was applied, and its seq. Forgotten ids stay until a merge of all runs drops them.
 // New ids go into a memtable,
 // which becomes a run when it is full; after a restart it is filled again from the batches newer than the
 // last run. A unique index over random ids would write several pages for every message instead.

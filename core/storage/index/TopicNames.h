@@ -36,7 +36,7 @@ private:
 
 /// The seq from which all batches have topic postings; none: topics are not indexed yet.
 Result<std::optional<Seq>> readTopicsFrom(Database& database);
-/// Call it once, within a transaction.
+/// Stores the seq for readTopicsFrom(). Call it once, within a transaction.
 Result<void> writeTopicsFrom(Database& database, Seq from);
 
 } // namespace dsmsg::storage

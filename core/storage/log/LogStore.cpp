@@ -154,7 +154,7 @@ Result<void> SqliteLogStore::recover()
     return {};
 }
 
-/// The process that wrote these entries may have died before it synced them.
+/// Inserts the rows of recovered entries. Syncs their file first: its writer may have died before it did.
 Result<void> SqliteLogStore::addRows(std::span<const SealedEntry> sealed)
 {
     if (sealed.empty())
@@ -304,7 +304,8 @@ Result<void> SqliteLogStore::maintain()
     return kept ? kept : fail(kept.error());
 }
 
-/// On a full disk the first checkpoint may fail, while the entry files that could free space wait for it.
+/// Also forces the first checkpoint, because no entry file is freed before it. If the disk is too full for a
+/// checkpoint, a sync of the WAL takes its place.
 void SqliteLogStore::setShortOfSpace(bool isShort)
 {
     files_.setShortOfSpace(isShort);

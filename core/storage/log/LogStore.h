@@ -51,8 +51,8 @@ public:
     /// were none. Checkpoints the WAL once it is long enough (some milliseconds). Call it after the durable
     /// writes have been reported, and periodically when there are none; write() itself only bounds the WAL.
     virtual Result<void> maintain() = 0;
-    /// Io: the open files were deleted or replaced, so that further writes would be lost. Call it about once
-    /// a second.
+    /// Fails with Io if the open files were deleted or replaced, so that further writes would be lost. Call
+    /// it about once a second.
     virtual Result<void> checkFiles() = 0;
     /// Whether compacted entries are left for maintain() to delete.
     virtual bool sweeping() const = 0;

@@ -42,7 +42,7 @@ public:
 
     const Mark& mark() const { return mark_; }
     Result<void> write(const Mark& mark);
-    /// Io: the file does not hold the last mark that was written, so another file was copied over it.
+    /// Checks that the file holds the last mark that was written. Io: another file was copied over it.
     Result<void> check() const;
     /// Makes the last mark durable.
     Result<void> sync();

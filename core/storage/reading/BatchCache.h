@@ -22,7 +22,8 @@ public:
     {
     }
 
-    /// Call it before a read, with the applied state's count of removed messages; forgotten ones count twice.
+    /// Clears the cache if `removed` has changed: the applied state's count of removed messages, in which
+    /// forgotten ones count twice. Call it before a read.
     void follow(std::uint64_t removed);
     /// The batch that contains `seq`; null when it is not given out yet.
     Result<std::shared_ptr<const UnpackedBatch>> containing(Seq seq);

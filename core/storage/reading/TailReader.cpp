@@ -53,7 +53,7 @@ public:
         }
     }
 
-    /// `positionOf`: the member by which the query is ordered.
+    /// Reads a page in ascending order. `positionOf` is the member by which the query is ordered.
     template <class Page, class Query, class Position>
     Result<Page> forwards(const Query& query, Position StoredMessage::*positionOf) const
     {
@@ -103,7 +103,7 @@ public:
 private:
     static constexpr std::uint64_t piece = 32; ///< messages that are read at once
 
-    /// False: the page is full, and not all messages are in it.
+    /// Adds `messages` to the page. False: it became full before all were added.
     static bool fill(auto& page, Room& room, Messages& messages, auto positionOf)
     {
         for (StoredMessage& message : messages) {
@@ -140,7 +140,7 @@ private:
         return page;
     }
 
-    /// `seq` must be after the store's last seq.
+    /// Appends the tail's message `seq` if it passes the query. `seq` must be after the store's last seq.
     void add(Seq seq, const messaging::PageQuery& query, Messages& messages) const
     {
         const auto entry = std::ranges::partition_point(
@@ -250,8 +250,8 @@ public:
     }
 
 private:
-    /// Null: the store has everything. A reader that has seen a later state in the store never goes back to
-    /// the tail.
+    /// The newest entry of the tail. Null: the store has everything. A reader that has seen a later state in
+    /// the store never goes back to the tail.
     std::shared_ptr<const TailEntry> newest() const
     {
         auto [tail, mayBeOvertaken] = tail_.view();

@@ -183,8 +183,8 @@ Result<std::vector<messaging::Token>> tokensAtEnd(LogStore& log, LogIndex last, 
     return tokens;
 }
 
-/// A new lock (RestoredTokens.h) is issued before administrators are revoked, because the last one cannot be.
-/// The other revocations come first, and make room for it.
+/// The Orders that revoke the tokens left out. The last administrator cannot be revoked, so a new lock
+/// (RestoredTokens.h) is issued before that. Other tokens are revoked first, to make room for the lock.
 std::vector<messaging::Order> ordersFor(const RestoredTokens& chosen,
                                         const std::vector<messaging::Token>& found)
 {

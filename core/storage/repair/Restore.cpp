@@ -9,7 +9,8 @@ namespace dsmsg::storage {
 
 namespace {
 
-/// The tokens are in the last chunk. Nodes that join get the state as a snapshot, and so get the same ones.
+/// Drops the unwanted tokens from the last chunk, which has all tokens. Nodes that join later get the result
+/// in a snapshot.
 Result<void> leaveOutTokens(messaging::StateChunk& chunk, const UnwantedTokens& unwanted,
                             RestoredTokens& tokens)
 {

@@ -51,7 +51,7 @@ struct RecoveredNode
 enum class Loss : std::uint8_t
 {
     Accepted,
-    Refused ///< Invalid, unless the node was its cluster's only voter
+    Refused ///< recovery fails with Invalid, unless the node was its cluster's only voter
 };
 
 /// Makes the node of this directory the only member of a new cluster, for when the majority of the old one is

@@ -18,7 +18,8 @@ bool hasTokenNamed(const std::vector<Token>& tokens, const std::string& name)
     return std::ranges::find(tokens, name, &Token::name) != tokens.end();
 }
 
-/// No secret with a hash of zeros is known. The key is random, because a key of zeros accepts forged tickets.
+/// Makes an admin token that nobody can use, since no known secret hashes to zeros. Its ticket key is random,
+/// because a key of zeros accepts forged tickets.
 Token newLock(const std::vector<Token>& others)
 {
     Token lock;

@@ -31,7 +31,7 @@ struct RestoredTokens
 
 bool isLock(const messaging::Token& token);
 
-/// Refused: there is no token of an unwanted name.
+/// Splits `found` into the tokens to keep and to leave out. Refused: an unwanted name has no token.
 Result<RestoredTokens> chooseTokens(const std::vector<messaging::Token>& found,
                                     const UnwantedTokens& unwanted);
 

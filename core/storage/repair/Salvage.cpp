@@ -18,7 +18,7 @@ namespace dsmsg::storage {
 
 namespace {
 
-/// Null: the file is missing, or is not a database. Refused: another version wrote it.
+/// Opens a database read-only. Null: it is missing, or not a database. Refused: another version wrote it.
 Result<std::unique_ptr<Database>> openRemains(const QString& path, std::span<const Migration> layout)
 {
     auto database = sizeOf(path) ? Database::open(path, {.sharing = Database::Sharing::ReadOnly})
@@ -230,7 +230,7 @@ Result<void> Salvager::replay(StateStore& store, Former& former)
     return {};
 }
 
-/// Access fails closed: a cluster whose tokens are not all known is locked.
+/// Removes the unwanted tokens. If lost tokens would leave the cluster open, it is locked instead.
 Result<void> Salvager::chooseTokensIn(StateStore& store)
 {
     const auto found = store.tokens();

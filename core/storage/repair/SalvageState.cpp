@@ -60,7 +60,7 @@ Result<std::vector<messaging::StateSegment>> SalvageState::segmentsAt(Seq seq)
 
 Seq SalvageState::nextRowAfter(Seq lost, Seq end)
 {
-    // Each read from a damaged page fails separately, and a page has a few hundred messages at most.
+    // Probe seq by seq at first, then in growing steps: a damaged page has a few hundred messages at most.
     constexpr std::uint64_t singleSteps = 4096;
     std::uint64_t step = 1;
     for (Seq seq = lost.next(); seq < end; seq = seq + step) {

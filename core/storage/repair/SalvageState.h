@@ -21,7 +21,7 @@ public:
     /// Reads all of `damaged`, which outlives this.
     explicit SalvageState(Database& damaged);
 
-    /// None: it is not known which entries the state has applied.
+    /// The last entry that the damaged state has applied; none: unknown.
     std::optional<LogIndex> applied() const
     {
         return applied_ ? std::optional(applied_->index) : std::nullopt;

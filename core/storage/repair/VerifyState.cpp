@@ -113,7 +113,7 @@ private:
                             " are not those of its messages");
     }
 
-    /// Rows lie in the files in the order of their seqs, so each file's list is read once.
+    /// Checks that the extent is in its file's list. Extents ascend with seqs, so each list is read once.
     void verifyExtent(const FileExtent& extent, Seq seq)
     {
         if (extents_.empty() || extents_.front().place.file != extent.place.file) {

@@ -87,7 +87,7 @@ sqlite3* handleOf(const QSqlDatabase& database)
     return *static_cast<sqlite3* const*>(handle.constData());
 }
 
-/// SQLite's own descriptor: closing another one would release the locks that this process has on the file.
+/// SQLite's own handle of the database file. Closing a second one would release this process's locks on it.
 sqlite3_file* mainFileOf(const QSqlDatabase& database)
 {
     sqlite3_file* file = nullptr;

@@ -59,8 +59,8 @@ public:
 
     /// What PRAGMA quick_check finds. `scope` is its argument: the most problems to list, or a table.
     std::vector<Error> quickCheck(QLatin1String scope);
-    /// Corrupt: the header of the file has a wrong field that SQLite trusts. SQLite would then refuse every
-    /// write, or write over pages that are in use.
+    /// Checks the fields of the file's header that SQLite trusts. Corrupt: one is wrong, so SQLite would
+    /// refuse every write, or write over pages that are in use.
     Result<void> checkHeader();
 
     Result<void> begin();     ///< takes the write lock at once
@@ -73,7 +73,7 @@ public:
         std::int64_t frames = 0;     ///< in the WAL
         std::int64_t backfilled = 0; ///< of them already in the database file
 
-        /// SQLite reports -1 for both counts when the checkpoint could not run.
+        /// Whether the whole WAL was copied. Both counts are -1 if the checkpoint could not run.
         bool isComplete() const { return frames >= 0 && frames == backfilled; }
     };
     struct Pages
@@ -82,7 +82,7 @@ public:
         std::uint64_t freeBytes = 0;
         std::uint64_t reusableBytes = 0; ///< of the free pages, those that still take room on the disk
     };
-    /// Zeros if SQLite cannot tell.
+    /// The current page counts; zeros if SQLite cannot tell.
     Pages pages();
     /// The bytes that can be written without allocating more disk space.
     std::uint64_t reusableBytes() { return pages().reusableBytes; }

@@ -8,8 +8,8 @@ struct sqlite3_vfs;
 
 namespace dsmsg::storage {
 
-/// Applies to all files that the process writes through `vfs` or a VFS that shares its system calls. Call it
-/// once.
+/// Turns on early writeback for all files that the process writes through `vfs`, or through a VFS that shares
+/// its system calls. Call it once.
 void sendWritesEarly(sqlite3_vfs& vfs);
 
 /// While this object lives, its thread waits for the writeback of each piece, so that the disk stays

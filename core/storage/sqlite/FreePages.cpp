@@ -48,7 +48,7 @@ struct FreeList
     std::vector<quint32> trunks;
 };
 
-/// Without trunks if the list cannot be read, or does not agree with the header.
+/// Reads the trunk pages of the free list. Returns none if it is unreadable, or disagrees with the header.
 FreeList freeListOf(Database& database)
 {
     constexpr std::size_t pagesWord = 7;
@@ -66,7 +66,8 @@ FreeList freeListOf(Database& database)
     return trunk == 0 ? list : FreeList();
 }
 
-/// Returns the number of holes; none: the trunk page is invalid, or the file system refuses holes.
+/// Punches holes for the free pages that `trunk` lists. Returns the number of holes; none: the trunk page is
+/// invalid, or the file system refuses holes.
 std::optional<std::size_t> punchLeaves(Database& database, quint32 trunk, quint32 pages)
 {
     PageWords words;

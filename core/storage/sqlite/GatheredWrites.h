@@ -64,7 +64,7 @@ public:
     void endCopying(sqlite3_file* file, WriteRun::Write write);
 
     int write(sqlite3_file* file, WriteRun::Write write, const void* from, int bytes, sqlite3_int64 at);
-    /// Reads must include these pages, and they must be written before the file is synced or truncated.
+    /// The pages whose write failed. Reads must include them; write them before a sync or a truncation.
     OwedPages& owed() { return *owed_; }
 
 private:

@@ -23,7 +23,7 @@ public:
     void grew(std::uint64_t bytes);
     /// Whether step() has work, now or soon.
     bool due() const { return pass_.valid() || wantsPass(); }
-    /// Between transactions, about once a second.
+    /// Samples the number of free pages. Call it between transactions, about once a second.
     void lookAtFreePages();
     /// The log has outgrown its bound: step() before the next write.
     bool overdue() const;

@@ -23,7 +23,7 @@ public:
     void added(const BatchBounds& row);
     /// Messages of a row were removed; `before` and `after` are the bytes of its segments.
     void shrunk(Seq firstSeq, std::uint64_t before, std::uint64_t after);
-    /// Call inside a transaction, after rows have shrunk or were joined into gaps.
+    /// Updates the cursor and the sums after rows have shrunk or were joined into gaps. Inside a transaction.
     Result<void> recount();
     /// Writes down how far the rows have been looked at, so that load() starts there. Inside a transaction.
     Result<void> storeCursor();

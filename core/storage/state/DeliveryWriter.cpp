@@ -107,8 +107,8 @@ Result<void> DeliveryWriter::rewrite(const DeliveryRow& row)
     return table_.replace(joined);
 }
 
-/// A snapshot may have brought some of the messages without their seqs already. Then the walk ends with the
-/// table.
+/// Walks the rows until all seqs of `ranges` are found, or the table ends: a snapshot may have brought some
+/// of the runs with their seqs already blanked out.
 Result<void> DeliveryWriter::forget(std::span<const SeqRange> ranges)
 {
     if (auto flushed = flush(); !flushed)

@@ -2,7 +2,7 @@
 //
 // The two indexes of the state, by id and by name, as their writer handles them: together in every
 // transaction, flushed when full, merged in the background, recovered at open. When a third of the ids are
-// forgotten, both are sifted.
+// forgotten, a merge of all runs drops the obsolete entries of both indexes.
 #pragma once
 
 #include <span>

@@ -28,7 +28,7 @@ private:
     Descriptor file_;
 };
 
-/// Applies those entries, as far as the disk has room.
+/// Applies the entries of the lost tail to `store`, as far as the disk has room.
 Result<void> replayTail(std::span<const raft::EntryPtr> entries, messaging::Store& store);
 
 } // namespace dsmsg::storage

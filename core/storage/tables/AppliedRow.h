@@ -15,7 +15,7 @@ class AppliedRow
 public:
     explicit AppliedRow(Database& database);
 
-    /// All zero before the first entry. Corrupt: the CRC is wrong.
+    /// Reads the applied state, which is all zero before the first entry. Corrupt: the CRC is wrong.
     Result<messaging::AppliedState> load();
     Result<void> store(const messaging::AppliedState& state);
 

@@ -65,7 +65,7 @@ struct UnpackedBatch
     Result<messaging::StoredMessage> message(Seq seq) const;
 };
 
-/// Corrupt: no segments, or not `count` messages.
+/// Splits a row into its messages. Corrupt: the bytes are not segments, or do not hold `count` messages.
 Result<UnpackedBatch> unpackBatch(Seq firstSeq, std::size_t count, QByteArray segments);
 
 /// A row's segments with remnants for the messages of which `goes` says so, and otherwise as they were.

@@ -230,7 +230,7 @@ Result<std::optional<DeliveryRow>> DeliveryTable::headAt(DeliverySeq delivery)
                                      {}});
 }
 
-/// Rows may be rewritten between two statements, but a row that ended before reaching `seq` still does.
+/// Safe although rows may be rewritten between its reads: deliveries that were all below `seq` stay so.
 Result<std::optional<DeliverySeq>> DeliveryTable::firstReaching(Seq seq)
 {
     // Walks back while the row reaches `seq`, then forward while it does not.

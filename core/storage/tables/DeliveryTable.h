@@ -42,7 +42,7 @@ struct DeliveryPlace
     bool late = false;
 };
 
-/// The size of runs in a row, and of a full row.
+/// The bytes that `runs` take in a row. A row is full at deliveryRowBytes.
 std::size_t encodedBytes(const std::vector<messaging::DeliveryRun>& runs);
 inline constexpr std::size_t deliveryRowBytes = 2000; ///< two rows a page
 

@@ -14,10 +14,10 @@ class ForgottenTable
 public:
     explicit ForgottenTable(Database& database);
 
-    /// Corrupt: a row is damaged, or the rows do not hold `count` seqs.
+    /// Reads the table into memory. Corrupt: a row is damaged, or the rows do not hold `count` seqs.
     Result<void> load(std::uint64_t count);
     const messaging::SeqSet& seqs() const { return seqs_; }
-    /// Inside a transaction. `ranges` ascend, and none of their seqs is in the table.
+    /// Records seqs as forgotten, inside a transaction. `ranges` ascend, and have no seq of the table.
     Result<void> add(std::span<const messaging::SeqRange> ranges);
 
     void committed() { added_.clear(); }

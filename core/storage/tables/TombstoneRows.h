@@ -24,9 +24,9 @@ public:
         std::vector<messaging::SeqRange> ranges; ///< where tombstones were
         std::uint64_t bytes = 0;                 ///< an estimate of the bytes written
     };
-    /// Inside a transaction. `ranges` ascending, of messages that are in the rows.
+    /// Deletes the tombstones in `ranges`, which ascend and lie within the rows. Inside a transaction.
     Result<Forgotten> forget(std::span<const messaging::SeqRange> ranges);
-    /// Inside a transaction: a row for these seqs, which have none.
+    /// Inserts a gap row for seqs that have no row yet. Inside a transaction.
     Result<void> insertGap(messaging::SeqRange seqs);
     /// As messaging::Store::tombstones().
     Result<messaging::TombstonePage> read(messaging::SeqRange range, std::size_t bytesMax);
