@@ -4,19 +4,16 @@
 /* global Headers */
 import assert from "node:assert/strict";
 import { Buffer } from "node:buffer";
-import { after, before, test } from "node:test";
+import { after, test } from "node:test";
 import { Client, bodyOf } from "../../../core/client/javascript/index.js";
 import { Cluster } from "../../support/javascript/cluster.mjs";
 
 const utf8 = (text) => new TextEncoder().encode(text);
 const picture = Uint8Array.from({ length: 256 }, (_, byte) => byte);
 
-let cluster, client;
-before(async () => {
-    cluster = await Cluster.start();
-    client = new Client(cluster.urls.join());
-});
+const cluster = await Cluster.start();
 after(() => cluster.stop());
+const client = new Client(cluster.urls.join());
 
 async function read(name, count) {
     const found = [];

@@ -3,20 +3,17 @@
 // What is particular to JavaScript: its values, its signals and promises, batch handlers, and questions.
 import assert from "node:assert/strict";
 import { createRequire } from "node:module";
-import { after, before, test } from "node:test";
+import { after, test } from "node:test";
 import { bodyOf, Client, Dead, Postpone, Retry } from "../../../core/client/javascript/index.js";
 import { Cluster, dsmsg, token, until } from "../../support/javascript/cluster.mjs";
 
-let cluster, client;
 const problems = [];
 const newClient = (options) =>
     new Client(cluster.urls, { token, onProblem: (sentence) => problems.push(sentence), ...options });
-before(async () => {
-    cluster = await Cluster.start({ tokens: true });
-    client = newClient();
-    await client.request("POST", "/tokens", { body: { name: "root", allow: ["administer"] } });
-});
+const cluster = await Cluster.start({ tokens: true });
 after(() => cluster.stop());
+const client = newClient();
+await client.request("POST", "/tokens", { body: { name: "root", allow: ["administer"] } });
 
 async function stored(name, reader = client) {
     return (await reader.request("GET", `/messages?recipient=${name}&consistency=linearizable`)).messages;

@@ -2,16 +2,13 @@
 //
 // An AbortSignal ends a reader. ../behaviours/test_reading.py has the other tests of readers.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { after, test } from "node:test";
 import { Client } from "../../../core/client/javascript/index.js";
 import { Cluster } from "../../support/javascript/cluster.mjs";
 
-let cluster, client;
-before(async () => {
-    cluster = await Cluster.start();
-    client = new Client(cluster.urls.join());
-});
+const cluster = await Cluster.start();
 after(() => cluster.stop());
+const client = new Client(cluster.urls.join());
 
 const numbers = (count) => Array.from({ length: count }, (_, number) => number);
 

@@ -3,14 +3,11 @@
 // Connections, redirects and wrong arguments. ../behaviours/test_sending.py has the other tests of sending.
 import assert from "node:assert/strict";
 import { connect, createServer } from "node:net";
-import { after, before, test } from "node:test";
+import { after, test } from "node:test";
 import { Client } from "../../../core/client/javascript/index.js";
 import { Cluster } from "../../support/javascript/cluster.mjs";
 
-let cluster;
-before(async () => {
-    cluster = await Cluster.start();
-});
+const cluster = await Cluster.start();
 after(() => cluster.stop());
 
 /** Another address for a node. `joined` gets both ends of each connection. */

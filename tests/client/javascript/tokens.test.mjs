@@ -4,18 +4,15 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer } from "node:http";
-import { after, before, test } from "node:test";
+import { after, test } from "node:test";
 import { Client, Unavailable } from "../../../core/client/javascript/index.js";
 import { Cluster, token, until } from "../../support/javascript/cluster.mjs";
 
 const onProblem = () => {};
-let cluster, root;
-before(async () => {
-    cluster = await Cluster.start({ tokens: true });
-    root = new Client(cluster.urls.join(), { token });
-    await newToken({ name: "root", allow: ["administer"] });
-});
+const cluster = await Cluster.start({ tokens: true });
 after(() => cluster.stop());
+const root = new Client(cluster.urls.join(), { token });
+await newToken({ name: "root", allow: ["administer"] });
 
 async function newToken(body) {
     return (await root.request("POST", "/tokens", { body })).token;

@@ -2,16 +2,13 @@
 //
 // The signals and errors of handlers. ../behaviours/test_work.py has the other tests of workers.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { after, test } from "node:test";
 import { Client, Dead } from "../../../core/client/javascript/index.js";
 import { Cluster, until } from "../../support/javascript/cluster.mjs";
 
-let cluster, client;
-before(async () => {
-    cluster = await Cluster.start();
-    client = new Client(cluster.urls.join());
-});
+const cluster = await Cluster.start();
 after(() => cluster.stop());
+const client = new Client(cluster.urls.join());
 
 test("a worker that is told to stop leaves what comes next to others", async () => {
     const direct = new Client(cluster.urls[await cluster.leader()]);
