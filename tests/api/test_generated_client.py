@@ -4,11 +4,11 @@
 import json
 import os
 import shutil
-import subprocess
 import unittest
 from pathlib import Path
 
 from nodes import Setup, SteeredCluster
+from processes import run
 
 MODULES = Path(os.environ["DSMSG_GENERATOR"]) / "node_modules"
 INSTALL = f"npm install --prefix {MODULES.parent} openapi-typescript@7 openapi-fetch typescript@5"
@@ -19,9 +19,7 @@ START = (
 @unittest.skipUnless((MODULES / "openapi-fetch").is_dir(), f"generator not installed: {INSTALL}")
 class GeneratedClient(unittest.TestCase):
     def output_of(self, folder: Path, *command: str | Path) -> str:
-        done = subprocess.run(command, cwd=folder, capture_output=True, text=True)
-        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
-        return done.stdout
+        return run(*command, cwd=folder, timeout=None).stdout
 
     def test_pages_sends_a_batch_takes_and_settles(self) -> None:
         setup = Setup(False, "forward", "sync_quorum", size=1)

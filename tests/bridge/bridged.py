@@ -11,6 +11,7 @@ from pathlib import Path
 from cluster import PROGRAMS, await_that
 from dsmsg import Draft
 from own_cluster import ClusterTest
+from processes import run
 
 MESSAGES = int(os.environ.get("DSMSG_TEST_BRIDGED", "20000"))
 NAMES = ["anna", "ben", "cleo", "dora"]
@@ -42,9 +43,7 @@ class BridgeTest(ClusterTest):
     def create(self, *lines):
         """Runs --create with this configuration. Returns what was created."""
         self.write(*lines)
-        created = self.run_bridge("--create")
-        self.assertEqual(created.returncode, 0, created.stderr)
-        return created.stdout
+        return self.run_bridge("--create", code=0).stdout
 
     def configure(self, *lines):
         """Like create(), and starts the bridge."""
@@ -57,26 +56,24 @@ class BridgeTest(ClusterTest):
         self.start_bridge()
         self.addCleanup(self.stop_bridge)
 
-    def run_bridge(self, option):
-        command = [PROGRAMS / "dsmsg-bridge", option, self.file]
-        return subprocess.run(command, capture_output=True, text=True, timeout=60)
+    def run_bridge(self, option, code=None):
+        return run(PROGRAMS / "dsmsg-bridge", option, self.file, code=code)
 
     def set_aside(self):
         """The message and the reason of each line that --set-aside prints."""
-        listed = self.run_bridge("--set-aside")
-        self.assertEqual(listed.returncode, 0, listed.stderr)
+        listed = self.run_bridge("--set-aside", code=0)
         return [line.split("\t")[1:] for line in listed.stdout.splitlines()]
 
     def report(self):
         """What the cluster knows of its first bridge; empty: nothing yet."""
         return next(iter(self.client.request("GET", "/bridges")["bridges"]), {})
 
+    def said(self):
+        return f"the bridge said:\n{self.log.read_text(errors='replace')[-3000:]}"
+
     def await_report(self, **fields):
-        try:
-            await_that(lambda: fields.items() <= self.report().items())
-        except AssertionError:
-            log = self.log.read_text(errors="replace")[-3000:]
-            self.fail(f"waited in vain for {fields} in {self.report()}; the bridge said:\n{log}")
+        await_that(lambda: fields.items() <= self.report().items(),
+                   lambda: f"no {fields} in {self.report()}; {self.said()}")
 
     def await_trouble(self, words):
         await_that(lambda: words in (self.report().get("trouble") or ""))
@@ -89,6 +86,12 @@ class BridgeTest(ClusterTest):
         self.bridge.terminate()
         self.assertEqual(self.bridge.wait(10), 0)
 
+    def kill_bridge(self):
+        """Starts it again at once."""
+        self.bridge.kill()
+        self.bridge.wait()
+        self.start_bridge()
+
     def break_server(self, dice):
         self.server.crash()
         self.server.start()
@@ -97,9 +100,7 @@ class BridgeTest(ClusterTest):
         """Kills and restarts the bridge, a node or the server."""
         victim = dice.choice(["bridge", "node", "server"])
         if victim == "bridge":
-            self.bridge.kill()
-            self.bridge.wait()
-            self.start_bridge()
+            self.kill_bridge()
         elif victim == "server":
             self.break_server(dice)
         else:
@@ -129,13 +130,16 @@ class BridgeTest(ClusterTest):
         message = {"recipient": "bob", "payload": payload, "headers": headers, **fields}
         self.client.request("POST", "/send", message)
 
+    def payloads(self, to="bob"):
+        return [message["payload"] for message in self.stored(to)]
+
     def await_headers(self, count, to="bob"):
         """The headers of each message as a list of pairs, once there are `count` messages."""
         await_that(lambda: len(self.stored(to)) >= count)
         return [list(message.get("headers", {}).items()) for message in self.stored(to)]
 
     def await_log(self, words):
-        await_that(lambda: words in self.log.read_text())
+        await_that(lambda: words in self.log.read_text(), self.said)
 
     def last_seq(self):
         """A follower's status may lack what was acknowledged a moment ago."""

@@ -68,8 +68,8 @@ class SingleServerTest(BridgeTest):
     def assert_cluster_gets(self, payloads):
         """Compares the payloads when the last one has arrived."""
         payloads = list(payloads)
-        await_that(lambda: payloads[-1] in [message["payload"] for message in self.stored("bob")])
-        self.assertEqual([message["payload"] for message in self.stored("bob")], payloads)
+        await_that(lambda: payloads[-1] in self.payloads())
+        self.assertEqual(self.payloads(), payloads)
 
     def send_to_bob(self, payloads):
         self.client.send_many([Draft(payload, "bob") for payload in payloads], "quorum")

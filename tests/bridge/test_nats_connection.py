@@ -14,6 +14,7 @@ from pathlib import Path
 from cluster import PROGRAMS
 from nats import PROGRAM, Server
 from nats_single import POSITION, SingleServerTest
+from processes import make_certificate, spawn
 
 
 @unittest.skipUnless(PROGRAM and shutil.which("openssl"), "nats-server or openssl is not installed")
@@ -23,12 +24,9 @@ class TestNatsSettings(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.folder = Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
-        signed = ["-CA", "ca.pem", "-CAkey", "ca.key", "-addext", "subjectAltName=IP:127.0.0.1"]
-        for name, more in ("ca", []), ("server", signed), ("client", signed):
-            command = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes"
-            files = ["-subj", f"/CN={name}", "-keyout", f"{name}.key", "-out", f"{name}.pem"]
-            words = [*command.split(), *files, *more]
-            subprocess.run(words, cwd=cls.folder, check=True, capture_output=True)
+        make_certificate(cls.folder, "ca")
+        for name in "server", "client":
+            make_certificate(cls.folder, name, issuer="ca", hosts="IP:127.0.0.1")
 
     def serve(self, settings):
         server = Server(1, settings)
@@ -47,9 +45,7 @@ class TestNatsSettings(unittest.TestCase):
         command = [PROGRAMS / "dsmsg-bridge", "--create", self.folder / "bridge.toml"]
         environment = {**os.environ, "SSL_CERT_FILE": str(system)}
         pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE}
-        bridge = subprocess.Popen(command, env=environment, text=True, **pipes)
-        self.addCleanup(bridge.kill)
-        return bridge
+        return spawn(self, *command, env=environment, text=True, **pipes)
 
     def assert_ends(self, bridge, code, words=""):
         said = bridge.communicate(timeout=40)[1]

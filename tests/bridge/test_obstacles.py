@@ -31,9 +31,6 @@ class TestObstacles(PostgresTest):
         self.file.with_name("token").write_text(token)
         return token
 
-    def payloads(self):
-        return [message["payload"] for message in self.stored("bob")]
-
     def test_a_row_outlives_a_leader_that_alone_had_it(self):
         proxy = self.begin_behind_a_proxy(*self.outbox())
         self.await_report(works=True)
@@ -43,8 +40,7 @@ class TestObstacles(PostgresTest):
         def kill_followers(data):
             if data.startswith(b"POST /send"):
                 proxy.intercept = lambda data: None
-                for node in followers:
-                    self.cluster.kill(node)
+                self.cluster.kill(*followers)
 
         proxy.intercept = kill_followers
         self.insert("('bob', '1')")

@@ -35,30 +35,26 @@ class TestArchive(PostgresTest):
     def test_retention_waits_for_a_bridge_that_is_needed(self):
         self.configure(*self.archive("needed = true"))
 
-        def told():
-            return self.client.request("GET", "/bridges")["bridges"]
-
         def retention():
             return self.client.request("GET", "/cluster/retention")
 
-        await_that(lambda: told() and told()[0]["works"])
+        self.await_report(works=True)
         self.server.crash()
         self.client.send_many([Draft(number, "anna") for number in range(100)])
         self.client.request("POST", "/cluster/retention", {"max_messages": 1})
-        await_that(lambda: "PostgreSQL" in (told()[0]["trouble"] or ""))
+        self.await_trouble("PostgreSQL")
         await_that(lambda: "archive" in (retention()["waits"] or ""))
         self.assertEqual(retention()["kept"]["messages"], 100)
         self.server.start()
         await_that(lambda: retention()["kept"]["messages"] == 1)
         self.assertEqual(self.server.number("SELECT count(*) FROM dsmsg_messages"), 100)
-        await_that(lambda: told()[0]["lag"] == 0 and told()[0]["works"])
+        self.await_report(lag=0, works=True)
         self.assertIsNone(retention()["waits"])
 
     def test_a_second_program_does_no_harm(self):
         self.configure(*self.archive())
-        count = "SELECT count(*) FROM dsmsg_messages"
         self.client.send(0, "anna")
-        await_that(lambda: self.server.number(count) == 1)
+        self.await_rows("dsmsg_messages", 1)
         first = self.bridge
         self.start_bridge()
         self.addCleanup(first.wait)
@@ -70,7 +66,7 @@ class TestArchive(PostgresTest):
 
         await_that(one_gives_way)
         sent = self.last_seq()
-        await_that(lambda: self.server.number(count) == sent)
+        self.await_rows("dsmsg_messages", sent)
 
         def told():
             return self.client.request("GET", "/bridges")["bridges"]
@@ -94,9 +90,7 @@ class TestArchive(PostgresTest):
         )
         self.send([1])
         await_that(lambda: sessions("wait_event = 'PgSleep'"))
-        self.bridge.kill()
-        self.bridge.wait()
-        self.start_bridge()
+        self.kill_bridge()
         await_that(lambda: sessions("wait_event_type = 'Lock'"))
         self.server.ask("INSERT INTO go DEFAULT VALUES")
         self.send([2])

@@ -31,9 +31,6 @@ class TestOutbox(PostgresTest):
         self.assertIn("256", rows[1][1])
         self.assertNotIn("tries again", self.log.read_text())
 
-    def payloads(self, to="bob"):
-        return [message["payload"] for message in self.stored(to)]
-
     def test_the_layout_of_debezium(self):
         insert = (
             "INSERT INTO outbox SELECT gen_random_uuid(), 'order', 'o' || n % 3, 'Made', "

@@ -8,6 +8,7 @@ import subprocess
 import unittest
 
 from cluster import PROGRAMS, Cluster, environment_in
+from processes import run_cli
 
 
 class CommandTest(unittest.TestCase):
@@ -18,11 +19,8 @@ class CommandTest(unittest.TestCase):
         cls.env = environment_in(cls.cluster.folder) | {"DSMSG_NODES": cls.cluster.addresses}
 
     def dsmsg(self, line, *more, code=0, given=""):
-        done = subprocess.run(
-            [PROGRAMS / "dsmsg", *line.split(), *more], env=self.env, cwd=self.cluster.folder,
-            input=given, capture_output=True, text=True, timeout=90, check=False)
-        self.assertEqual(done.returncode, code, f"{line}: {done.stderr}")
-        return done
+        return run_cli(self.cluster.folder, *line.split(), *more, nodes=self.cluster.addresses,
+                       code=code, input=given, timeout=90)
 
     def objects(self, line):
         return [json.loads(one) for one in self.dsmsg(line, "--json").stdout.splitlines()]

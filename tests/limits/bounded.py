@@ -5,11 +5,11 @@ import contextlib
 import os
 import re
 import shutil
-import subprocess
 import unittest
 
-from cluster import PROGRAMS, Cluster, await_that
+from cluster import Cluster, await_that
 from links import Link
+from processes import run_cli
 
 FULL = os.environ.get("DSMSG_TEST_FULL") == "1"
 big = unittest.skipUnless(FULL, "takes minutes; set DSMSG_TEST_FULL=1")
@@ -89,13 +89,8 @@ class LimitTest(unittest.TestCase):
 
     def dsmsg(self, *words):
         """Runs `dsmsg`, and returns its output."""
-        settings = {"DSMSG_NODES": self.cluster.addresses, "XDG_CONFIG_HOME": self.cluster.folder}
-        settings.update({"DSMSG_TOKEN": self.token} if self.token else {})
-        done = subprocess.run(
-            [PROGRAMS / "dsmsg", *words, "--timeout", str(TIMEOUT_SECONDS)], env=settings,
-            stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
-        self.assertEqual(done.returncode, 0, done.stderr)
-        return done.stdout
+        return run_cli(self.cluster.folder, *words, "--timeout", TIMEOUT_SECONDS, timeout=None,
+                       nodes=self.cluster.addresses, token=self.token).stdout
 
     def follow(self, reason, command, name):
         """Runs the command, which the reason of a refusal must advise."""

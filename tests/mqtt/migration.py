@@ -14,6 +14,7 @@ from pathlib import Path
 
 from cluster import PROGRAMS, await_that, environment_in
 from ports import listens
+from processes import run
 from wire import MqttTest
 
 MOSQUITTO = shutil.which("mosquitto") or shutil.which("mosquitto", path="/usr/sbin")
@@ -59,11 +60,8 @@ class CommandTest(unittest.TestCase):
         path.write_bytes(text.encode() if isinstance(text, str) else text)
 
     def mqtt(self, *arguments, code=0, stdin=""):
-        done = subprocess.run(
-            [PROGRAMS / "dsmsg", "mqtt", *map(str, arguments)], cwd=self.folder, input=stdin,
-            env=environment_in(self.folder) | self.access, capture_output=True, text=True)
-        self.assertEqual(done.returncode, code, done.stderr)
-        return done
+        return run(PROGRAMS / "dsmsg", "mqtt", *map(str, arguments), code=code, input=stdin,
+                   cwd=self.folder, env=environment_in(self.folder) | self.access, timeout=None)
 
     def objects(self, *arguments, **more):
         lines = self.mqtt(*arguments, "--json", **more).stdout.splitlines()

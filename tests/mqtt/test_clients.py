@@ -3,7 +3,6 @@
 
 import queue
 import shutil
-import subprocess
 import tempfile
 import unittest
 from pathlib import Path
@@ -11,6 +10,7 @@ from pathlib import Path
 from cluster import Node, await_that
 from links import Link
 from ports import free_port
+from processes import run
 from wire import Device
 
 try:
@@ -28,8 +28,7 @@ class ClientsTest(unittest.TestCase):
         cls.certificate, key = f"{folder}/node.pem", f"{folder}/node.key"
         names = ["-subj", "/CN=n", "-addext", "subjectAltName=IP:127.0.0.1,DNS:localhost"]
         files = ["-keyout", key, "-out", cls.certificate]
-        command = ["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", *names, *files]
-        subprocess.run(command, check=True, capture_output=True)
+        run("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", *names, *files)
         node = cls.enterClassContext(Node(folder, "n", *cls.options))
         cls.port, cls.further = node.port, free_port()
         Path(folder, "node.toml").write_text(f"mqtt-port = [{cls.further}]")
@@ -47,14 +46,8 @@ class ClientsTest(unittest.TestCase):
         await_that(serves)
 
     def mosquitto(self, program, *arguments, lines=""):
-        return subprocess.run(
-            [f"mosquitto_{program}", "-h", "localhost", "-p", str(self.further), *arguments],
-            input=lines,
-            check=True,
-            capture_output=True,
-            text=True,
-            timeout=60,
-        ).stdout
+        broker = "-h", "localhost", "-p", str(self.further)
+        return run(f"mosquitto_{program}", *broker, *arguments, input=lines).stdout
 
     @unittest.skipUnless(shutil.which("mosquitto_sub"), "mosquitto-clients is not installed")
     def test_mosquitto_resumes_a_backlog_in_each_version(self):

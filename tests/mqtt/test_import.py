@@ -7,6 +7,7 @@ import wire
 from cluster import await_that
 from migration import ClusterCommandTest, hashed, mosquitto, needs_mosquitto, passwords
 from ports import free_port
+from processes import make_certificate
 
 
 class UsersTest(ClusterCommandTest):
@@ -102,17 +103,16 @@ class RetainedTest(ClusterCommandTest):
         await_that(lambda: doubt in str(self.copy("--dry-run", user="bob")))
 
     def test_tls_with_a_client_certificate(self):
-        command = ("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes "
-                   "-subj /CN=ann -addext subjectAltName=IP:127.0.0.1 -keyout key -out cert")
-        subprocess.run(command.split(), cwd=self.folder, check=True, capture_output=True)
-        (self.folder / "key").chmod(0o644)
+        make_certificate(self.folder, "ann", hosts="IP:127.0.0.1")
+        (self.folder / "ann.key").chmod(0o644)
         port = free_port()
-        old = self.start(f"listener {port} 127.0.0.1\ncertfile cert\nkeyfile key\ncafile cert\n"
+        old = self.start(f"listener {port} 127.0.0.1\n"
+                         "certfile ann.pem\nkeyfile ann.key\ncafile ann.pem\n"
                          "require_certificate true\nuse_identity_as_username true\n")
         old.publish("secured", "1", retain=True)
         secure = ("import", "--broker", f"mqtts://127.0.0.1:{port}")
         self.assertIn("--broker-ca", self.mqtt(*secure, code=3).stderr)
-        files = ("--broker-ca", "cert", "--broker-cert", "cert", "--broker-key", "key")
+        files = ("--broker-ca", "ann.pem", "--broker-cert", "ann.pem", "--broker-key", "ann.key")
         self.assertEqual(self.objects(*secure, *files)[0]["retained_stored"], 1)
 
     def test_a_refused_login_imports_nothing(self):

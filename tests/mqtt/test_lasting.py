@@ -1,15 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Sessions and retained messages through restarts, snapshots and restores, and their end."""
 
-import subprocess
-
 import wire
-from cluster import PROGRAMS, Node, await_that
+from cluster import Node, await_that
+from processes import run_cli
 from wire import Device, MqttTest
-
-
-def dsmsg(*arguments):
-    subprocess.run([PROGRAMS / "dsmsg", *arguments], check=True, capture_output=True, timeout=60)
 
 
 class LastingTest(MqttTest):
@@ -32,10 +27,9 @@ class LastingTest(MqttTest):
         self.check(self.device(emptied, "old", lasts=3600))
 
         node = self.enterContext(Node(self.cluster.folder, "restored"))
-        backup = self.cluster.folder / "backup"
-        dsmsg("backup", backup, "--node", self.cluster.addresses)
-        dsmsg("restore", backup, "--data-dir", node.data, "--id", node.name, "--url", node.url)
-        dsmsg("verify", node.data)
+        run_cli(node.folder, "backup", "backup", "--node", self.cluster.addresses)
+        run_cli(node.folder, "restore", "backup", *node.place)
+        run_cli(node.folder, "verify", node.data)
         node.start()
 
         def connected():

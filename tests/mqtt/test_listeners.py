@@ -78,8 +78,7 @@ class ListenerTest(unittest.TestCase):
         cls.prepare()
         cls.further = free_port()
         cls.node = cls.enterClassContext(Node(cls.folder, "n", *TLS, *cls.options))
-        cls.node.start("--mqtt-port", str(cls.further))
-        cls.node.await_ready()
+        cls.node.start_and_wait("--mqtt-port", str(cls.further))
         cls.ports = (cls.node.port, cls.further)
 
     @classmethod

@@ -90,8 +90,7 @@ class SessionsTest(MqttTest):
     def test_a_node_without_a_majority_closes_its_clients_and_acknowledges_nothing(self):
         alone = self.cluster.leading
         device = self.device(alone)
-        for node in self.cluster.followers:
-            self.cluster.kill(node)
+        self.cluster.kill(*self.cluster.followers)
         device.write(device.publish_packet("lonely", "1", 1))
         self.assertEqual((device.expect(wire.DISCONNECT).number(1), device.early), (0x89, []))
         self.assertRaises(ConnectionError, self.attempt, alone)

@@ -4,10 +4,10 @@
 import base64
 import hashlib
 import json
-import subprocess
 from concurrent.futures import ThreadPoolExecutor
 
-from cluster import PROGRAMS, await_that
+from cluster import await_that
+from processes import run_cli
 from wire import MqttTest
 
 SALT = b"twelve bytes"
@@ -142,14 +142,11 @@ class RecoveryTest(MqttTest):
     def test_a_recovery_without_tokens_leaves_the_users_out(self):
         self.cluster.close_to_strangers()
         self.cluster.root.ok("POST", "/mqtt/users", {"users": [{"name": "ann", "password": "1"}]})
-        for one in self.cluster.nodes:
-            one.kill()
+        self.cluster.kill(0, 1, 2)
         node = self.cluster.nodes[self.cluster.leading]
-        report = subprocess.check_output(
-            [PROGRAMS / "dsmsg", "recover", node.data, "--url", node.url, "--i-accept-loss",
-             "--without-tokens", "--json"], timeout=60)
+        report = run_cli(node.folder, "recover", node.data, "--url", node.url, "--i-accept-loss",
+                         "--without-tokens", "--json").stdout
         self.assertEqual(json.loads(report)["tokens_left_out"], ["root", "user:ann"])
         node.peers = []
-        node.start()
-        node.await_ready()
+        node.start_and_wait()
         self.assertEqual(self.attempt(self.cluster.leading, user="ann", token="1").code, 0x86)

@@ -243,8 +243,7 @@ class MqttTest(unittest.TestCase):
 
     @classmethod
     def setUpClass(cls):
-        cls.cluster = SharedCluster(*cls.options)
-        cls.addClassCleanup(cls.cluster.stop)
+        cls.cluster = cls.enterClassContext(SharedCluster(*cls.options))
         cls.cluster.find_leader()
         cls.root = cls.cluster.root
 

@@ -12,6 +12,7 @@ import tempfile
 from pathlib import Path
 
 from cluster import PROGRAMS, environment_in
+from processes import run
 
 INSTALLED = bool(importlib.util.find_spec("pyatspi") and shutil.which("Xvfb"))
 # The library binds itself to the first bus that it sees, so it runs in a process of its own.
@@ -51,7 +52,5 @@ class Overview(contextlib.ExitStack):
 
     def text(self):
         """Without the marks that isolate the direction of names."""
-        read = subprocess.run([sys.executable, "-c", _READ_ALL], env=self._environment,
-                              stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True,
-                              timeout=60, check=False)
+        read = run(sys.executable, "-c", _READ_ALL, env=self._environment, code=None)
         return read.stdout.replace("\u2068", "").replace("\u2069", "")

@@ -6,7 +6,7 @@ import unittest
 
 from cluster import Cluster, Node, await_that
 from dsmsg import Client
-from operating import dsmsg, into, send, status
+from operating import dsmsg, send, status
 
 
 class Backup(unittest.TestCase):
@@ -40,8 +40,7 @@ class Backup(unittest.TestCase):
         (volume / "lost+found").mkdir(parents=True)
         node.data.symlink_to(volume)
 
-        self.assertEqual(dsmsg(cluster.folder, "restore", "monday", *into(node)).returncode, 0)
+        self.assertEqual(dsmsg(cluster.folder, "restore", "monday", *node.place).returncode, 0)
         self.assertTrue(node.data.is_symlink() and (volume / "lost+found").is_dir())
-        node.start()
-        node.await_ready()
+        node.start_and_wait()
         self.assertEqual(status(node)["kept"]["messages"], 3)

@@ -8,7 +8,6 @@ import tempfile
 
 import overview
 from cluster import Node, await_that
-from sources import run_dsmsg
 from troubles import Trouble, TroubleChecks, needs_overview_and_promtool
 
 LOST, CUT_OFF, DIFFER = "DsmsgRedundancyLost", "DsmsgMemberCutOff", "DsmsgSettingsDiffer"
@@ -57,7 +56,7 @@ class ClusterTroublesTest(TroubleChecks):
         await_that(lambda: self.concerns().keys() == set(kinds), lambda: str(self.concerns()))
 
         def status():
-            return run_dsmsg(self.watcher, "status").stdout
+            return self.watcher.dsmsg("status").stdout
 
         await_that(lambda: all(one.status in status() for one in troubles), status)
         self.assertNotIn("no problems", status())
@@ -82,11 +81,10 @@ class ClusterTroublesTest(TroubleChecks):
     def test_a_dead_member_and_the_commands_beside_it(self):
         self.node.kill()
         self.check("silent_member", "no_redundancy")
-        self.assertIn("and none may fail", run_dsmsg(self.watcher, "status").stdout)
+        self.assertIn("and none may fail", self.watcher.dsmsg("status").stdout)
         healthy = self.cluster.followers[1]
         for action, node in ("remove", healthy), ("demote", self.cluster.leading):
-            refused = run_dsmsg(self.root, "cluster", action, f"n{node}")
-            self.assertEqual(refused.returncode, 1)
+            refused = self.root.dsmsg("cluster", action, f"n{node}", code=1)
             self.assertIn(f"it takes 2: {self.node.name} is not heard", refused.stderr)
         through = self.root.at(healthy).ask("DELETE", f"/cluster/members?id=n{healthy}")
         self.assert_status(through, 409)

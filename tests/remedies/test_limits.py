@@ -12,6 +12,7 @@ from pathlib import Path
 from cluster import PROGRAMS, Cluster, Node, await_that, environment_in
 from dsmsg import Client
 from operating import dsmsg, send, status
+from processes import spawn
 
 MB = 1 << 20
 RESERVE = "--disk-reserve-bytes", str(16 * MB), "--ordering-window", "200"
@@ -110,7 +111,5 @@ class Limits(unittest.TestCase):
         place = {"cwd": cluster.folder, "env": environment_in(cluster.folder),
                  "stdout": subprocess.DEVNULL, "stderr": self.enterContext(log.open("w"))}
         subprocess.run([PROGRAMS / "dsmsg-bridge", "--create", "bridge.toml"], check=True, **place)
-        bridge = subprocess.Popen([PROGRAMS / "dsmsg-bridge", "bridge.toml"], **place)
-        self.addCleanup(bridge.wait)
-        self.addCleanup(bridge.kill)
+        spawn(self, PROGRAMS / "dsmsg-bridge", "bridge.toml", **place)
         await_that(lambda: "dsmsg bridges --forget" in log.read_text(), log.read_text)

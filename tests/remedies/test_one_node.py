@@ -9,7 +9,7 @@ import unittest
 
 from cluster import Node, await_that
 from dsmsg import Client
-from operating import dsmsg, into, send, status
+from operating import dsmsg, send, status
 
 
 class OneNode(unittest.TestCase):
@@ -19,8 +19,7 @@ class OneNode(unittest.TestCase):
 
     def started(self, name, *options):
         node = self.enterContext(Node(self.folder, name))
-        node.start(*options)
-        node.await_ready()
+        node.start_and_wait(*options)
         return node
 
     def refusal(self, *options):
@@ -35,16 +34,14 @@ class OneNode(unittest.TestCase):
         moved = "--advertise", f"http://localhost:{self.node.port}"
         advice = re.search(r"run: dsmsg (.*)", self.refusal(*moved))[1]
         self.assertEqual(dsmsg(self.folder, *advice.split()).returncode, 0)
-        self.node.start(*moved)
-        self.node.await_ready()
+        self.node.start_and_wait(*moved)
         self.assertEqual(status(self.node)["kept"]["messages"], 3)
 
     def test_it_grows_after_a_recovery_with_a_long_log(self):
         for _ in range(20):
             send(self.node, 1, "x" * 400_000)
         self.node.terminate()
-        recovered = dsmsg(self.folder, "recover", self.node.data, "--url", self.node.url)
-        self.assertEqual(recovered.returncode, 0, recovered.stderr)
+        dsmsg(self.folder, "recover", self.node.data, "--url", self.node.url, code=0)
         self.node.start()
         other = self.started("b", "--join", self.node.url)
         await_that(lambda: status(other)["kept"]["messages"] == 20)
@@ -71,15 +68,13 @@ class OneNode(unittest.TestCase):
         other = self.enterContext(Node(self.folder, "b"))
         advice = re.search(r"--join \S+(?=,)", self.refusal("--peers", other.url))[0]
         self.node.start()
-        other.start(*advice.split())
-        other.await_ready()
+        other.start_and_wait(*advice.split())
         await_that(lambda: status(other)["kept"]["messages"] == 3)
 
     def test_an_empty_start_names_the_directory_of_its_id(self):
         self.node.terminate()
         elsewhere = self.node.data.rename(self.node.data.with_name("a.old"))
-        self.node.start()
-        self.node.await_ready()
+        self.node.start_and_wait()
         self.assertIn(f"{elsewhere} holds the data of a node with its id", self.node.logged())
 
     def test_any_damage_names_the_salvage_that_keeps_the_data(self):
@@ -92,8 +87,7 @@ class OneNode(unittest.TestCase):
                 self.assertEqual(dsmsg(self.folder, *advice.split()).returncode, 0)
                 shutil.rmtree(self.node.data)
                 (self.node.data.parent / "NEW-DIR").rename(self.node.data)
-                self.node.start()
-                self.node.await_ready()
+                self.node.start_and_wait()
                 self.assertEqual(status(self.node)["kept"]["messages"], 3)
 
     def salvaged(self, *lost, compacts=True):
@@ -111,12 +105,9 @@ class OneNode(unittest.TestCase):
         for pattern in lost:
             next(self.node.data.glob(pattern)).unlink()
         self.new = self.enterContext(Node(self.folder, "new"))
-        done = dsmsg(self.folder, "salvage", self.node.data, *into(self.new), "--json")
-        self.assertEqual(done.returncode, 0, done.stderr)
-        verified = dsmsg(self.folder, "verify", self.new.data)
-        self.assertEqual(verified.returncode, 0, verified.stdout + verified.stderr)
-        self.new.start()
-        self.new.await_ready()
+        done = dsmsg(self.folder, "salvage", self.node.data, *self.new.place, "--json", code=0)
+        dsmsg(self.folder, "verify", self.new.data, code=0)
+        self.new.start_and_wait()
         return json.loads(done.stdout)
 
     def open_jobs(self):

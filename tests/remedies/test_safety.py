@@ -48,8 +48,7 @@ class Safety(unittest.TestCase):
         self.assertIn('"n0" has another replication mode',
                       dsmsg(cluster.folder, "status", "--node", cluster.addresses).stdout)
         cluster.leader()
-        removed = dsmsg(cluster.folder, "cluster", "remove", "n0", "--node", cluster.addresses)
-        self.assertEqual(removed.returncode, 0, removed.stderr)
+        dsmsg(cluster.folder, "cluster", "remove", "n0", "--node", cluster.addresses, code=0)
         await_that(lambda: status(leader)["effective_replication_mode"] == "async")
 
     def test_force_removes_a_voter_that_is_needed(self):
@@ -103,8 +102,7 @@ class Safety(unittest.TestCase):
                 node.terminate()
                 self.assertEqual(set().union(*statuses), {200})
             self.assertEqual([link.answer().status for link in waits], [503, 503])
-            node.start()
-            node.await_ready()
+            node.start_and_wait()
 
     def test_a_stop_awaits_the_rest_of_a_request(self):
         node = self.enterContext(Cluster(size=1)).nodes[0]

@@ -20,8 +20,7 @@ class Survivor(unittest.TestCase):
         await_that(lambda: kept() == {1})
         send(cluster.nodes[cluster.leader()], 9)
         await_that(lambda: kept() == {10})
-        for node in cluster.nodes:
-            node.kill()
+        cluster.kill(0, 1, 2)
         alone, recovered, damaged = cluster.nodes
 
         note = (alone.data / "tail").read_bytes()
@@ -35,6 +34,5 @@ class Survivor(unittest.TestCase):
         self.assertIn("10 messages", done.stdout)
 
         (damaged.data / "tail").write_bytes(b"\xff" * len(note))
-        damaged.start()
-        damaged.await_ready()
+        damaged.start_and_wait()
         await_that(lambda: status(damaged)["kept"]["messages"] == 10)

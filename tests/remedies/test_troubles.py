@@ -8,7 +8,7 @@ import overview
 from cluster import await_that
 from mqtt.wire import Device
 from receiver import Bridge, Receiver
-from sources import OTHER_SECRET, create_hook, deliver, run_dsmsg
+from sources import OTHER_SECRET, create_hook, deliver
 from teams import Principal
 from troubles import OTHER, Trouble, TroubleChecks, needs_overview_and_promtool
 
@@ -46,21 +46,15 @@ TROUBLES = [
 class ConcernsTest(TroubleChecks):
     def fail_jobs(self, queue, count, do):
         self.root.send_many(queue, count)
-        results = [
-            {"lease": job["lease"], "do": do, "reason": "no space"}
-            for job in self.root.take(queue, max=count)
-        ]
-        self.root.ok("POST", f"/queue/{queue}/settle", {"results": results})
+        self.root.settle(queue, self.root.take(queue, max=count), do, reason="no space")
 
     def finish_jobs(self, queue):
         while jobs := self.root.ok("POST", f"/queue/{queue}/take", {"max": 1000})["messages"]:
-            results = [{"lease": job["lease"], "do": "done"} for job in jobs]
-            self.root.ok("POST", f"/queue/{queue}/settle", {"results": results})
+            self.root.settle(queue, jobs)
 
     def device(self, name, token):
-        device = Device(self.cluster.nodes[self.cluster.followers[0]].port, name, token=token)
-        self.addCleanup(device.close)
-        return device
+        port = self.cluster.nodes[self.cluster.followers[0]].port
+        return self.held(Device(port, name, token=token))
 
 
 @needs_overview_and_promtool
@@ -142,9 +136,7 @@ class TroublesTest(ConcernsTest):
         self.deliverer.start()
         self.root.ok("PUT", "/endpoints/gone", {"paused": False})
         for name in "ailing", "strict", "gone":
-            self.assertEqual(
-                run_dsmsg(self.root, "endpoint", "replay", name, "--failed").returncode, 0
-            )
+            self.dsmsg("endpoint", "replay", name, "--failed")
         self.bridge_reports("archive")
         self.bridge_reports("picky", set_aside=0)
         self.dsmsg("bridges", "--accept-loss", "late")
@@ -154,11 +146,7 @@ class TroublesTest(ConcernsTest):
         for job in self.root.ok("GET", "/queue/thumbs/jobs?state=delayed")["jobs"]:
             self.root.ok("POST", "/queue/thumbs/job", {"seq": job["seq"], "do": "run"})
         for queue, jobs in self.held_jobs.items():
-            self.root.ok(
-                "POST",
-                f"/queue/{queue}/settle",
-                {"results": [{"lease": jobs[0]["lease"], "do": "done"}]},
-            )
+            self.root.settle(queue, jobs)
         for queue in "builds", "mail", "thumbs", "left", "rising", "slow":
             self.finish_jobs(queue)
         self.root.ok("POST", "/inbox/eve/cursor", {"seq": "last"})
@@ -185,7 +173,7 @@ class TroublesTest(ConcernsTest):
             return not missing(self.concerns(), "kind")
 
         await_that(all_are_found, lambda: str(missing(self.concerns(), "kind")), seconds=120)
-        self.assertEqual(missing(run_dsmsg(self.watcher, "status").stdout, "status"), [])
+        self.assertEqual(missing(self.watcher.dsmsg("status").stdout, "status"), [])
         self.check_alerts(TROUBLES)
         await_that(
             lambda: not missing(window.text(), "overview"),
@@ -244,7 +232,7 @@ class SeamsTest(ConcernsTest):
         ]
         self.assertEqual([one["count"] for one in listed], [2] * 11 + [1] * 9)
         self.assertEqual(sum(one["omitted"] for one in listed), 3)
-        self.assertIn("and 3 more of this kind", run_dsmsg(self.root, "status").stdout)
+        self.assertIn("and 3 more of this kind", self.root.dsmsg("status").stdout)
 
     def test_the_first_address_says_what_this_is_without_a_token(self):
         answer = Principal(self.cluster, "").ok("GET", "/")

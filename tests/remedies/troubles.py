@@ -4,14 +4,13 @@
 import json
 import re
 import shutil
-import subprocess
 import unittest
 from pathlib import Path
 from typing import NamedTuple
 
 import overview
 from cluster import await_that
-from sources import run_dsmsg
+from processes import run
 from teams import TeamsTest
 
 RULES = Path(__file__).resolve().parents[2] / "packaging/prometheus/dsmsg.rules.yml"
@@ -83,14 +82,11 @@ class TroubleChecks(TeamsTest):
                 }
             )
         )
-        checked = subprocess.run(
-            ["promtool", "test", "rules", file], capture_output=True, text=True, check=False
-        )
-        self.assertEqual(checked.returncode, 0, checked.stdout + checked.stderr)
+        run("promtool", "test", "rules", file)
 
     def check_calm(self, window):
         await_that(lambda: not self.concerns(), lambda: str(self.concerns()))
-        self.assertIn("no problems with queues", run_dsmsg(self.watcher, "status").stdout)
+        self.assertIn("no problems with queues", self.watcher.dsmsg("status").stdout)
         self.check_alerts([])
         calm = "The work is being done", "Nothing is wrong with"
         await_that(lambda: any(one in window.text() for one in calm), window.text)

@@ -5,10 +5,10 @@ import json
 import os
 import shutil
 import socket
-import subprocess
 from dataclasses import dataclass
 
-from cluster import PROGRAMS, Cluster, Node, Stuck, await_that, environment_in
+from cluster import PROGRAMS, Cluster, Node, Stuck, all_messages, await_that
+from processes import run_cli
 from request import NO_ANSWER
 from wire import TIMEOUT_SECONDS, TolerantLink
 
@@ -72,11 +72,8 @@ class SteeredCluster(Cluster):
         super().stop()
 
     def command(self, *words):
-        done = subprocess.run(
-            [self.leading.programs / "dsmsg", *words], capture_output=True, text=True,
-            errors="replace", env=environment_in(self.folder) | {"DSMSG_TOKEN": self.token})
-        if done.returncode:
-            raise Stuck(f"dsmsg {words[0]} ended with {done.returncode}: {done.stderr}")
+        run_cli(self.folder, *words, token=self.token, programs=self.leading.programs,
+                errors="replace", timeout=None)
 
     def followers(self):
         return [node for node in self.running() if node is not self.leading]
@@ -135,12 +132,7 @@ class SteeredCluster(Cluster):
         return sent["receipt"]["term"]
 
     def messages(self, after=0):
-        while True:
-            page = self.must("GET", f"/messages?limit=1000&consistency=linearizable&after={after}")
-            yield from page["messages"]
-            if page["next_after"] == after:
-                return
-            after = page["next_after"]
+        return all_messages(lambda path: self.must("GET", path), after=after)
 
     def log_ends(self):
         return [line for node in self.nodes for line in node.logged().splitlines()[-3:]]

@@ -2,15 +2,14 @@
 """A closed cluster that the tests of a class share, and a client for each of its tokens."""
 
 import contextlib
-import os
 import shutil
-import subprocess
 import unittest
 from typing import Any, TypeVar
 from urllib.parse import urlencode
 
-from cluster import PROGRAMS, Cluster, await_that
+from cluster import Cluster, await_that
 from links import Answer, Json, Link, WebSocket
+from processes import run_cli
 
 AUDIT = "dsmsg.audit"
 DAY = 86400
@@ -129,6 +128,11 @@ class Principal:
             raise AssertionError(f"{request[:2]} got {answer.status}: {answer.text}")
         return answer.body
 
+    def dsmsg(self, *words: Any, stdin: str = "", code: int | None = None) -> Any:
+        """Runs the command line with this secret, and returns the ended process."""
+        return run_cli(self.cluster.folder, *words, nodes=self.cluster.addresses, token=self.secret,
+                       input=stdin, code=code)
+
     def send(self, recipient: str, msg_id: str, **more: Any) -> Json:
         message = {"recipient": recipient, "msg_id": msg_id, **more}
         return self.ok("POST", "/send?ack=quorum", message)
@@ -143,6 +147,10 @@ class Principal:
         """Waits for the first job."""
         asked = {"lease": DAY, "wait": 5, **asked}
         return await_that(lambda: self.ok("POST", f"/queue/{queue}/take", asked)["messages"])
+
+    def settle(self, queue: str, jobs: list[Json], do: str = "done", **more: Any) -> Json:
+        results = [{"lease": job["lease"], "do": do, **more} for job in jobs]
+        return self.ok("POST", f"/queue/{queue}/settle", {"results": results})
 
     def find(self, **query: Any) -> Json:
         """One page of GET /messages."""
@@ -164,8 +172,7 @@ class TeamsTest(unittest.TestCase):
 
     @classmethod
     def setUpClass(cls) -> None:
-        cls.cluster = SharedCluster(*cls.options)
-        cls.addClassCleanup(cls.cluster.stop)
+        cls.cluster = cls.enterClassContext(SharedCluster(*cls.options))
         cls.cluster.close_to_strangers()
         cls.root = cls.cluster.root
 
@@ -180,12 +187,7 @@ class TeamsTest(unittest.TestCase):
         return link
 
     def dsmsg(self, *arguments: str) -> str:
-        environment = os.environ | {"DSMSG_TOKEN": self.root.secret,
-                                    "DSMSG_NODES": self.cluster.addresses}
-        done = subprocess.run([PROGRAMS / "dsmsg", *arguments], env=environment, text=True,
-                              capture_output=True, timeout=60, check=False)
-        self.assertEqual(done.returncode, 0, done.stderr)
-        return done.stdout
+        return self.root.dsmsg(*arguments, code=0).stdout
 
     def assert_status(self, answer: Answer, status: int) -> None:
         self.assertEqual(answer.status, status, answer.text)

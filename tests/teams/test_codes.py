@@ -15,8 +15,7 @@ class CodesTest(TeamsTest):
         narrow = self.cluster.team("narrow", limits={"queues": 1})
         narrow.send("narrow.a", "first")
         (job,) = narrow.take("narrow.a")
-        done = {"results": [{"lease": job["lease"], "do": "done"}]}
-        narrow.ok("POST", "/queue/narrow.a/settle", done)
+        narrow.settle("narrow.a", [job])
         late = {"results": [{"lease": job["lease"], "do": "retry"}],
                 "send": [{"recipient": "narrow.b"}]}
         member = {"changes": [{"action": "add", "id": "n0", "url": "http://127.0.0.1:1"}]}

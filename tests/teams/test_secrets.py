@@ -3,10 +3,7 @@
 
 import base64
 import hashlib
-import os
-import subprocess
 
-from cluster import PROGRAMS
 from teams import TeamsTest
 
 
@@ -26,9 +23,7 @@ class SecretsTest(TeamsTest):
         second = self.cluster.root.ok("POST", "/tokens/shop/rotate", {})["token"]
         self.cluster.await_everywhere()
         folder = self.cluster.folder
-        backup = [PROGRAMS / "dsmsg", "backup", folder / "backup", "--node", self.cluster.addresses]
-        subprocess.run(backup, check=True, capture_output=True,
-                       env=os.environ | {"DSMSG_TOKEN": self.cluster.root.secret})
+        self.dsmsg("backup", "backup")
 
         stored = b"".join(path.read_bytes() for path in folder.rglob("*") if path.is_file())
         for secret in first.encode(), second.encode():

@@ -2,10 +2,10 @@
 """Forgotten ids, dropped jobs and the room on the disk, on real nodes with tokens."""
 
 import json
-import subprocess
 
 from cluster import await_that
 from links import Json
+from processes import run
 from teams import Principal, TeamsTest
 
 RULES = "/cluster/retention"
@@ -23,8 +23,7 @@ class SpaceTest(TeamsTest):
     def work_off(self, principal: Principal, queue: str, count: int) -> None:
         while count > 0:
             jobs = principal.take(queue, max=min(count, 100))
-            principal.ok("POST", f"/queue/{queue}/settle",
-                         {"results": [{"lease": job["lease"], "do": "done"} for job in jobs]})
+            principal.settle(queue, jobs)
             count -= len(jobs)
 
     def test_an_id_is_forgotten_only_for_the_recipient_of_the_rule(self) -> None:
@@ -133,9 +132,8 @@ class SpaceTest(TeamsTest):
 
     def test_the_room_of_removed_messages_goes_back(self) -> None:
         def room() -> int:
-            blocks = subprocess.run(["du", "-sB1", *(node.data for node in self.cluster.nodes)],
-                                    capture_output=True, text=True, check=False).stdout
-            return max(int(line.split()[0]) for line in blocks.splitlines())
+            blocks = run("du", "-sB1", *(node.data for node in self.cluster.nodes), code=None)
+            return max(int(line.split()[0]) for line in blocks.stdout.splitlines())
 
         for number in range(60):
             self.root.send("large", f"large-{number}", payload="x" * (MEGABYTE - 100))

@@ -21,12 +21,16 @@ options, rest = parser.parse_known_args()
 
 
 class AllAtOnce(unittest.TestCase):
-    def upgrade(self, release: str) -> None:
+    def three_nodes(self, programs: Path) -> list[Node]:
         folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        older = older_programs(RELEASES[release], options.older)
-        nodes = [self.enterContext(Node(name, folder, older)) for name in "abc"]
+        nodes = [self.enterContext(Node(name, folder, programs)) for name in "abc"]
         for node in nodes:
             node.peers = [other for other in nodes if other is not node]
+        return nodes
+
+    def upgrade(self, release: str) -> None:
+        nodes = self.three_nodes(older_programs(RELEASES[release], options.older))
+        for node in nodes:
             node.start()
         await_that(lambda: any(map(Node.is_leader, nodes)))
         nodes.sort(key=lambda node: not node.is_leader())  # release 0.1 does not forward
@@ -50,10 +54,7 @@ class AllAtOnce(unittest.TestCase):
         await_one_state(nodes)
 
     def test_a_new_cluster_tells_a_node_of_1_0_to_upgrade(self) -> None:
-        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        nodes = [self.enterContext(Node(name, folder, options.programs)) for name in "abc"]
-        for node in nodes:
-            node.peers = [other for other in nodes if other is not node]
+        nodes = self.three_nodes(options.programs)
         for node in nodes[:2]:
             node.start()
         nodes[0].do("POST /send", {"recipient": "jobs"})
@@ -62,23 +63,12 @@ class AllAtOnce(unittest.TestCase):
         late.start()
         await_that(lambda: "Upgrade that node" in late.logged(), late.logged)
         self.assertFalse(late.affirms("/readyz"))
-        late.terminate()
-        late.programs = nodes[0].programs
-        late.start()
-        late.await_ready()
+        late.restart_with(options.programs)
         self.assertEqual(len(late.messages()), 1)
 
     def test_a_cluster_goes_on_without_a_forgotten_node_of_1_0(self) -> None:
-        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        oldest = older_programs(RELEASES["1.0"], options.older)
-        nodes = [self.enterContext(Node(name, folder, oldest)) for name in "abc"]
+        nodes = self.three_nodes(older_programs(RELEASES["1.0"], options.older))
         forgotten, middle, newest = nodes
-
-        def restart(node: Node, programs: Path) -> None:
-            node.terminate()
-            node.programs = programs.resolve()
-            node.start()
-            node.await_ready()
 
         def transfer(node: Node) -> None:
             if not node.leads():
@@ -86,19 +76,18 @@ class AllAtOnce(unittest.TestCase):
             await_that(node.leads)
 
         for node in nodes:
-            node.peers = [other for other in nodes if other is not node]
             node.start()
         for node in nodes:
             node.await_ready()
-        restart(middle, older_programs(RELEASES["1.1"], options.older))
+        middle.restart_with(older_programs(RELEASES["1.1"], options.older))
         transfer(middle)
-        restart(newest, options.programs)
+        newest.restart_with(options.programs)
         newest.do("POST /send", {"recipient": "jobs", "msg_id": "before"})
         self.assertIn("needs release 1.1", str(newest.ask_once("POST /send", UNIQUE)))
         transfer(newest)
         newest.do("POST /send", UNIQUE | {"msg_id": "after"})
         await_that(lambda: "Upgrade that node" in newest.logged(), newest.logged)
-        restart(forgotten, options.programs)
+        forgotten.restart_with(options.programs)
         self.assertLessEqual({"before", "after"}, {m["msg_id"] for m in forgotten.messages()})
         await_one_state(nodes)
 

@@ -56,10 +56,7 @@ class Upgrade:
             source.sending.start()
         self.let_each_lead(load)
         for node in self.nodes:  # the last one is stopped while it leads
-            node.terminate()
-            node.programs = self.newer
-            node.start()
-            node.await_ready()
+            node.restart_with(self.newer)
             self.let_each_lead(load)
         messages = self.finish(load)
         self.restart(messages)
@@ -147,8 +144,7 @@ class Upgrade:
         node = Node("restored", self.folder, self.newer)
         backup = self.folder / "backup"
         dsmsg(self.clients, "backup", backup, "--node", self.nodes[0].url)
-        place = ["--data-dir", node.data, "--id", node.name, "--url", node.url]
-        dsmsg(self.newer, "restore", backup, *place)
+        dsmsg(self.newer, "restore", backup, *node.place)
         self.launch(node)
         self.all_have([node], messages)
         self.checks.tokens_hold(node)

@@ -7,12 +7,13 @@ import os
 import subprocess
 import time
 from dataclasses import dataclass
-from http.client import HTTPConnection, HTTPException
 from pathlib import Path
 from typing import Any
 
 import cluster
-from cluster import TIMEOUT_SECONDS, Stuck, await_that
+from cluster import TIMEOUT_SECONDS, Stuck, all_messages, await_that
+from links import BROKEN, Link
+from processes import run
 
 ADMIN = "the-administrator-of-the-upgrade-test"
 
@@ -31,47 +32,33 @@ class Answer:
         return f"{self.request} -> {self.status} {self.body[:400]!r}"
 
 
-def begin(
-    port: int, request: str, body: Any, token: str, headers: dict[str, str] | None = None
-) -> HTTPConnection:
-    """Sends a request such as "GET /status". A body that is not bytes goes as JSON."""
-    content = body if body is None or isinstance(body, bytes) else json.dumps(body)
-    usual = {"Authorization": f"Bearer {token}", "Content-Type": "application/json"}
-    link = HTTPConnection("127.0.0.1", port, timeout=TIMEOUT_SECONDS)
-    method, path = request.split()
-    link.request(method, path, content, usual | (headers or {}))
-    return link
+def begin(port: int, request: str, body: Any, token: str, headers: Any = None) -> Link:
+    """Sends a request such as "GET /status"."""
+    return Link(port, {"Authorization": f"Bearer {token}"}).begin(*request.split(), body, headers)
 
 
-def ask_once(
-    port: int, request: str, body: Any, token: str, headers: dict[str, str] | None = None
-) -> Answer:
+def ask_once(port: int, request: str, body: Any, token: str, **more: Any) -> Answer:
     words = request if body is None else f"{request} {body!r:.300}"
     try:
-        with contextlib.closing(begin(port, request, body, token, headers)) as link:
-            answer = link.getresponse()
-            return Answer(words, answer.status, answer.read(), answer.getheader("Content-Type", ""))
-    except (OSError, HTTPException) as error:
+        with contextlib.closing(begin(port, request, body, token, **more)) as link:
+            status, data, headers = link.answer()
+            return Answer(words, status, data, headers.get("Content-Type", ""))
+    except BROKEN as error:
         return Answer(words, 0, repr(error).encode())
 
 
-def ask(
-    port: int, request: str, body: Any, token: str, headers: dict[str, str] | None = None
-) -> Answer:
+def ask(port: int, request: str, body: Any, token: str, **more: Any) -> Answer:
     """Repeats the request while it gets 503 or no answer, until the timeout."""
     end = time.monotonic() + TIMEOUT_SECONDS
     while True:
-        answer = ask_once(port, request, body, token, headers)
+        answer = ask_once(port, request, body, token, **more)
         if answer.status not in (0, 503) or time.monotonic() > end:
             return answer
         time.sleep(0.1)
 
 
 def dsmsg(programs: Path, *words: Any) -> None:
-    environment = os.environ | {"DSMSG_TOKEN": ADMIN}
-    ran = subprocess.run([programs / "dsmsg", *words], env=environment, capture_output=True)
-    if ran.returncode != 0:
-        raise Stuck(f"dsmsg {words[0]} ended with {ran.returncode}: {ran.stderr.decode()}")
+    run(programs / "dsmsg", *words, env=os.environ | {"DSMSG_TOKEN": ADMIN}, timeout=None)
 
 
 def await_one_state(nodes: "list[Node]") -> None:
@@ -102,6 +89,11 @@ class Node(cluster.Node):
         known = [word for option in options.items() if option[0] in usage for word in option]
         super().start(*more, *known)
 
+    def restart_with(self, programs: Path) -> None:
+        self.terminate()
+        self.programs = programs.resolve()
+        self.start_and_wait()
+
     def is_leader(self) -> bool:
         """Release 0.1 has no /readyz."""
         return (self.ask_once("GET /status")["consensus"] or {}).get("role") == "Leader"
@@ -120,12 +112,4 @@ class Node(cluster.Node):
         return answer
 
     def messages(self, token: str = ADMIN) -> list[Any]:
-        messages: list[Any] = []
-        after = 0
-        while True:
-            request = f"GET /messages?limit=1000&consistency=linearizable&after={after}"
-            page = self.do(request, token=token)
-            messages += page["messages"]
-            if page["next_after"] == after:
-                return messages
-            after = page["next_after"]
+        return list(all_messages(lambda path: self.do(f"GET {path}", token=token)))

@@ -36,8 +36,7 @@ class Released(unittest.TestCase):
 
     def test_the_backup_is_restored(self):
         def restore(node, _):
-            place = ["--data-dir", node.data, "--id", node.name, "--url", node.url]
-            dsmsg(PROGRAMS, "restore", node.folder / "backup", *place)
+            dsmsg(PROGRAMS, "restore", node.folder / "backup", *node.place)
             node.start()
 
         self.open_all("b", restore)

@@ -11,7 +11,7 @@ import threading
 from unittest import TestCase
 
 
-def _serve(test: TestCase, server: socketserver.BaseServer) -> str:
+def serve(test: TestCase, server: socketserver.BaseServer) -> str:
     threading.Thread(target=server.serve_forever, args=(0.02,), daemon=True).start()
     test.addCleanup(server.server_close)
     test.addCleanup(server.shutdown)
@@ -24,7 +24,7 @@ class NameServer(socketserver.UDPServer):
     def __init__(self, test: TestCase) -> None:
         super().__init__(("127.0.0.1", 0), socketserver.BaseRequestHandler)
         self.asked: set[bytes] = set()
-        self.address = _serve(test, self)
+        self.address = serve(test, self)
 
     def finish_request(self, request: tuple[bytes, socket.socket], client: tuple[str, int]) -> None:
         query = request[0]
@@ -48,7 +48,7 @@ class Proxy(socketserver.ThreadingTCPServer):
         super().__init__(("127.0.0.1", 0), socketserver.BaseRequestHandler)
         self._ports = {f"127.0.0.1:{port}": port for port in ports}
         self.asked: list[str] = []
-        self.address = _serve(test, self)
+        self.address = serve(test, self)
 
     def finish_request(self, near: socket.socket, _: tuple[str, int]) -> None:
         with near.makefile("rb") as head:

@@ -48,10 +48,8 @@ class PoolTest(TeamsTest):
 
     def answer(self, jobs: list[Json], status: int = 200, **more: Any) -> list[Any]:
         """Returns the payloads."""
-        result = {"do": "done" if status == 200 else "retry",
-                  "answer": {"status": status, "duration": 0.25, **more}}
-        results = {"results": [{"lease": job["lease"], **result} for job in jobs]}
-        settled = self.deliverer.at_follower.ok("POST", f"/queue/{POOL}/settle", results)
+        do, answer = "done" if status == 200 else "retry", {"status": status, "duration": 0.25}
+        settled = self.deliverer.at_follower.settle(POOL, jobs, do, answer=answer | more)
         self.assertEqual(settled["status"], "ok", settled)
         return [job["payload"] for job in jobs]
 

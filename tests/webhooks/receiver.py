@@ -6,26 +6,21 @@ import http.server
 import ssl
 import subprocess
 import tempfile
-import threading
 import time
 from pathlib import Path
 from typing import NamedTuple
 
 from cluster import PROGRAMS
-from sources import SECRET
+from network import serve
+from processes import make_certificate, run
+from sources import SECRET, standard_signature
 
 
 def certify(pem: Path) -> ssl.SSLContext:
-    """Writes a self-signed certificate for 127.0.0.1 and shop.test, and gives its server's side."""
-    command = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=r"
-    names = "subjectAltName=IP:127.0.0.1,DNS:shop.test"
-    subprocess.run(
-        [*command.split(), "-addext", names, "-keyout", f"{pem}.key", "-out", pem],
-        check=True,
-        capture_output=True,
-    )
+    """Writes NAME.pem, self-signed for 127.0.0.1 and shop.test, and gives its server's side."""
+    make_certificate(pem.parent, pem.stem, hosts="IP:127.0.0.1,DNS:shop.test")
     tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-    tls.load_cert_chain(pem, f"{pem}.key")
+    tls.load_cert_chain(pem, pem.with_suffix(".key"))
     return tls
 
 
@@ -35,6 +30,9 @@ class Received(NamedTuple):
     headers: object
     body: bytes
     at: float
+
+    def signature(self, secret):
+        return standard_signature(secret, self.id, self.headers["webhook-timestamp"], self.body)
 
 
 class Receiver(http.server.ThreadingHTTPServer):
@@ -47,10 +45,7 @@ class Receiver(http.server.ThreadingHTTPServer):
         if tls:
             self.socket = tls.wrap_socket(self.socket, server_side=True)
         self.answer, self.received = answer, []
-        self.url = f"http{'s' if tls else ''}://127.0.0.1:{self.server_port}/events"
-        threading.Thread(target=self.serve_forever, args=(0.02,), daemon=True).start()
-        test.addCleanup(self.server_close)
-        test.addCleanup(self.shutdown)
+        self.url = f"http{'s' if tls else ''}://{serve(test, self)}/events"
 
     @property
     def ids(self):
@@ -114,13 +109,8 @@ class Bridge:
         return self
 
     def run(self, *options):
-        return subprocess.run(
-            [PROGRAMS / "dsmsg-bridge", *options, self._file],
-            text=True,
-            capture_output=True,
-            timeout=60,
-            env=self._environment,
-        )
+        command = PROGRAMS / "dsmsg-bridge", *options, self._file
+        return run(*command, code=None, env=self._environment)
 
     def kill(self):
         if self.process:

@@ -4,11 +4,9 @@
 import base64
 import hmac
 import json
-import subprocess
 import time
 from urllib.parse import parse_qsl
 
-from cluster import PROGRAMS
 from teams import Principal, TeamsTest
 
 SECRET = "whsec_" + base64.b64encode(b"the first secret of a hook").decode()
@@ -92,21 +90,6 @@ def deliver(source, name, kind, event, body=None, **signing):
     body = body_of(kind, event) if body is None else body
     headers = headers_of(kind, event, body, url=f"{PUBLIC}/hooks/{name}", **signing)
     return source.once("POST", f"/hooks/{name}", body, headers=headers)
-
-
-def run_dsmsg(root, *arguments, stdin=""):
-    return subprocess.run(
-        [PROGRAMS / "dsmsg", *arguments],
-        input=stdin,
-        capture_output=True,
-        text=True,
-        timeout=60,
-        env={
-            "DSMSG_NODES": root.cluster.addresses,
-            "XDG_CONFIG_HOME": root.cluster.folder,
-            **({"DSMSG_TOKEN": root.secret} if root.secret else {}),
-        },
-    )
 
 
 class HookTest(TeamsTest):

@@ -9,7 +9,7 @@ from crowd import process_figure
 from links import Json
 from network import NameServer, Proxy
 from receiver import Bridge, Receiver, certify
-from sources import OTHER_SECRET, SECRET, standard_signature
+from sources import OTHER_SECRET, SECRET
 from teams import TeamsTest
 
 LOOPBACK = 'allow-networks = "127.0.0.1"'
@@ -63,10 +63,8 @@ class DelivererTest(TeamsTest):
         self.assertEqual(self.attempt("shop")["answer"]["status"], 204)
         one = receiver.received[0]
         expected = fixed | {"webhook-topic": "orders/%C3%BC%201", "ce-type": "", "other": None}
-        expected["webhook-signature"] = " ".join(
-            standard_signature(secret, "o1", one.headers["webhook-timestamp"], one.body)
-            for secret in (OTHER_SECRET, SECRET)
-        )
+        expected["webhook-signature"] = " ".join(map(one.signature, (OTHER_SECRET, SECRET)))
+        self.assertEqual(one.id, "o1")
         self.assertEqual({name: one.headers[name] for name in expected}, expected)
 
     def test_the_loopback_is_refused_in_any_spelling_also_through_a_proxy(self) -> None:
@@ -105,7 +103,7 @@ class DelivererTest(TeamsTest):
         await_that(lambda: self.report().get("trouble") == "the proxy answered 407")
 
     def test_the_authorities_of_the_system_count_besides_ca(self) -> None:
-        pems = {name: self.cluster.folder / name for name in ("system", "own", "strange")}
+        pems = {name: self.cluster.folder / f"{name}.pem" for name in ("system", "own", "strange")}
         for name, pem in pems.items():
             self.endpoint(name, Receiver(self, tls=certify(pem)).url)
         bridge = self.deliverer(LOOPBACK, f'ca = "{pems["own"]}"')

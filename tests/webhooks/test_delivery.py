@@ -9,12 +9,8 @@ import time
 from cluster import TIMEOUT_SECONDS, await_that
 from ports import free_port
 from receiver import Bridge, Receiver, certify
-from sources import OTHER_SECRET, SECRET, standard_signature
+from sources import OTHER_SECRET, SECRET
 from teams import TeamsTest
-
-
-def signature(secret, one):
-    return standard_signature(secret, one.id, one.headers["webhook-timestamp"], one.body)
 
 
 class DeliveryTest(TeamsTest):
@@ -77,7 +73,7 @@ class DeliveryTest(TeamsTest):
             ],
         )
         for one in receiver.received:
-            self.assertEqual(one.headers["webhook-signature"], signature(SECRET, one))
+            self.assertEqual(one.headers["webhook-signature"], one.signature(SECRET))
             self.assertEqual(one.headers["webhook-topic"], "signed")
         await_that(
             lambda: (
@@ -231,9 +227,7 @@ class DeliveryTest(TeamsTest):
             count = len(receiver.received)
             self.root.send("secret", f"secret-{count}")
             last = await_that(lambda: receiver.received[count:])[0]
-            return last.headers["webhook-signature"].split() == [
-                signature(s, last) for s in secrets
-            ]
+            return last.headers["webhook-signature"].split() == list(map(last.signature, secrets))
 
         self.assertTrue(signs_with(made))
         bridge.secret_file.write_text(f"{OTHER_SECRET}\n{made}\n")

@@ -19,7 +19,6 @@ from sources import (
     deliver,
     digest,
     headers_of,
-    run_dsmsg,
 )
 
 
@@ -121,13 +120,13 @@ class HooksTest(HookTest):
         self.assertEqual(self.root.messages(recipient="form")[0]["key"], "7")
         counts = self.counts("form")
         self.assertEqual((counts["without_id"], counts["without_key"]), (1, 0))
-        listed = run_dsmsg(self.root, "hook", "list").stdout
+        listed = self.root.dsmsg("hook", "list").stdout
         self.assertIn("form has found no id at body:no in 1 deliveries", listed)
 
     def test_a_worker_gets_the_signed_bytes(self):
         create_hook(self.root, "blanks", "github")
         self.assert_status(deliver(self.source, "blanks", "github", "1", b' {"a":1}\r\n'), 200)
-        worked = run_dsmsg(self.root, "work", "blanks", "--exec", "base64", "--drain")
+        worked = self.root.dsmsg("work", "blanks", "--exec", "base64", "--drain")
         self.assertEqual(worked.stdout.strip(), b64(b' {"a":1}\r\n'))
 
     def test_twilio_signs_the_address_and_the_hash_of_json(self):
@@ -310,8 +309,7 @@ class HooksTest(HookTest):
 
     def test_the_command_line(self):
         def hook(*arguments, code=0, stdin=""):
-            done = run_dsmsg(self.root, "hook", *arguments, stdin=stdin)
-            self.assertEqual(done.returncode, code, done.stderr)
+            done = self.root.dsmsg("hook", *arguments, stdin=stdin, code=code)
             await_everywhere(self.root)
             return done.stdout + done.stderr
 

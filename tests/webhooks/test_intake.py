@@ -42,8 +42,7 @@ class Repetitions:
 class OpenTest(Repetitions, unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cluster = SharedCluster()
-        cls.addClassCleanup(cluster.stop)
+        cluster = cls.enterClassContext(SharedCluster())
         cluster.find_leader()
         cls.root, cls.sender = cluster.root, cluster.root.at_follower
 
@@ -128,8 +127,7 @@ class ClosedTest(Repetitions, HookTest):
 
 class NewClusterTest(unittest.TestCase):
     def test_a_cluster_that_has_not_met_all_members_takes_webhooks(self):
-        cluster = SharedCluster()
-        self.addCleanup(cluster.stop)
+        cluster = self.enterContext(SharedCluster())
         cluster.kill(2)
         cluster.find_leader()
         for node in (0, 1):

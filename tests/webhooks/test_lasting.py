@@ -7,7 +7,7 @@ import unittest
 
 from cluster import Node, await_that
 from links import Json, Link
-from sources import SECRET, body_of, create_hook, deliver, headers_of, run_dsmsg
+from sources import SECRET, body_of, create_hook, deliver, headers_of
 from teams import SharedCluster
 
 HOOKS_MAX = 1000
@@ -15,8 +15,7 @@ HOOKS_MAX = 1000
 
 class LastingTest(unittest.TestCase):
     def setUp(self):
-        self.cluster = SharedCluster("--replication-mode", "async")
-        self.addCleanup(self.cluster.stop)
+        self.cluster = self.enterContext(SharedCluster("--replication-mode", "async"))
         self.cluster.find_leader()
         self.root = self.cluster.root
         create_hook(self.root, "shop", "shopify")
@@ -33,7 +32,7 @@ class LastingTest(unittest.TestCase):
         self.assertEqual((queue["queue"], queue["ready"]), ("shop", 1))
         for name in ("first", "@hook:shop/first"):
             for words in (("job", "shop", name), ("messages", "--id", name)):
-                self.assertIn('"msg_id":"first"', run_dsmsg(self.root, *words, "--json").stdout)
+                self.assertIn('"msg_id":"first"', self.root.dsmsg(*words, "--json").stdout)
 
     def test_a_hook_outlasts_a_restart_an_emptied_node_and_the_closing(self):
         self.assertTrue(self.root.ok("GET", "/whoami")["open"])
@@ -58,8 +57,7 @@ class LastingTest(unittest.TestCase):
             return await_that(lambda: source.ok("GET", "/cluster/hooks")["hooks"])[0]
 
         def restarted() -> Json:
-            node.start()
-            node.await_ready()
+            node.start_and_wait()
             return counts()
 
         self.deliver(source, "second")
@@ -91,10 +89,8 @@ class LastingTest(unittest.TestCase):
         """Restores a backup. Returns whether the node is open, and how its hooks behave."""
         node = self.enterContext(Node(self.cluster.folder, f"restored{len(options)}"))
         backup = f"{node.data}.backup"
-        self.assertEqual(run_dsmsg(self.root, "backup", backup).returncode, 0)
-        place = ("--data-dir", node.data, "--id", node.name, "--url", node.url)
-        done = run_dsmsg(self.root, "restore", backup, *place, "--json", *options)
-        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertEqual(self.root.dsmsg("backup", backup).returncode, 0)
+        done = self.root.dsmsg("restore", backup, *node.place, "--json", *options, code=0)
         node.start()
         body = body_of("shopify", "first")
 

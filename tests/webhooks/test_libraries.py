@@ -3,11 +3,11 @@
 
 import json
 import os
-import subprocess
 import unittest
 from pathlib import Path
 
 from cluster import await_that
+from processes import run
 from receiver import Bridge, Receiver
 from sources import OTHER_SECRET, PUBLIC, SECRET, HookTest, create_hook
 
@@ -15,13 +15,8 @@ INSTALLED = (Path(os.environ.get("DSMSG_SENDERS", "")) / "node_modules/standardw
 
 
 def library(task, **request):
-    return subprocess.run(
-        ["node", Path(__file__).with_name("libraries.mjs")],
-        text=True,
-        timeout=60,
-        input=json.dumps({"task": task, "secret": SECRET, **request}),
-        capture_output=True,
-    )
+    asked = json.dumps({"task": task, "secret": SECRET, **request})
+    return run("node", Path(__file__).with_name("libraries.mjs"), input=asked, code=None)
 
 
 @unittest.skipUnless(INSTALLED, "the libraries of the sources are not installed; see .ci/run")

@@ -13,7 +13,7 @@ import unittest
 from cluster import await_that
 from links import BROKEN, Link
 from receiver import Bridge, Receiver
-from sources import SECRET, create_hook, headers_of, standard_signature
+from sources import SECRET, create_hook, headers_of
 from teams import SharedCluster
 
 EVENTS = int(os.environ.get("DSMSG_TEST_EVENTS", "2000"))
@@ -43,8 +43,7 @@ class OnceTest(unittest.TestCase):
             link.close()
 
     def test_each_event_is_stored_once_and_arrives_in_order_under_one_id(self):
-        cluster = self.cluster = SharedCluster()
-        self.addCleanup(cluster.stop)
+        cluster = self.cluster = self.enterContext(SharedCluster())
         cluster.close_to_strangers()
         create_hook(cluster.root, "pay", "stripe", key_from="body:customer")
         cluster.root.ok("PUT", "/queue/pay", {"lease": 2, "attempts": 0, "backoff": [0.1]})
@@ -74,10 +73,7 @@ class OnceTest(unittest.TestCase):
         for one in receiver.received:
             event = json.loads(one.body)
             self.assertEqual(one.id, "@hook:pay/" + event["id"])
-            self.assertEqual(
-                one.headers["webhook-signature"],
-                standard_signature(SECRET, one.id, one.headers["webhook-timestamp"], one.body),
-            )
+            self.assertEqual(one.headers["webhook-signature"], one.signature(SECRET))
             if arrived[event["customer"]][-1:] != [event["id"]]:
                 arrived[event["customer"]].append(event["id"])
         self.assertEqual(

@@ -18,7 +18,6 @@ from sources import (
     b64,
     create_hook,
     digest,
-    run_dsmsg,
 )
 
 PLAIN = {"gitlab": "X-Gitlab-Token", "telegram": "X-Telegram-Bot-Api-Secret-Token"}
@@ -153,8 +152,7 @@ class SendersTest(HookTest):
 
     def test_meta_gets_its_challenge_only_with_the_verify_token(self) -> None:
         options = ("--from", "meta", "--secret-file", "-", "--verify-token", "open sesame")
-        made = run_dsmsg(self.root, "hook", "create", "meta.get", *options, stdin=SECRET)
-        self.assertEqual(made.returncode, 0, made.stderr)
+        self.root.dsmsg("hook", "create", "meta.get", *options, stdin=SECRET, code=0)
         await_everywhere(self.root)
         check = "/hooks/meta.get?hub.mode=subscribe&hub.challenge=a%3Cb&hub.verify_token="
         answer = self.source.once("GET", check + "open+sesame")

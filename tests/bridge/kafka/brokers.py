@@ -13,6 +13,7 @@ from pathlib import Path
 
 from cluster import await_that
 from ports import free_port, listens
+from processes import make_certificate, run
 from relay import Relay
 
 from .tool import Tool
@@ -132,9 +133,7 @@ class Brokers:
     def consume(self, *arguments):
         """The lines that kafka-console-consumer.sh prints."""
         command = self.java("org.apache.kafka.tools.consumer.ConsoleConsumer", *arguments)
-        done = subprocess.run(command, capture_output=True, text=True, timeout=300)
-        assert done.returncode == 0, done.stderr
-        return done.stdout.splitlines()
+        return run(*command, timeout=300).stdout.splitlines()
 
     def logged(self, number):
         return (self.folder / f"{number}.log").read_text(errors="replace")[-4000:]
@@ -147,11 +146,10 @@ class Brokers:
         return self._ports[number] | {"RELAYED": self.relays[number].port}
 
     def _make_certificates(self):
-        signed = ["-CA", "ca.pem", "-CAkey", "ca.key", "-addext", "subjectAltName=IP:127.0.0.1"]
-        command = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes".split()
-        for name, more in ("ca", []), ("stranger", []), ("broker", signed), (USER, signed):
-            files = ["-subj", f"/CN={name}", "-keyout", f"{name}.key", "-out", f"{name}.pem"]
-            subprocess.run(command + files + more, cwd=self.folder, check=True, capture_output=True)
+        for name in "ca", "stranger":
+            make_certificate(self.folder, name)
+        for name in "broker", USER:
+            make_certificate(self.folder, name, issuer="ca", hosts="IP:127.0.0.1")
         parts = [(self.folder / name).read_text() for name in ("broker.key", "broker.pem")]
         (self.folder / "broker.both").write_text("".join(parts))
 

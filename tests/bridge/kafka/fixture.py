@@ -7,13 +7,13 @@ import functools
 import itertools
 import json
 import os
-import subprocess
 import tempfile
 import unittest
 
 from bridged import BridgeTest
 from cluster import PROGRAMS, await_that
 from dsmsg import Draft
+from processes import run
 
 from .brokers import LACKING, Brokers
 
@@ -37,8 +37,7 @@ def run_create(*lines):
     """dsmsg-bridge --create with a file of these lines. It needs no cluster."""
     with tempfile.NamedTemporaryFile("w") as file:
         print(*lines, sep="\n", file=file, flush=True)
-        command = [PROGRAMS / "dsmsg-bridge", "--create", file.name]
-        return subprocess.run(command, capture_output=True, text=True, timeout=60)
+        return run(PROGRAMS / "dsmsg-bridge", "--create", file.name, code=None)
 
 
 @unittest.skipIf(LACKING, LACKING)
@@ -76,12 +75,6 @@ class KafkaTest(BrokersTest, BridgeTest):
         super().setUp()
         self.set_up_bridge(self.brokers)
 
-    def said(self):
-        return f"the bridge said:\n{self.log.read_text()[-3000:]}"
-
-    def await_log(self, words):
-        await_that(lambda: words in self.log.read_text(), self.said)
-
     def await_records(self, count):
         """All records of the topic, as a consumer with read_committed gets them."""
         return await_that(
@@ -101,11 +94,6 @@ class KafkaTest(BrokersTest, BridgeTest):
     def position(self):
         positions = self.kafka.read(self.positions)
         return json.loads(positions[-1].value)["seq"] if positions else 0
-
-    def kill_bridge(self):
-        self.bridge.kill()
-        self.bridge.wait()
-        self.start_bridge()
 
     def kill_leader(self):
         self.cluster.restart(self.cluster.leader())

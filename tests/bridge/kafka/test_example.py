@@ -4,13 +4,13 @@
 import json
 import os
 import re
-import subprocess
 import sys
 import tempfile
 from pathlib import Path
 
 from cluster import PROGRAMS, Cluster, await_that, environment_in
 from dsmsg import Client
+from processes import run, spawn
 
 from .fixture import BrokersTest
 
@@ -43,17 +43,11 @@ class TestTwoClusters(BrokersTest):
         return commands.splitlines()
 
     def do(self, command, lines=""):
-        done = subprocess.run(command, shell=True, input=lines, capture_output=True, text=True,
-                              timeout=200, **self.where)
-        self.assertEqual(done.returncode, 0, done.stderr)
-        return done.stdout
+        return run("sh", "-c", command, input=lines, timeout=200, **self.where).stdout
 
     def start(self, command):
         with open(self.folder / "log", "ab") as log:
-            bridge = subprocess.Popen(command.split(), stderr=log, **self.where)
-        self.addCleanup(bridge.wait)
-        self.addCleanup(bridge.kill)
-        return bridge
+            return spawn(self, *command.split(), stderr=log, **self.where)
 
     def said(self):
         return (self.folder / "log").read_text()

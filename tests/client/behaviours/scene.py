@@ -26,7 +26,7 @@ import urllib.request
 from pathlib import Path
 from typing import Any
 
-from cluster import PROGRAMS, await_that
+from cluster import PROGRAMS, all_messages, await_that
 from dsmsg import Client, Draft, Job
 from relay import Relay
 
@@ -132,12 +132,8 @@ class Scene(unittest.TestCase):
         self.until(lambda: sum(map(self.queue.numbers().totals.get, ("done", "dead"))) == count)
 
     def stored(self, suffix: str = "") -> list[dict[str, Any]]:
-        path = f"/messages?recipient={self.name}{suffix}&limit=1000&consistency=linearizable"
-        messages, after = [], 0
-        while (page := self.client.request("GET", f"{path}&after={after}"))["messages"]:
-            messages += page["messages"]
-            after = page["next_after"]
-        return messages
+        query = f"&recipient={self.name}{suffix}"
+        return list(all_messages(lambda path: self.client.request("GET", path), query))
 
     def payloads(self) -> list[Any]:
         return [message["payload"] for message in self.stored()]

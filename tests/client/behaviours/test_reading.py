@@ -54,8 +54,7 @@ class TestReading(Rows):
             Client(self.cluster.addresses).send("hello", "bob")
 
         subscription = self.client.subscribe()
-        for number in range(3):
-            self.cluster.kill(number)
+        self.cluster.kill(0, 1, 2)
         helper = threading.Thread(target=restart_all)
         with self.assertLogs("dsmsg") as logs:
             helper.start()
@@ -64,8 +63,7 @@ class TestReading(Rows):
         self.assertIn("asking again", logs.output[0])
 
     def test_an_outage_is_logged_once_for_each_node(self):
-        for number in range(3):
-            self.cluster.kill(number)
+        self.cluster.kill(0, 1, 2)
         with self.assertLogs("dsmsg") as logs:
             with self.assertRaises(Unavailable):
                 self.client.request("GET", "/whoami", timeout=3)

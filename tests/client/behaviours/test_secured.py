@@ -11,33 +11,19 @@ import warnings
 from pathlib import Path
 from unittest import mock
 
-from cluster import PROGRAMS, Cluster
+from cluster import Cluster
 from dsmsg import Draft, Refused, Unavailable
+from own_cluster import TOKEN, SecuredCluster
+from processes import make_certificate
 from rows import Rows
-
-TOKEN = "a-token-for-tests-0123456789"
 
 
 class TestSecured(Rows):
     def setUp(self):
-        folder = tempfile.TemporaryDirectory()
-        self.addCleanup(folder.cleanup)
-        self.folder = Path(folder.name)
-        self.authority = str(self.folder / "ca.pem")
-        (self.folder / "admin.token").write_text(TOKEN + "\n")
-        command = [PROGRAMS / "dsmsg", "certs", folder.name, "localhost,127.0.0.1"]
-        subprocess.run(command, check=True, capture_output=True)
-        options = {
-            "--tls-cert": "localhost.pem",
-            "--tls-key": "localhost-key.pem",
-            "--tls-ca": "ca.pem",
-            "--admin-token-file": "admin.token",
-        }
-        self.given = [word for name in options for word in (name, self.folder / options[name])]
-        self.cluster = Cluster(*self.given, *self.options, token=TOKEN)
-        self.addCleanup(self.cluster.stop)
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.cluster = self.enterContext(SecuredCluster(self.folder, *self.options))
         self.cluster.leader()
-        self.nodes = self.cluster.addresses.replace("http:", "https:")
+        self.nodes, self.authority = self.cluster.addresses, self.cluster.authority
 
     def client(self, **access):
         return self.connect(self.nodes, **access)
@@ -61,9 +47,9 @@ class TestSecured(Rows):
         self.assertEqual((seqs, client.queue("bob").numbers().ready), ([1, 2, 3], 0))
 
     def row_a_redirect_is_followed_over_tls(self):
-        cluster = self.enterContext(Cluster(*self.given, "--on-follower", "redirect", token=TOKEN))
+        cluster = self.enterContext(SecuredCluster(self.folder / "b", "--on-follower", "redirect"))
         follower = cluster.urls[cluster.leader() - 1].replace("http:", "https:")
-        client = self.connect(follower, token=TOKEN, ca=self.authority)
+        client = self.connect(follower, token=TOKEN, ca=cluster.authority)
         self.assertEqual(client.send("hello", "bob").seq, 1)
 
     def test_a_forked_process_has_its_own_tls_context(self):
@@ -94,24 +80,16 @@ class TestSecured(Rows):
             handshake(ssl.TLSVersion.TLSv1_1)
 
     def row_intermediate_authority(self) -> None:
-        def certify(name: str, *more: str) -> None:
-            files = ["-keyout", f"{name}-key.pem", "-out", f"{name}.pem", "-subj", f"/CN={name}"]
-            key = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-noenc"]
-            command = ["openssl", "req", "-x509", *key, *files, *more]
-            subprocess.run(command, cwd=self.folder, check=True, capture_output=True)
-
         if self.is_javascript and shutil.which("node"):
             version = subprocess.check_output(["node", "--version"], text=True)
             version = tuple(map(int, version[1:].split(".")[:2]))
             if version < (20, 18) or (21, 0) <= version < (22, 9):
                 self.skipTest("Node is too old")
-        certify("company")
-        certify("nodes", "-CA", "company.pem", "-CAkey", "company-key.pem")
-        address = "subjectAltName=IP:127.0.0.1"
-        certify("node", "-CA", "nodes.pem", "-CAkey", "nodes-key.pem", "-addext", address)
-        certificate, key = self.folder / "node.pem", self.folder / "node-key.pem"
-        cluster = Cluster("--tls-cert", certificate, "--tls-key", key)
-        self.addCleanup(cluster.stop)
+        make_certificate(self.folder, "company")
+        make_certificate(self.folder, "nodes", issuer="company")
+        make_certificate(self.folder, "node", issuer="nodes", hosts="IP:127.0.0.1")
+        certificate, key = self.folder / "node.pem", self.folder / "node.key"
+        cluster = self.enterContext(Cluster("--tls-cert", certificate, "--tls-key", key))
         nodes = cluster.addresses.replace("http:", "https:")
         client = self.connect(nodes, ca=str(self.folder / "nodes.pem"))
         self.assertEqual(client.send("hello", "bob").seq, 1)

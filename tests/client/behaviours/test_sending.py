@@ -53,8 +53,7 @@ class TestSending(Rows):
         for name, count in ("no-majority", 2), ("no-node", 3):
             leader = self.cluster.leader()
             dead = [(leader + n) % 3 for n in range(count)]
-            for number in dead:
-                self.cluster.kill(number)
+            self.cluster.kill(*dead)
             with self.assertRaises(Unavailable) as one:
                 self.client.send("hello", name, timeout=0.5)
             id = one.exception.drafts[0].msg_id

@@ -14,6 +14,7 @@ from pathlib import Path
 
 from cluster import await_that
 from own_cluster import ClusterTest
+from processes import run, spawn
 
 CLIENTS = Path(__file__).parents[3] / "core/client"
 ORDERS = range(300)
@@ -21,8 +22,8 @@ STRICT = ("--strict", "--exactOptionalPropertyTypes", "--noUncheckedIndexedAcces
 
 
 def can_install() -> bool:
-    probe = [sys.executable, "-I", "-c", "import setuptools, wheel, pip"]
-    return subprocess.run(probe, capture_output=True, check=False).returncode == 0
+    probe = run(sys.executable, "-I", "-c", "import setuptools, wheel, pip", code=None)
+    return probe.returncode == 0
 
 
 @unittest.skipUnless(can_install(), "python3-pip, -setuptools or -wheel is not installed")
@@ -32,9 +33,7 @@ class TestShop(ClusterTest):
 
     def setUp(self) -> None:
         super().setUp()
-        temporary = tempfile.TemporaryDirectory()
-        self.addCleanup(temporary.cleanup)
-        self.folder = Path(temporary.name) / "shop"
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory())) / "shop"
         shutil.copytree(Path(__file__).with_name("shop"), self.folder)
         self.environment = {
             **os.environ,
@@ -47,10 +46,7 @@ class TestShop(ClusterTest):
                 step.result()
 
     def execute(self, *command: str | Path) -> None:
-        ran = subprocess.run(
-            command, cwd=self.folder, env=self.environment, capture_output=True, check=False
-        )
-        self.assertEqual(ran.returncode, 0, (ran.stdout + ran.stderr).decode())
+        run(*command, cwd=self.folder, env=self.environment, timeout=None)
 
     def install_python(self) -> None:
         source = shutil.copytree(CLIENTS / "python", self.folder / "source")  # pip builds in place
@@ -66,10 +62,7 @@ class TestShop(ClusterTest):
 
     def start(self, output: str, *command: str) -> subprocess.Popen[bytes]:
         with open(self.folder / output, "ab") as file:
-            process = subprocess.Popen(command, cwd=self.folder, env=self.environment, stdout=file)
-        self.addCleanup(process.wait)
-        self.addCleanup(process.kill)
-        return process
+            return spawn(self, *command, cwd=self.folder, env=self.environment, stdout=file)
 
     def start_service(self) -> tuple[subprocess.Popen[bytes], int]:
         (self.folder / "port").write_text("")

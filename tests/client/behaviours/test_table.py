@@ -127,8 +127,7 @@ class TestTable(unittest.TestCase):
     def setUpClass(cls) -> None:
         # The relays lead to one node, so a busy machine must not cause an election.
         timeouts = ("--election-timeout-min", "1500", "--election-timeout-max", "2500")
-        cluster = Cluster("--on-follower", "forward", *timeouts)
-        cls.addClassCleanup(cluster.stop)
+        cluster = cls.enterClassContext(Cluster("--on-follower", "forward", *timeouts))
         leader = cluster.urls[cluster.leader()]
         client = Client(leader)
         cls.addClassCleanup(client.close)

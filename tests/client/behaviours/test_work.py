@@ -9,6 +9,7 @@ from socket import gethostname
 
 from cluster import SANITIZED, TIMEOUT_SECONDS, await_that
 from dsmsg import Draft, Refused
+from processes import spawn
 from rows import Rows
 from scene import DRIVERS
 
@@ -17,9 +18,7 @@ class TestWork(Rows):
     def start_packer(self):
         program, file = self.either((sys.executable, "packer.py"), ("node", "packer.mjs"))
         environment = {**os.environ, "DSMSG_NODES": self.cluster.addresses}
-        worker = subprocess.Popen(
-            [program, DRIVERS / file], env=environment, stdout=subprocess.PIPE)
-        self.addCleanup(self.enterContext(worker).kill)
+        worker = spawn(self, program, DRIVERS / file, env=environment, stdout=subprocess.PIPE)
         self.assertEqual(worker.stdout.readline(), b"started\n")
         return worker
 

@@ -15,6 +15,7 @@ from uuid import uuid4
 
 from cluster import await_that
 from installed import Installed
+from processes import run
 
 IMPORTS = "from celery import chain, chord, group\nfrom celery_app import *\n"
 
@@ -44,9 +45,8 @@ class CeleryTest(unittest.TestCase):
         return self.installed.environment | own
 
     def launch(self, program):
-        return subprocess.run(
-            [self.installed.python, "-c", program], cwd=self.folder, env=self.environment(),
-            capture_output=True, text=True, timeout=300, check=False)
+        return run(self.installed.python, "-c", program, cwd=self.folder, env=self.environment(),
+                   code=None, timeout=300)
 
     def evaluate(self, program):
         """The value of its last line, which must be JSON."""

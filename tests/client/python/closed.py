@@ -9,8 +9,9 @@ import unittest
 from pathlib import Path
 from typing import Any
 
-from cluster import TIMEOUT_SECONDS, PROGRAMS, Node
+from cluster import PROGRAMS, Node
 from dsmsg import Client, Refused
+from processes import run, spawn
 
 
 class ClosedTest(unittest.TestCase):
@@ -28,18 +29,12 @@ class ClosedTest(unittest.TestCase):
 
     def start(self, program: str, *words: str, log: str) -> subprocess.Popen[bytes]:
         with open(self.folder / log, "ab") as output:
-            process = subprocess.Popen(
-                [PROGRAMS / program, *words],
-                cwd=self.folder, env=self.environment, stdout=output, stderr=output,
-            )
-        self.addCleanup(process.wait)
-        self.addCleanup(process.kill)
-        return process
+            return spawn(self, PROGRAMS / program, *words,
+                         cwd=self.folder, env=self.environment, stdout=output, stderr=output)
 
     def start_node(self, name: str, *more: str) -> Node:
         node = self.enterContext(Node(self.folder, name, "--ordering-window", "0"))
-        node.start(*more)
-        node.await_ready()
+        node.start_and_wait(*more)
         return node
 
     def dsmsg(
@@ -47,13 +42,8 @@ class ClosedTest(unittest.TestCase):
     ) -> subprocess.CompletedProcess[str]:
         """Runs the words of `line` and `more` with the token `by`, and checks the exit code."""
         shown = ["--token-file", f"{by}.token"] if by else []
-        done = subprocess.run(
-            [PROGRAMS / "dsmsg", *line.split(), *more, *shown],
-            cwd=self.folder, env=self.environment, input=given, capture_output=True, text=True,
-            timeout=TIMEOUT_SECONDS, check=False,
-        )
-        self.assertEqual(done.returncode, code, done.stderr)
-        return done
+        return run(PROGRAMS / "dsmsg", *line.split(), *more, *shown,
+                   cwd=self.folder, env=self.environment, input=given, code=code)
 
     def json(self, line: str, *more: str, by: str = "root") -> Any:
         return json.loads(self.dsmsg(line, *more, "--json", by=by).stdout)

@@ -11,6 +11,7 @@ from pathlib import Path
 from cluster import TIMEOUT_SECONDS, Cluster, await_that
 from dsmsg import Client
 from installed import Installed
+from processes import spawn
 
 
 class Raised(Exception):
@@ -32,12 +33,9 @@ class Site:
             "SHOP_SETTINGS": json.dumps(self.settings),
         }
         with (self.folder / "log").open("a") as log:
-            process = subprocess.Popen(
-                [self._installed.python, "manage.py", *arguments], cwd=self.folder, env=environment,
-                text=True, **{"stdout": log, "stderr": log} | streams)
-        self._test.enterContext(process)
-        self._test.addCleanup(process.kill)
-        return process
+            return spawn(
+                self._test, self._installed.python, "manage.py", *arguments, cwd=self.folder,
+                env=environment, text=True, **{"stdout": log, "stderr": log} | streams)
 
     def manage(self, *arguments, **options):
         """The exit code and the output of a command."""

@@ -43,7 +43,3 @@ class TestAccess(unittest.TestCase):
         for recipient in ("", None):
             with self.assertRaisesRegex(ValueError, "needs a recipient"):
                 Draft("hello", recipient)
-
-
-if __name__ == "__main__":
-    unittest.main()

@@ -1,32 +1,20 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Celery with TLS and a narrow token loses no task when leaders and workers are killed."""
 
-import subprocess
-
 from celery_shop import CeleryTest
-from cluster import PROGRAMS, Cluster, await_that
+from cluster import await_that
 from dsmsg import Client
+from own_cluster import TOKEN, SecuredCluster
 
-ROOT = "a-token-for-tests-0123456789"
 TASKS = 600
 
 
 class TestCeleryOnce(CeleryTest):
     def setUp(self):
         super().setUp()
-        certs = [PROGRAMS / "dsmsg", "certs", self.folder, "localhost,127.0.0.1"]
-        subprocess.run(certs, check=True, capture_output=True)
-        (self.folder / "root.token").write_text(ROOT)
-        files = {
-            "--tls-cert": "localhost.pem", "--tls-key": "localhost-key.pem", "--tls-ca": "ca.pem",
-            "--admin-token-file": "root.token",
-        }
-        options = [word for name in files for word in (name, self.folder / files[name])]
-        options += ["--replication-mode", "async"]
-        self.cluster = self.enterContext(Cluster(*options, token=ROOT))
+        self.cluster = self.enterContext(SecuredCluster(self.folder, "--replication-mode", "async"))
         self.cluster.leader()
-        nodes = self.cluster.addresses.replace("http:", "https:")
-        self.root = self.enterContext(Client(nodes, ROOT, self.folder / "ca.pem"))
+        self.root = self.enterContext(Client(self.cluster.addresses, TOKEN, self.folder / "ca.pem"))
         self.root.request("POST", "/tokens", {"name": "root", "allow": ["administer"]})
         rights = [f"send:{self.namespace}.*", f"consume:{self.namespace}.*"]
         made = self.root.request("POST", "/tokens", {"name": "shop", "allow": rights})
@@ -60,8 +48,7 @@ class TestCeleryOnce(CeleryTest):
         self.start_worker()
         id = self.evaluate("(hold.s('go') | echo.s()).delay().id")
         self.await_runs(1)
-        for number in range(3):
-            self.cluster.kill(number)
+        self.cluster.kill(0, 1, 2)
         self.release("go")
         refusal = self.launch("from celery_app import *; add.apply_async([1, 1], retry=False)")
         self.assertRegex(refusal.stderr, "OperationalError: no certain answer")

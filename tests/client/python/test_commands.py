@@ -13,6 +13,7 @@ from typing import Any
 
 from cluster import TIMEOUT_SECONDS, PROGRAMS, Cluster, await_that
 from dsmsg import Client
+from processes import spawn
 
 # Writes the process id of its child to the file `child`, and waits.
 PARENT = "sleep 600 & echo $! > child; wait"
@@ -32,30 +33,24 @@ class CommandTest(unittest.TestCase):
 
     @classmethod
     def setUpClass(cls) -> None:
-        cls.cluster = Cluster("--on-follower", "forward")
-        cls.addClassCleanup(cls.cluster.stop)
+        cls.cluster = cls.enterClassContext(Cluster("--on-follower", "forward"))
         cls.cluster.leader()
 
     def setUp(self) -> None:
-        folder = tempfile.TemporaryDirectory()
-        self.addCleanup(folder.cleanup)
-        self.folder = Path(folder.name)
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.client = Client(self.cluster.addresses)
         self.queue = self._testMethodName
         self.client.request("PUT", f"/queue/{self.queue}", {"attempts": 1})
 
     def start(self, *words: str) -> subprocess.Popen[bytes]:
-        process = subprocess.Popen(
-            [PROGRAMS / "dsmsg", *words, "--node", self.cluster.addresses],
+        return spawn(
+            self, PROGRAMS / "dsmsg", *words, "--node", self.cluster.addresses,
             cwd=self.folder,
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
             stderr=subprocess.PIPE,
             start_new_session=True,
         )
-        self.addCleanup(process.__exit__, None, None, None)
-        self.addCleanup(process.kill)
-        return process
 
     def dsmsg(self, *words: str, given: bytes = b"", code: int = 0) -> bytes:
         process = self.start(*words)
@@ -177,8 +172,7 @@ class Outage(CommandTest):
         self.send("job")
         worker = self.start("work", self.queue, "--exec", PARENT)
         child = self.child()
-        for number in range(3):
-            self.cluster.kill(number)
+        self.cluster.kill(0, 1, 2)
         os.kill(child, signal.SIGTERM)
         worker.terminate()
         _, log = worker.communicate(timeout=TIMEOUT_SECONDS)

@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """No task is lost when leaders and workers are killed, with TLS and narrow tokens."""
 
-import subprocess
 import tempfile
 import time
 import unittest
@@ -9,12 +8,12 @@ from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from cluster import PROGRAMS, Cluster, await_that
+from cluster import await_that
 from django_site import Raised, Site
 from dsmsg import Client
 from installed import Installed
+from own_cluster import TOKEN, SecuredCluster
 
-TOKEN = "a-token-for-tests-0123456789"
 COUNT, JOBS, KILLS = 400, 4, 2
 
 
@@ -25,15 +24,9 @@ class TestOnce(unittest.TestCase):
 
     def setUp(self):
         folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        (folder / "admin.token").write_text(TOKEN)
-        certify = [PROGRAMS / "dsmsg", "certs", folder, "localhost,127.0.0.1"]
-        subprocess.run(certify, check=True, capture_output=True)
-        self.cluster = self.enterContext(Cluster(
-            "--tls-cert", folder / "localhost.pem", "--tls-key", folder / "localhost-key.pem",
-            "--tls-ca", folder / "ca.pem", "--admin-token-file", folder / "admin.token",
-            token=TOKEN))
+        self.cluster = self.enterContext(SecuredCluster(folder))
         self.cluster.leader()
-        nodes = self.cluster.addresses.replace("http:", "https:")
+        nodes = self.cluster.addresses
         admin = self.enterContext(Client(nodes, TOKEN, folder / "ca.pem"))
         _, web, self.worker_token = (
             admin.request("POST", "/tokens", {"name": name, "allow": rights})["token"]
@@ -109,8 +102,7 @@ class TestOnce(unittest.TestCase):
         code, output = site.manage("dsmsg_worker")
         self.assertEqual(code, 1)
         self.assertRegex(output, "CommandError: .*consume:django")
-        for number in range(3):
-            self.cluster.kill(number)
+        self.cluster.kill(0, 1, 2)
         worker = self.worker()
         with self.assertRaisesRegex(Raised, "Unavailable"):
             site("mark.enqueue('refused')")

@@ -1,9 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The examples do what they promise, although their workers are killed."""
 
-import base64
-import hashlib
-import hmac
 import http.client
 import json
 import os
@@ -11,16 +8,16 @@ import re
 import sqlite3
 import subprocess
 import sys
-import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from pathlib import Path
 
 from cluster import await_that
 from own_cluster import ClusterTest
+from processes import spawn
+from sources import OTHER_SECRET, SECRET, headers_of
 
 EXAMPLES = Path(__file__).parents[3] / "examples"
-SECRET = b"a secret for tests"
 
 
 class TestExamples(ClusterTest):
@@ -28,29 +25,19 @@ class TestExamples(ClusterTest):
         environment = {
             **os.environ,
             "DSMSG_NODES": self.cluster.addresses,
-            "WEBHOOK_SECRET": "whsec_" + base64.b64encode(SECRET).decode(),
+            "WEBHOOK_SECRET": SECRET,
         }
         program = [sys.executable, EXAMPLES / example, *arguments]
-        process = subprocess.Popen(program, env=environment, text=True, **more)
-        self.addCleanup(process.wait)
-        self.addCleanup(process.kill)
-        return process
+        return spawn(self, *program, env=environment, text=True, **more)
 
     def test_webhooks_are_booked_once(self):
         endpoint = self.start("webhooks/webhooks.py", "serve", "0", stdout=subprocess.PIPE,
                               stderr=subprocess.DEVNULL)
-        self.addCleanup(endpoint.stdout.close)
         port = int(endpoint.stdout.readline().rpartition(":")[2])
 
         def deliver(id, body, secret=SECRET):
-            sent = str(int(time.time()))
-            signed = f"{id}.{sent}.".encode() + body
-            signature = base64.b64encode(hmac.new(secret, signed, hashlib.sha256).digest())
-            headers = {
-                "webhook-id": id,
-                "webhook-timestamp": sent,
-                "webhook-signature": "v1,b2xk v1," + signature.decode(),
-            }
+            headers = headers_of("standard", id, body, secret)
+            headers["webhook-signature"] = "v1,b2xk " + headers["webhook-signature"].split()[1]
             with closing(http.client.HTTPConnection("127.0.0.1", port, timeout=30)) as connection:
                 connection.request("POST", "/", body, headers)
                 return connection.getresponse().status
@@ -58,7 +45,7 @@ class TestExamples(ClusterTest):
         def pay(number):
             return deliver(f"pay-{number}", json.dumps({"account": "anna", "cents": 1}).encode())
 
-        self.assertEqual(deliver("forged", b"{}", b"another secret"), 401)
+        self.assertEqual(deliver("forged", b"{}", OTHER_SECRET), 401)
         self.assertEqual(deliver("broken", b"{"), 400)
         database = f"{self.cluster.folder}/payments.db"
         worker = self.start("webhooks/webhooks.py", "work", database)

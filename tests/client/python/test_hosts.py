@@ -7,18 +7,15 @@ from importlib.util import find_spec
 from textwrap import dedent
 from unittest import skipUnless
 
-from cluster import TIMEOUT_SECONDS
 from ports import free_port
+from processes import run
 from shared_node import SharedNodeTest
 
 
 class TestHosts(SharedNodeTest):
     def run_program(self, text: str) -> subprocess.CompletedProcess[str]:
         names = f"URL, NAME = {self.url!r}, {self.name!r}\n"
-        line = [sys.executable, "-c", names + dedent(text)]
-        return subprocess.run(
-            line, capture_output=True, text=True, timeout=TIMEOUT_SECONDS, check=True
-        )
+        return run(sys.executable, "-c", names + dedent(text))
 
     def test_a_log_handler_may_send_while_the_client_warns(self) -> None:
         self.run_program(f"""

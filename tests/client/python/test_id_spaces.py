@@ -2,7 +2,6 @@
 """Messages of different id spaces have the same id, and no tool takes them for one."""
 
 import json
-import unittest
 from typing import Any
 
 from closed import ClosedTest
@@ -62,7 +61,3 @@ class TestIdSpaces(ClosedTest):
         self.dsmsg("send --import export.jsonl")
         for name in ("piped", "imported"):
             self.assertEqual([one.get("id_space") for one in self.stored(name)], SPACES)
-
-
-if __name__ == "__main__":
-    unittest.main()

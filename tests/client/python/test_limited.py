@@ -2,16 +2,16 @@
 """The Python client and the command line wait as a 429 says, and name the limit at last."""
 
 import json
-import subprocess
 import time
 import unittest
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from itertools import pairwise
-from threading import Thread
 
 from cluster import PROGRAMS
 
 from dsmsg import Client, Unavailable
+from network import serve
+from processes import run
 
 REASON = "the token is beyond its limit rate"
 
@@ -28,11 +28,7 @@ class TestLimited(unittest.TestCase):
                 head = f"HTTP/1.0 429 No\r\nRetry-After: 1\r\nContent-Length: {len(body)}\r\n\r\n"
                 self.wfile.write(head.encode() + body)
 
-        server = ThreadingHTTPServer(("127.0.0.1", 0), Limiter)
-        Thread(target=server.serve_forever, args=(0.02,), daemon=True).start()
-        self.addCleanup(server.server_close)
-        self.addCleanup(server.shutdown)
-        self.url = f"http://127.0.0.1:{server.server_port}"
+        self.url = "http://" + serve(self, ThreadingHTTPServer(("127.0.0.1", 0), Limiter))
 
     def assert_has_waited(self) -> None:
         self.assertGreater(len(self.asked), 1)
@@ -45,12 +41,6 @@ class TestLimited(unittest.TestCase):
         self.assert_has_waited()
 
     def test_the_command_line(self) -> None:
-        line = [str(PROGRAMS / "dsmsg"), "messages", "--node", self.url, "--timeout", "3.5"]
-        done = subprocess.run(line, capture_output=True, text=True, check=False)
-        self.assertEqual(done.returncode, 3)
+        done = run(PROGRAMS / "dsmsg", "messages", "--node", self.url, "--timeout", "3.5", code=3)
         self.assertIn(REASON, done.stderr)
         self.assert_has_waited()
-
-
-if __name__ == "__main__":
-    unittest.main()

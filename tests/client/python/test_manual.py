@@ -8,6 +8,7 @@ from pathlib import Path
 
 from cluster import await_that
 from own_cluster import ClusterTest
+from processes import spawn
 
 ROOT = Path(__file__).parents[3]
 README = ROOT / "core/client/python/README.md"
@@ -18,11 +19,7 @@ class TestManual(ClusterTest):
         program = "".join(parts).replace("http://127.0.0.1:8000,8001,8002", self.cluster.addresses)
         self.assertIn(self.cluster.addresses, program)
         command = [sys.executable, "-u", "-c", program]
-        process = subprocess.Popen(command, stdout=subprocess.PIPE, text=True)
-        self.addCleanup(process.stdout.close)
-        self.addCleanup(process.wait)
-        self.addCleanup(process.kill)
-        return process.stdout
+        return spawn(self, *command, stdout=subprocess.PIPE, text=True).stdout
 
     def test_examples(self):
         examples = re.findall("```python\n(.*?)```", README.read_text(), re.DOTALL)

@@ -31,7 +31,3 @@ class TestPackage(unittest.TestCase):
             environment = {**os.environ, "PYTHONPATH": str(target)}
             said = subprocess.run(use, env=environment, capture_output=True, text=True, check=True)
             self.assertIn(str(target), said.stdout)
-
-
-if __name__ == "__main__":
-    unittest.main()

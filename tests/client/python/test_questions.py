@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The answer to `dsmsg request` is for the token that asked."""
 
-import unittest
 from threading import Thread
 
 from closed import ClosedTest
@@ -90,7 +89,3 @@ class TestQuestions(ClosedTest):
         other = self.dsmsg("request --to prices --id 1 pears", by="anna", code=1)
         self.assertIn("another question", other.stderr)
         self.assertEqual(len(self.stored("prices")), 1)
-
-
-if __name__ == "__main__":
-    unittest.main()

@@ -11,6 +11,7 @@ import unittest
 from pathlib import Path
 
 from own_cluster import ClusterTest
+from processes import spawn
 
 SOURCES = Path(__file__).parents[3]
 NEEDED = ("pip", "setuptools", "wheel", "pytest", "freezegun")
@@ -31,12 +32,8 @@ class TestReports(ClusterTest):
         environment = os.environ | {
             "DSMSG_NODES": self.cluster.addresses, "PYTHONPATH": str(self.folder.parent / "site")
         }
-        process = self.enterContext(subprocess.Popen(
-            [sys.executable, *words], cwd=self.folder, env=environment, text=True,
-            stdout=subprocess.PIPE
-        ))
-        self.addCleanup(process.kill)
-        return process
+        return spawn(self, sys.executable, *words, cwd=self.folder, env=environment, text=True,
+                     stdout=subprocess.PIPE)
 
     def test_its_own_tests_pass_and_leave_the_cluster_alone(self):
         self.assertIn("3 passed", self.start("-m", "pytest").communicate()[0])

@@ -3,7 +3,6 @@
 
 import os
 import shutil
-import unittest
 
 from closed import ClosedTest
 
@@ -19,8 +18,7 @@ class TestRestoredTokens(ClosedTest):
 
     def start_from_new(self, *options: str) -> None:
         self.node.data = self.folder / "new"
-        self.node.start(*options)
-        self.node.await_ready()
+        self.node.start_and_wait(*options)
 
     def test_a_restore_names_a_revoked_token_and_can_leave_it_out(self) -> None:
         self.dsmsg("token revoke leaked")
@@ -87,7 +85,3 @@ class TestRestoredTokens(ClosedTest):
             self.dsmsg(line.removeprefix("  dsmsg "), by="")
         self.assertNotIn("locked", self.dsmsg("token list", by="new-root").stdout)
         self.assertIn("orders", self.dsmsg("messages --recipient orders", by="new-root").stdout)
-
-
-if __name__ == "__main__":
-    unittest.main()

@@ -4,7 +4,6 @@
 import re
 import signal
 import stat
-import unittest
 from threading import Thread
 
 from closed import ClosedTest
@@ -125,7 +124,3 @@ class TestRotation(ClosedTest):
             while worker.poll() is None:
                 self.root.send(1, queue)
             self.assertEqual(self.root.queue(queue).numbers().leased, 0)
-
-
-if __name__ == "__main__":
-    unittest.main()

@@ -5,7 +5,6 @@ import os
 import socket
 import sys
 import time
-import unittest
 
 from dsmsg import Client, Draft, Unavailable
 from own_cluster import ClusterTest
@@ -97,7 +96,3 @@ class TestRedirects(ClusterTest):
                 client.work("bob", handler)
             self.assertEqual(jobs, [number, number + 1])
         self.assertEqual(len(self.stored("eve")), 3)
-
-
-if __name__ == "__main__":
-    unittest.main()

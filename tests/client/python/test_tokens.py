@@ -1,13 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tokens where they meet followers, batches, the status and responders."""
 
-import subprocess
-import unittest
-
-from cluster import PROGRAMS, await_that
+from cluster import await_that
 from own_cluster import ClusterTest
 
 from dsmsg import Client, Draft, Refused, Result, Unavailable
+from processes import run_cli
 
 ROOT = "dsmsg_" + "r" * 43
 
@@ -91,15 +89,7 @@ class TestTokens(ClusterTest):
             self.root.send(1, "prices", msg_id=name, sender=f"reply.{name}")
         words = ["inbox", "prices", "--exec", "echo 3", "--reply", "--retries", "0"]
         node = self.cluster.urls[self.leader]
-        done = subprocess.run(
-            [PROGRAMS / "dsmsg", *words],
-            env={"DSMSG_NODES": node, "DSMSG_TOKEN": ROOT, "PATH": "/bin"},
-            capture_output=True, text=True, check=False)
-        self.assertEqual(done.returncode, 0, done.stderr)
+        done = run_cli(self.cluster.folder, *words, nodes=node, token=ROOT)
         self.assertIn("a question gets no answer", done.stderr)
         self.client = self.root
         self.assertEqual([one["msg_id"] for one in self.stored("reply.second")], ["re:second"])
-
-
-if __name__ == "__main__":
-    unittest.main()

@@ -2,7 +2,6 @@
 """Python's values on their way to a node and back, and calls at the edges of a process's life."""
 
 import math
-import subprocess
 import sys
 from datetime import date, datetime, timedelta, timezone
 from decimal import Decimal
@@ -10,15 +9,14 @@ from decimal import Decimal
 from shared_node import SharedNodeTest
 
 from dsmsg import Client, Draft, Unavailable
+from processes import run
 
 
 class TestValues(SharedNodeTest):
     def run_program(self, text: str) -> None:
         url = self.url.replace("127.0.0.1", "localhost")
         head = f"import dsmsg\nclient, name = dsmsg.Client({url!r}), {self.name!r}\n"
-        line = [sys.executable, "-c", head + text]
-        done = subprocess.run(line, capture_output=True, text=True, timeout=60, check=False)
-        self.assertEqual((done.returncode, done.stderr), (0, ""))
+        self.assertEqual(run(sys.executable, "-c", head + text).stderr, "")
 
     def test_the_hook_encodes_what_is_otherwise_refused(self) -> None:
         drafts = [Draft(one, self.name) for one in (2**70, date(2030, 1, 2), {"a": [math.nan]})]

@@ -3,7 +3,6 @@
 
 import sys
 import time
-import unittest
 
 from dsmsg import Client, Dead, Draft, Retry
 from own_cluster import ClusterTest
@@ -82,7 +81,3 @@ class TestWork(ClusterTest):
             Client(self.cluster.addresses).work("jobs", handler, jobs=3)
         self.assertEqual((jobs[0].payload, jobs[0].attempt), ("end", 1))
         self.assertLess(time.monotonic() - begin, 15)  # not only when the lease had ended
-
-
-if __name__ == "__main__":
-    unittest.main()

@@ -37,6 +37,16 @@ def await_that(condition, complaint="", *, seconds=TIMEOUT_SECONDS):
     return found
 
 
+def all_messages(get, query="", after=0):
+    """Reads /messages page by page. `get` fetches a path; `query` is such as "&recipient=a"."""
+    while True:
+        page = get(f"/messages?limit=1000&consistency=linearizable&after={after}{query}")
+        yield from page["messages"]
+        if page["next_after"] == after:
+            return
+        after = page["next_after"] or after
+
+
 def environment_in(folder):
     """For a program that must not see the developer's settings, tokens and proxies."""
     return {
@@ -61,6 +71,11 @@ class Node:
     def url(self):
         return f"http://127.0.0.1:{self.port}"
 
+    @property
+    def place(self):
+        """The options with which dsmsg restore and salvage make this node's directory."""
+        return "--data-dir", self.data, "--id", self.name, "--url", self.url
+
     def __enter__(self):
         return self
 
@@ -76,6 +91,10 @@ class Node:
             self.process = subprocess.Popen(
                 [self.programs / "dsmsg-node", *own, *self.options, *more], cwd=self.folder,
                 env=environment_in(self.folder), stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+
+    def start_and_wait(self, *more):
+        self.start(*more)
+        self.await_ready()
 
     def kill(self):
         process, self.process = self.process, None
@@ -170,14 +189,14 @@ class Cluster:
             lambda: [number for number, node in enumerate(self.nodes) if node.leads()],
             lambda: f"no node leads:\n{self.logs()[-8000:]}")[0]
 
-    def kill(self, number):
-        self.nodes[number].kill()
+    def kill(self, *numbers):
+        for number in numbers:
+            self.nodes[number].kill()
 
     def restart(self, *numbers):
         """Kills those that run, starts them all, and waits until each answers."""
         nodes = [self.nodes[number] for number in numbers]
-        for node in nodes:
-            node.kill()
+        self.kill(*numbers)
         for node in nodes:
             node.start()
         for node in nodes:

@@ -2,32 +2,27 @@
 """The Python client as users get it: built as a wheel, and installed beside a framework."""
 
 import shutil
-import subprocess
 import sys
 import tempfile
 import unittest
 from pathlib import Path
 
 from cluster import environment_in
+from processes import run
 
 ROOT = Path(__file__).resolve().parents[3]
 SOURCE = ROOT / "core/client/python"
 
 
-def _run(*command):
-    ran = subprocess.run(command, capture_output=True, text=True, check=False)
-    if ran.returncode != 0:
-        raise AssertionError(f"{command} failed:\n{ran.stdout}{ran.stderr}")
-
-
 def build_package(folder, *options):
     """The folder with the wheel and the sdist. Skips the test if the tools are missing."""
     probe = [sys.executable, "-I", "-c", "import build.__main__, setuptools, wheel"]
-    if subprocess.run(probe, capture_output=True, check=False).returncode != 0:
+    if run(*probe, code=None).returncode != 0:
         raise unittest.SkipTest("python3-build, -setuptools or -wheel is not installed")
     source, made = Path(folder) / "source", Path(folder) / "made"
     shutil.copytree(SOURCE, source, ignore=shutil.ignore_patterns("build", "*.egg-info"))
-    _run(sys.executable, "-I", "-m", "build", "--no-isolation", *options, "--outdir", made, source)
+    run(sys.executable, "-I", "-m", "build", "--no-isolation", *options, "--outdir", made, source,
+        timeout=None)
     return made
 
 
@@ -47,8 +42,8 @@ class Installed:
         self.packages = folder / "packages"
         self.environment = environment_in(folder) | {"PYTHONPATH": str(self.packages)}
         (wheel,) = build_package(folder, "--wheel").glob("*.whl")
-        _run(self.python, "-I", "-m", "pip", "install", "--no-index", "--no-deps",
-             "--target", self.packages, wheel)
+        run(self.python, "-I", "-m", "pip", "install", "--no-index", "--no-deps",
+            "--target", self.packages, wheel, timeout=None)
 
     def __enter__(self):
         return self

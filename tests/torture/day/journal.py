@@ -9,7 +9,7 @@ import sys
 from dsmsg import Client, Unavailable
 
 import scene
-from cluster import Node
+from cluster import Node, all_messages
 
 #: The newest messages that a backup must have. The rule keeps ten times as many.
 BACKED_UP = scene.WINDOW
@@ -42,25 +42,16 @@ def read():
 
 def messages_of(client):
     """The messages by seq, without the fields that change when a message is delivered."""
-    found, after = {}, 0
-    while True:
-        path = f"/messages?limit=1000&consistency=linearizable&after={after}"
-        page = insist(client.request, "GET", path)
-        for message in page["messages"]:
-            members = ("msg_id", "id_space", "sender", "recipient", "key", "headers", "payload")
-            found[message["seq"]] = {member: message.get(member) for member in members}
-        if page["next_after"] == after:
-            return found
-        after = page["next_after"] or after
+    members = ("msg_id", "id_space", "sender", "recipient", "key", "headers", "payload")
+    return {message["seq"]: {member: message.get(member) for member in members}
+            for message in all_messages(lambda path: insist(client.request, "GET", path))}
 
 
 def restored_messages(backup):
     """Restores the backup to a new node, and reads its messages with a token from the backup."""
     with Node(scene.FOLDER, f"restored-{backup}") as node:
-        place = ("--data-dir", node.data, "--id", node.name, "--url", node.url)
-        scene.dsmsg("restore", backup, *place)
-        node.start()
-        node.await_ready()
+        scene.dsmsg("restore", backup, *node.place)
+        node.start_and_wait()
         with Client(node.url, token=scene.token("auditor")) as client:
             messages = messages_of(client)
     shutil.rmtree(node.data)
@@ -90,7 +81,7 @@ def back_up(interval):
         backup = f"backup{count}"
         while True:
             last = flow.last_acknowledged.get("journal", 0)
-            ran = scene.dsmsg("backup", backup, check=False)
+            ran = scene.dsmsg("backup", backup, code=None)
             if ran.returncode != UNREACHABLE:
                 break
             print(f"{backup} is repeated: {ran.stderr.strip()}", file=sys.stderr)

@@ -16,7 +16,7 @@ from dsmsg import Draft, Retry
 
 import scene
 from receiver import Receiver
-from sources import SECRET, headers_of, standard_signature
+from sources import SECRET, headers_of
 
 KINDS = ("github", "standard")  # the second signs the time, which a node with a wrong clock refuses
 flow = scene.Flow("hooks")
@@ -85,9 +85,7 @@ def receive():
     """Starts the customer's server. It checks signatures, and fails some requests."""
 
     def answer(request):
-        when = request.headers["webhook-timestamp"]
-        signature = standard_signature(SECRET, request.id, when, request.body)
-        if signature not in request.headers["webhook-signature"].split():
+        if request.signature(SECRET) not in request.headers["webhook-signature"].split():
             scene.find(f"changed: the signature of {request.id} is wrong")
         if random.randrange(200) == 0:
             return 500, {}

@@ -3,7 +3,6 @@
 
 import hashlib
 import os
-import subprocess
 import threading
 import time
 import traceback
@@ -12,6 +11,7 @@ from pathlib import Path
 from dsmsg import Client
 
 from cluster import PROGRAMS
+from processes import run
 
 FOLDER = Path(os.environ["DAY_FOLDER"])
 SENDERS = int(os.environ["DAY_SENDERS"])
@@ -33,14 +33,11 @@ def client(name):
     return Client(NODES, token=token(name), ca=str(CA))
 
 
-def dsmsg(*words, check=True):
+def dsmsg(*words, code=0):
     """Runs the installed command line as the administrator."""
     access = {"DSMSG_NODES": NODES, "DSMSG_CA": str(CA), "DSMSG_TOKEN": token("admin")}
-    ran = subprocess.run([PROGRAMS / "dsmsg", *map(str, words)], cwd=FOLDER, text=True,
-                         env=os.environ | access, capture_output=True)
-    if check and ran.returncode != 0:
-        raise RuntimeError(f"dsmsg {words} ended with {ran.returncode}: {ran.stdout}{ran.stderr}")
-    return ran
+    return run(PROGRAMS / "dsmsg", *map(str, words), code=code, cwd=FOLDER,
+               env=os.environ | access, timeout=None)
 
 
 def content(lane, number):
@@ -52,14 +49,14 @@ def content(lane, number):
 def spawn(function, *arguments):
     """Starts a thread. An exception in it is a finding."""
 
-    def run():
+    def guarded():
         try:
             function(*arguments)
         except Exception as error:
             traceback.print_exc()
             find(f"{function.__name__} has failed: {error!r}")
 
-    thread = threading.Thread(target=run, name=function.__name__, daemon=True)
+    thread = threading.Thread(target=guarded, name=function.__name__, daemon=True)
     thread.start()
     return thread
 
