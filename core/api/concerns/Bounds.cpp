@@ -30,7 +30,7 @@ std::vector<Bound> boundsOf(const node::NodeStatus& node, const Caller& caller)
         ofNode("reads", {waiting.reads, node.limits.readsWaiting, node.limits.readsRefused}, spread),
         {"ordering_buffer", waiting.held, node.limits.orderingBuffer, "lower --ordering-window, or messages are delivered before it ends"},
         {"queues", node.stocks.queues, queuesMax, "forget those that nobody uses: dsmsg queue NAME --forget"},
-        {"leases", node.stocks.leases, QueueLimits().leases, "let workers settle their jobs before they take further ones"},
+        {"leases", node.stocks.leases, queues::QueueLimits().leases, "let workers settle their jobs before they take further ones"},
         {"schedules", node.stocks.schedules, schedulesMax, "remove some: dsmsg schedule --help"},
         {"retention_rules", node.stocks.retentionRules, retentionRulesMax, "remove some: dsmsg retention remove RECIPIENT"},
         {"tokens", access.size(), tokensMax, "revoke unused and expired ones: dsmsg token revoke NAME"},
