@@ -129,6 +129,7 @@ void TestMessageBrowser::followsWhatIsSent()
     QCOMPARE(browser_->state(), MessageBrowser::Ready);
     QCOMPARE(browser_->rows()->row(19).sender, QStringLiteral("alice"));
     QVERIFY(browser_->rows()->row(19).preview.contains(QLatin1String("12345678901234567890")));
+    QVERIFY(browser_->ageMs() < patienceMs);
 }
 
 void TestMessageBrowser::holdsStillAndCounts()

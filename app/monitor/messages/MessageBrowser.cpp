@@ -64,6 +64,11 @@ double MessageBrowser::toTs() const
     return filter_.toTs.value_or(unknown);
 }
 
+double MessageBrowser::ageMs() const
+{
+    return sinceAnswer_.isValid() ? double(sinceAnswer_.elapsed()) : unknown;
+}
+
 QString MessageBrowser::curl() const
 {
     if (!cluster_.target())
@@ -159,6 +164,7 @@ void MessageBrowser::forget()
     notice_.clear();
     clusterId_.clear();
     asked_.reset();
+    sinceAnswer_.invalidate();
     setNewCount(0);
     Q_EMIT filterChanged();
     reload();
@@ -267,7 +273,9 @@ void MessageBrowser::failed(const QString& reason)
 
 void MessageBrowser::answered()
 {
+    sinceAnswer_.start();
     error_.clear();
+    Q_EMIT ageChanged();
     Q_EMIT changed();
 }
 
@@ -291,6 +299,7 @@ void MessageBrowser::targetChanged()
 /// Once a second, while active.
 void MessageBrowser::tick()
 {
+    Q_EMIT ageChanged();
     NodeState* target = cluster_.target();
     // Not known is not greater.
     if (!target || byDelivery() || deliveries_.busy() ||

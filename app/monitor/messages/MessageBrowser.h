@@ -13,6 +13,7 @@
 #include <memory>
 #include <optional>
 
+#include <QElapsedTimer>
 #include <QObject>
 #include <QTimer>
 #include <QUrl>
@@ -62,6 +63,8 @@ class MessageBrowser : public QObject
     Q_PROPERTY(double firstSeq READ firstSeq NOTIFY changed) ///< the oldest that is kept; 0 unknown
     // Where it comes from
     Q_PROPERTY(dsmsg::monitor::NodeState* node READ node NOTIFY changed) ///< who is read; null: nobody
+    Q_PROPERTY(
+        double ageMs READ ageMs NOTIFY ageChanged) ///< of the last answer; NaN: none. Rises by the second
     Q_PROPERTY(QString curl READ curl NOTIFY changed)
 
 public:
@@ -131,6 +134,7 @@ public:
     bool atEnd() const { return atEnd_; }
     double firstSeq() const { return double(firstSeq_); }
     NodeState* node() const;
+    double ageMs() const;
     QString curl() const;
 
 Q_SIGNALS:
@@ -139,6 +143,7 @@ Q_SIGNALS:
     void filterChanged();
     void searchTextChanged();
     void newCountChanged();
+    void ageChanged();
     /// The rows were exchanged for others; this one is to be at the top of the view, -1: the end at its
     /// bottom.
     void positioned(int row);
@@ -188,6 +193,7 @@ private:
     QUrl tailNode_;
     QTimer again_;  ///< after a failure
     QTimer second_; ///< while active
+    QElapsedTimer sinceAnswer_;
     bool active_ = false;
     bool shown_ = false; ///< a page came since the last question
     bool live_ = true;
