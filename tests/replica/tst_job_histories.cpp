@@ -139,4 +139,4 @@ private Q_SLOTS:
 } // namespace dsmsg::replica
 
 DSMSG_SUITE(dsmsg::replica::TestJobHistories)
-#include "tst_job_stories.moc"
+#include "tst_job_histories.moc"
