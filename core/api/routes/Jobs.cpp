@@ -217,7 +217,7 @@ void showDead(const Request& request, const Caller& caller)
         OkJson json;
         json.key("messages").beginArray();
         for (const queues::JobReport& one : page.jobs) {
-            beginMessage(json, *one.message);
+            beginMessage<JsonWriter>(json, *one.message);
             json.field("attempts", one.job.attempts)
                 .field("died", one.job.at)
                 .field("dead_reason", one.job.note)
