@@ -31,7 +31,7 @@ Response retainedResponse(const Caller& caller, const messaging::RetainedPage& p
             next = stored->message.recipient;
             break;
         }
-        writeMessage(json, *stored);
+        writeMessage<JsonWriter>(json, *stored);
     }
     json.endArray().field("next", next ? std::optional(QByteArray::fromStdString(*next).toHex().toStdString())
                                        : std::nullopt);
