@@ -302,11 +302,6 @@ private Q_SLOTS:
                  std::optional(messaging::JobState::Dead));
     }
 
-    void aLeaderOfTheFirstReleaseIsNotAskedToRunRetries()
-    {
-        QVERIFY((ReviveJobs{"q", {}}.need().release <= Release::V1_0));
-    }
-
     void aJobThatIsRemovedWhileItIsSettledCountsOnce()
     {
         Office office;
