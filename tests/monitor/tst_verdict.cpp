@@ -277,7 +277,7 @@ private Q_SLOTS:
     {
         const ClusterVerdict three = judge(Drawn(3).led(0).view());
         QCOMPARE(
-            ifStopped(three, QStringLiteral("n2")),
+            ifRemoved(judge(Drawn(4).led(0).unreached(3, Link::Down).view()), QStringLiteral("n2")),
             QStringLiteral("2 of 3 voters would be left, and 2 must hold a message. Messages go on, and no "
                            "more may fail."));
         QCOMPARE(
@@ -285,13 +285,13 @@ private Q_SLOTS:
             QStringLiteral("2 of 2 voters would be left, and 2 must hold a message. Messages go on, and no "
                            "more may fail."));
         const ClusterVerdict two = judge(Drawn(3).led(0).unreached(2, Link::Down).view());
-        QCOMPARE(ifStopped(two, QStringLiteral("n2")),
-                 QStringLiteral("1 of 3 voters would be left, and 2 must hold a message. Nothing could be "
+        QCOMPARE(ifRemoved(two, QStringLiteral("n2")),
+                 QStringLiteral("1 of 2 voters would be left, and 2 must hold a message. Nothing could be "
                                 "committed until another one comes back."));
-        QCOMPARE(ifStopped(two, QStringLiteral("n9")),
+        QCOMPARE(ifRemoved(two, QStringLiteral("n9")),
                  QStringLiteral("n9 is not a voter: the cluster goes on without it."));
         const ClusterVerdict five = judge(Drawn(5).led(0).view());
-        QVERIFY(ifStopped(five, QStringLiteral("n5")).endsWith(QStringLiteral("and one more may fail.")));
+        QVERIFY(ifRemoved(five, QStringLiteral("n5")).endsWith(QStringLiteral("and one more may fail.")));
     }
 
     void aLinkOfOneDirectionIsNamedAsSuch()

@@ -327,23 +327,11 @@ private:
     bool critical_ = false;
 };
 
-int writersWithout(const ClusterVerdict& verdict, const QString& id)
-{
-    return int(verdict.writerIds.size()) - (verdict.writerIds.contains(id) ? 1 : 0);
-}
-
 } // namespace
 
 ClusterVerdict judge(const ClusterView& view)
 {
     return Judge(view).run();
-}
-
-QString ifStopped(const ClusterVerdict& verdict, const QString& id)
-{
-    if (!verdict.upIds.contains(id) && !verdict.downIds.contains(id))
-        return ClusterVerdictText::tr("%1 is not a voter: the cluster goes on without it.").arg(id);
-    return words::remaining(writersWithout(verdict, id), verdict.voters, verdict.quorum);
 }
 
 QString ifRemoved(const ClusterVerdict& verdict, const QString& id)
@@ -353,7 +341,8 @@ QString ifRemoved(const ClusterVerdict& verdict, const QString& id)
     if (verdict.voters == 1)
         return ClusterVerdictText::tr("%1 is the only voter: without it there is no cluster.").arg(id);
     const int voters = verdict.voters - 1;
-    return words::remaining(writersWithout(verdict, id), voters, voters / 2 + 1);
+    const int writers = int(verdict.writerIds.size()) - (verdict.writerIds.contains(id) ? 1 : 0);
+    return words::remaining(writers, voters, voters / 2 + 1);
 }
 
 } // namespace dsmsg::monitor

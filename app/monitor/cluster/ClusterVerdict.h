@@ -61,8 +61,7 @@ struct ClusterVerdict
 
 ClusterVerdict judge(const ClusterView& view);
 
-/// What would remain without this node, for who is about to stop or remove it.
-QString ifStopped(const ClusterVerdict& verdict, const QString& id);
+/// What would remain without this node, for who is about to remove it.
 QString ifRemoved(const ClusterVerdict& verdict, const QString& id);
 
 } // namespace dsmsg::monitor
