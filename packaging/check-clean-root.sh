@@ -34,21 +34,9 @@ END
 }
 
 steps=()
-while [ $# -gt 0 ]; do
-    case "$1" in
-        --suite | --root | --mirror | --keyring)
-            [ $# -ge 2 ] || usage_error "$1 needs a value."
-            case "$1" in --suite) suite=$2 ;; --root) root=$2 ;; --mirror) mirror=$2 ;; --keyring) keyring=$2 ;; esac
-            shift
-            ;;
-        run | offline | demo | test | package) steps+=("$1") ;;
-        -h | --help)
-            usage
-            exit 0
-            ;;
-        *) usage_error "unknown argument '$1'." ;;
-    esac
-    shift
+read_options "suite root mirror keyring @steps" "$@"
+for step in "${steps[@]}"; do
+    [[ $step =~ ^(run|offline|demo|test|package)$ ]] || usage_error "unknown argument '$step'."
 done
 [ "${#steps[@]}" -gt 0 ] || steps=(run offline demo test)
 require_bare_root

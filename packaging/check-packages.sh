@@ -25,21 +25,7 @@ Needs root, debootstrap and systemd-nspawn (package systemd-container). Exit cod
 END
 }
 
-while [ $# -gt 0 ]; do
-    case "$1" in
-        --root)
-            [ $# -ge 2 ] || usage_error "$1 needs a value."
-            root=$2
-            shift
-            ;;
-        -h | --help)
-            usage
-            exit 0
-            ;;
-        *) usage_error "unknown argument '$1'." ;;
-    esac
-    shift
-done
+read_options root "$@"
 require_bare_root
 command -v systemd-nspawn >/dev/null || fail "systemd-nspawn is missing: apt-get install systemd-container"
 build=$DSMSG_ROOT/build/package

@@ -37,6 +37,38 @@ usage_error() {
     exit 2
 }
 
+# read_options "NAME[=VARIABLE]..." ARGUMENT...: each `--NAME VALUE` sets the variable, which by default has the same name. The value of
+# an array is split at commas; NAME+=ARRAY appends it instead. If `--` is among the names, the arguments after it go into `options`.
+# With @ARRAY among them, arguments that are no options go into that array. --help calls `usage`.
+read_options() {
+    local known=" $1 " variable
+    shift
+    while [ $# -gt 0 ]; do
+        case "$1" in
+            -h | --help) usage && exit 0 ;;
+            --) [[ $known == *" -- "* ]] && options=("${@:2}") && return ;;
+            [!-]*) [[ $known =~ @([a-z_]+) ]] && append_to "${BASH_REMATCH[1]}" "$1" && shift && continue ;;
+        esac
+        [[ $1 == --[a-z]* && $known =~ \ "${1#--}"([+]?=([a-z_]+))?\  ]] || usage_error "unknown argument '$1'."
+        [ $# -gt 1 ] || usage_error "$1 needs a value."
+        variable=${BASH_REMATCH[2]:-${1#--}}
+        if [[ ${BASH_REMATCH[1]} == +* ]]; then
+            append_to "$variable" "$2"
+        elif [[ ${!variable@a} == *a* ]]; then
+            IFS=, read -r -a "${variable?}" <<<"$2"
+        else
+            printf -v "$variable" %s "$2"
+        fi
+        shift 2
+    done
+}
+
+# append_to ARRAY VALUE
+append_to() {
+    local -n named_array=$1
+    named_array+=("$2")
+}
+
 # stage NAME COMMAND...: runs a command under a heading and says how long it took.
 stage() {
     local name=$1 begin=$SECONDS status=0

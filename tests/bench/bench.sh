@@ -15,28 +15,6 @@
 
 bench_dir=$DSMSG_STATE/bench
 
-# read_options "NAME[=VARIABLE]..." ARGUMENT...: each `--NAME VALUE` sets the variable, which by default has the same name. The value of
-# an array is split at commas. If `--` is among the names, the arguments after it go into `options`. --help calls `usage`.
-read_options() {
-    local known=" $1 " variable
-    shift
-    while [ $# -gt 0 ]; do
-        case "$1" in
-            -h | --help) usage && exit 0 ;;
-            --) [[ $known == *" -- "* ]] && options=("${@:2}") && return ;;
-        esac
-        [[ $1 == --[a-z]* && $known =~ \ "${1#--}"(=([a-z_]+))?\  ]] || usage_error "unknown argument '$1'."
-        [ $# -gt 1 ] || usage_error "$1 needs a value."
-        variable=${BASH_REMATCH[2]:-${1#--}}
-        if [[ ${!variable@a} == *a* ]]; then
-            IFS=, read -r -a "${variable?}" <<<"$2"
-        else
-            printf -v "$variable" %s "$2"
-        fi
-        shift 2
-    done
-}
-
 # prepare [DIR]: the programs of DIR; without it they are built.
 prepare() {
     if [ -n "${1:-}" ]; then

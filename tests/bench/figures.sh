@@ -17,17 +17,10 @@ Runs the measurements of this folder one after the other, in 45 minutes on two c
   --rabbitmq-server FILE  measure this instead of Debian's
 END
 }
-nats=() rabbitmq=()
-while [ $# -gt 0 ]; do
-    case "$1" in
-        --nats-server) nats=("$1" "${2:?}") && shift ;;
-        --rabbitmq-server) rabbitmq=("$1" "${2:?}") && shift ;;
-        -h | --help) usage && exit 0 ;;
-        *) usage_error "unknown argument '$1'." ;;
-    esac
-    shift
-done
-[ "${#nats[@]}" -gt 0 ] || usage_error "--nats-server is missing."
+nats_program='' rabbitmq_program=''
+read_options "nats-server=nats_program rabbitmq-server=rabbitmq_program" "$@"
+[ -n "$nats_program" ] || usage_error "--nats-server is missing."
+nats=(--nats-server "$nats_program") rabbitmq=(--rabbitmq-server "$rabbitmq_program")
 
 bench=$DSMSG_ROOT/tests/bench
 programs=$DSMSG_ROOT/build/release/bin

@@ -41,23 +41,8 @@ measurement has new nodes of dsmsg, or a new stream or queue of the others, whos
                        measure these instead of Debian's. NATS must be 2.15 or later, and is otherwise taken from the PATH
 END
 }
-while [ $# -gt 0 ]; do
-    case "$1" in
-        --programs) builds+=("${2:?}") && shift ;;
-        --rows) IFS=, read -r -a rows <<<"${2:?}" && shift ;;
-        --systems) IFS=, read -r -a systems <<<"${2:?}" && shift ;;
-        --rounds) rounds=${2:?} && shift ;;
-        --seconds) seconds=${2:?} && shift ;;
-        --day-seconds) day_seconds=${2:?} && shift ;;
-        --job-way) job_way=${2:?} && shift ;;
-        --loads) built_loads=${2:?} && shift ;;
-        --nats-server) nats_program=${2:?} && shift ;;
-        --rabbitmq-server) rabbitmq_program=${2:?} && shift ;;
-        -h | --help) usage && exit 0 ;;
-        *) usage_error "unknown argument '$1'." ;;
-    esac
-    shift
-done
+read_options "programs+=builds rows systems rounds seconds day-seconds=day_seconds job-way=job_way loads=built_loads \
+    nats-server=nats_program rabbitmq-server=rabbitmq_program" "$@"
 
 whole='[1-9][0-9]*'
 for number in "$rounds" "$seconds" "$day_seconds"; do

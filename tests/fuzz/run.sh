@@ -25,24 +25,10 @@ END
 fuzz_folder=$DSMSG_ROOT/tests/fuzz
 build_folder=$DSMSG_ROOT/build/fuzz
 seconds=60 targets=()
-while [ $# -gt 0 ]; do
-    case "$1" in
-        --seconds)
-            case "${2:-}" in '' | *[!0-9]* | 0) usage_error "--seconds needs a whole number from 1 on." ;; esac
-            seconds=$2
-            shift
-            ;;
-        -h | --help)
-            usage
-            exit 0
-            ;;
-        -*) usage_error "unknown argument '$1'." ;;
-        *)
-            [ -d "$fuzz_folder/seeds/$1" ] || usage_error "there is no target '$1'."
-            targets+=("$1")
-            ;;
-    esac
-    shift
+read_options "seconds @targets" "$@"
+case "$seconds" in '' | *[!0-9]* | 0) usage_error "--seconds needs a whole number from 1 on." ;; esac
+for target in "${targets[@]}"; do
+    [ -d "$fuzz_folder/seeds/$target" ] || usage_error "there is no target '$target'."
 done
 if [ "${#targets[@]}" -eq 0 ]; then
     for folder in "$fuzz_folder"/seeds/*/; do

@@ -6,6 +6,9 @@
 # version has to say so. The older programs are built from the history, once.
 set -u -o pipefail
 
+# shellcheck source=packaging/scripts/common.sh
+. "$(dirname "${BASH_SOURCE[0]}")/../../packaging/scripts/common.sh"
+
 from=20eaaf63 programs=build/release/bin older=build/older
 usage() {
     cat <<END
@@ -16,16 +19,8 @@ usage: tests/upgrade/upgrade.sh [--from COMMIT] [--programs DIR] [--older DIR]
   --older DIR      where the older version is built, and found again ($older)
 END
 }
-while [ $# -gt 0 ]; do
-    case $1 in
-    --from) from=$2 && shift 2 ;;
-    --programs) programs=$2 && shift 2 ;;
-    --older) older=$2 && shift 2 ;;
-    --help) usage && exit 0 ;;
-    *) usage >&2 && exit 2 ;;
-    esac
-done
-cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit 1
+read_options "from programs older" "$@"
+cd "$DSMSG_ROOT" || exit 1
 
 old=$older/$from/build/bin
 tests/upgrade/build-older.sh "$from" "$older" dsmsg-node || exit 1
