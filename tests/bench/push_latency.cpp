@@ -10,46 +10,19 @@
 //
 //   push_latency LEADER_PORT SUBSCRIBER_PORT [RATE [SECONDS [CONNECTIONS]]]
 #include <algorithm>
-#include <arpa/inet.h>
-#include <array>
 #include <chrono>
 #include <cstdio>
 #include <cstdlib>
-#include <netinet/tcp.h>
 #include <poll.h>
 #include <string>
-#include <sys/socket.h>
-#include <unistd.h>
 #include <vector>
+
+#include "tests/bench/shared/sockets.h"
 
 namespace {
 
-using Clock = std::chrono::steady_clock;
+using namespace bench;
 using Time = Clock::time_point;
-
-int connectTo(int port)
-{
-    const int socket = ::socket(AF_INET, SOCK_STREAM, 0);
-    const int on = 1;
-    ::setsockopt(socket, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
-    sockaddr_in address{};
-    address.sin_family = AF_INET;
-    address.sin_port = htons(static_cast<std::uint16_t>(port));
-    address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-    if (::connect(socket, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0) {
-        std::perror("connect");
-        std::exit(1);
-    }
-    return socket;
-}
-
-void sendAll(int socket, const std::string& bytes)
-{
-    if (::send(socket, bytes.data(), bytes.size(), MSG_NOSIGNAL) != static_cast<ssize_t>(bytes.size())) {
-        std::perror("send");
-        std::exit(1);
-    }
-}
 
 struct Sent
 {
@@ -65,32 +38,18 @@ struct Sender
     std::string input;
 };
 
-/// Appends what is there; exits when the other side is gone.
-Time receive(int socket, std::string& input)
-{
-    std::array<char, 65536> bytes;
-    const ssize_t count = ::recv(socket, bytes.data(), bytes.size(), 0);
-    if (count <= 0) {
-        std::fprintf(stderr, "a node closed the connection\n");
-        std::exit(1);
-    }
-    input.append(bytes.data(), static_cast<std::size_t>(count));
-    return Clock::now();
-}
-
 void noteAnswer(Sender& sender, std::vector<Sent>& all)
 {
-    const Time now = receive(sender.socket, sender.input);
+    receive(sender.socket, sender.input);
+    const Time now = Clock::now();
     const std::size_t head = sender.input.find("\r\n\r\n");
     const std::size_t length = sender.input.find("Content-Length: ");
     if (head == std::string::npos || length > head)
         return;
     if (sender.input.size() < head + 4 + std::strtoul(sender.input.c_str() + length + 16, nullptr, 10))
         return;
-    if (sender.input.compare(9, 3, "200") != 0) {
-        std::fprintf(stderr, "%s\n", sender.input.c_str());
-        std::exit(1);
-    }
+    if (sender.input.compare(9, 3, "200") != 0)
+        fail(sender.input);
     all[sender.current].acknowledged = now;
     sender.current = SIZE_MAX;
     sender.input.clear();
@@ -99,7 +58,8 @@ void noteAnswer(Sender& sender, std::vector<Sent>& all)
 /// Events carry the number of their message as payload.
 void noteEvents(int socket, std::string& input, std::vector<Sent>& all, std::size_t& seen)
 {
-    const Time now = receive(socket, input);
+    receive(socket, input);
+    const Time now = Clock::now();
     constexpr std::string_view mark = "\"payload\":";
     std::size_t done = 0;
     for (std::size_t end; (end = input.find('\n', done)) != std::string::npos; done = end + 1) {

@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/bench/mqtt/crowd.h"
 
-#include <arpa/inet.h>
 #include <array>
-#include <netinet/tcp.h>
 #include <sys/epoll.h>
 #include <unistd.h>
 #include <utility>
 
-#include "tests/bench/shared/figures.h"
+#include "tests/bench/shared/sockets.h"
 
 namespace bench {
 
@@ -30,19 +28,11 @@ Crowd::Crowd(const std::vector<int>& ports, const std::string& name, int size, b
     : poll_(epoll_create1(0))
 {
     for (int client = 0; client < size; ++client) {
-        const int socket = clients_.emplace_back(Client{::socket(AF_INET, SOCK_STREAM, 0)}).socket;
-        const int on = 1;
-        const sockaddr_in address{
-            AF_INET,
-            htons(static_cast<std::uint16_t>(ports[std::size_t(client) % ports.size()])),
-            {htonl(INADDR_LOOPBACK)},
-            {}};
+        const int socket = connectTo(ports[std::size_t(client) % ports.size()]);
+        clients_.push_back({.socket = socket});
         epoll_event event{EPOLLIN, {.fd = client}};
-        if (setsockopt(socket, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on) != 0 ||
-            connect(socket, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0 ||
-            epoll_ctl(poll_, EPOLL_CTL_ADD, socket, &event) != 0)
-            fail("client " + std::to_string(client) +
-                 " cannot connect; is the limit on open files high enough?");
+        if (epoll_ctl(poll_, EPOLL_CTL_ADD, socket, &event) != 0)
+            fail("cannot poll client " + std::to_string(client));
         send(client, 0x10,
              sized("MQTT") + '\4' + (lasting ? '\0' : '\2') + twoBytes(600) +
                  sized(name + std::to_string(client)));
@@ -91,9 +81,7 @@ void Crowd::flush()
 {
     for (const int number : std::exchange(unflushed_, {})) {
         Client& client = clients_[std::size_t(number)];
-        if (std::cmp_not_equal(::send(client.socket, client.out.data(), client.out.size(), MSG_NOSIGNAL),
-                               client.out.size()))
-            fail("the broker has closed a connection");
+        sendAll(client.socket, client.out);
         client.out.clear();
     }
 }
@@ -115,12 +103,9 @@ void Crowd::take(int client, unsigned first, std::string_view body)
 
 void Crowd::read(int client)
 {
-    static std::array<char, 65536> buffer;
     std::string& in = clients_[std::size_t(client)].in;
-    const ssize_t count = recv(clients_[std::size_t(client)].socket, buffer.data(), buffer.size(), 0);
-    if (count <= 0)
-        fail("the broker has closed a connection");
-    std::string_view rest = in.append(buffer.data(), std::size_t(count));
+    receive(clients_[std::size_t(client)].socket, in);
+    std::string_view rest = in;
     const auto at = [&](std::size_t place) {
         return place < rest.size() ? static_cast<unsigned char>(rest[place]) : 0U;
     };

@@ -13,12 +13,9 @@
 #include <thread>
 
 #include <fcntl.h>
-#include <netinet/in.h>
-#include <netinet/tcp.h>
-#include <sys/socket.h>
 #include <unistd.h>
 
-#include "tests/bench/shared/figures.h"
+#include "tests/bench/shared/sockets.h"
 
 namespace {
 
@@ -88,9 +85,7 @@ double appendsPerSecond(const std::string& directory, std::size_t bytes, std::ch
 
 void sendOne(int socket)
 {
-    const std::string message(messageBytes, 'x');
-    if (send(socket, message.data(), message.size(), MSG_NOSIGNAL) != ssize_t(message.size()))
-        fail("cannot send over loopback");
+    bench::sendAll(socket, std::string(messageBytes, 'x'));
 }
 
 /// False when the other side has closed the connection.

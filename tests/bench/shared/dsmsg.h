@@ -8,12 +8,9 @@
 #include <string>
 #include <string_view>
 
-#include <netinet/in.h>
-#include <netinet/tcp.h>
-#include <sys/socket.h>
 #include <unistd.h>
 
-#include "tests/bench/shared/figures.h"
+#include "tests/bench/shared/sockets.h"
 
 namespace bench::dsmsg {
 
@@ -22,18 +19,10 @@ class Link
 {
 public:
     explicit Link(int port)
-        : socket_(socket(AF_INET, SOCK_STREAM, 0))
+        : socket_(connectTo(port))
     {
         if (const char* token = std::getenv("DSMSG_TOKEN"))
             authorization_ = std::string("\r\nAuthorization: Bearer ") + token;
-        const int on = 1;
-        setsockopt(socket_, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
-        sockaddr_in address{};
-        address.sin_family = AF_INET;
-        address.sin_port = htons(std::uint16_t(port));
-        address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-        if (connect(socket_, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0)
-            fail("cannot connect");
     }
     ~Link() { close(socket_); }
     Link(const Link&) = delete;
@@ -53,12 +42,7 @@ public:
         out_ += authorization_;
         out_ += "\r\n\r\n";
         out_ += body;
-        for (std::string_view left = out_; !left.empty();) {
-            const ssize_t count = ::send(socket_, left.data(), left.size(), MSG_NOSIGNAL);
-            if (count <= 0)
-                fail("the node closed the connection");
-            left.remove_prefix(std::size_t(count));
-        }
+        sendAll(socket_, out_);
     }
     /// The body of the answer, valid until the next request.
     std::string_view answer()
@@ -66,13 +50,16 @@ public:
         constexpr std::string_view headEnd = "\r\n\r\n";
         constexpr std::string_view lengthName = "Content-Length: ";
         in_.clear();
-        std::size_t head = receiveUntil([&] { return in_.find(headEnd); }) + headEnd.size();
+        while (in_.find(headEnd) == std::string::npos)
+            receive(socket_, in_);
+        const std::size_t head = in_.find(headEnd) + headEnd.size();
         const std::size_t at = in_.find(lengthName);
         std::size_t length = 0;
         if (at > head)
             fail("an answer without a length");
         std::from_chars(in_.data() + at + lengthName.size(), in_.data() + head, length);
-        receiveUntil([&] { return in_.size() < head + length ? std::string::npos : 0; });
+        while (in_.size() < head + length)
+            receive(socket_, in_);
         const std::string_view body = std::string_view(in_).substr(head, length);
         if (in_.compare(9, 3, "200") != 0)
             fail("the node answered: " + in_.substr(9, 3) + ' ' + std::string(body));
@@ -80,20 +67,6 @@ public:
     }
 
 private:
-    template <class Found>
-    std::size_t receiveUntil(Found found)
-    {
-        for (;;) {
-            if (const std::size_t at = found(); at != std::string::npos)
-                return at;
-            char piece[65536];
-            const ssize_t count = recv(socket_, piece, sizeof piece, 0);
-            if (count <= 0)
-                fail("the node closed the connection");
-            in_.append(piece, std::size_t(count));
-        }
-    }
-
     int socket_;
     std::string authorization_;
     std::string out_;
