@@ -2,7 +2,6 @@
 //
 // What all commands of `dsmsg` have in common: hints for slips, one table of exit codes, help pages, and
 // completions that the shells accept and that complete.
-#include <QFile>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -177,9 +176,7 @@ private Q_SLOTS:
             QJsonDocument::fromJson(run(words("help exit-codes --json")).out.toUtf8()).array();
         QVERIFY(codes.size() >= 6);
         const QString table = run(words("help exit-codes")).out;
-        QFile page(sourcePath("docs/reference/commands.md"));
-        QVERIFY(page.open(QIODevice::ReadOnly));
-        const QString documented = QString::fromUtf8(page.readAll());
+        const QString documented = readText(sourcePath("docs/reference/commands.md"));
         for (const QJsonValue& value : codes) {
             const QString meaning = value.toObject().value(QLatin1String("meaning")).toString();
             const int code = value.toObject().value(QLatin1String("code")).toInt();
@@ -193,9 +190,7 @@ private Q_SLOTS:
 
     void everyCommandIsDocumented()
     {
-        QFile page(sourcePath("docs/reference/commands.md"));
-        QVERIFY(page.open(QIODevice::ReadOnly));
-        const QString documented = QString::fromUtf8(page.readAll());
+        const QString documented = readText(sourcePath("docs/reference/commands.md"));
         for (const QString& name : commandsInHelp())
             QVERIFY2(documented.contains(QStringLiteral("`dsmsg %1").arg(name)), qPrintable(name));
     }

@@ -2,7 +2,6 @@
 //
 // `dsmsg watch`, `collect` and `doctor` as a script uses them, and what a terminal sees of `watch`.
 #include <QDir>
-#include <QFile>
 #include <QFileInfo>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -15,6 +14,7 @@
 #include "RunCli.h"
 #include "ShortLimit.h"
 #include "Terminal.h"
+#include "tests/support/Files.h"
 #include "tests/support/Paths.h"
 #include "tests/support/StuckPipe.h"
 #include "tests/support/Suite.h"
@@ -151,8 +151,7 @@ private Q_SLOTS:
     {
         QFETCH(bool, byKey);
         FakeNode n1(node());
-        Terminal terminal({QStringLiteral("watch"), QStringLiteral("--every"), QStringLiteral("0.2"),
-                           QStringLiteral("--node"), n1.url().toString()});
+        Terminal terminal(words("watch --every 0.2 --node") << n1.url().toString());
         QVERIFY2(terminal.awaitText("q ends"), terminal.seen);
         QVERIFY(terminal.seen.contains("\x1b[?1049h") && terminal.seen.contains("\x1b[?25l"));
         QVERIFY(!terminal.isAsBefore());
@@ -183,9 +182,7 @@ private Q_SLOTS:
                 continue;
             QCOMPARE(ran.code, 0);
             QCOMPARE(ran.out, out + QLatin1Char('\n') + html + QLatin1Char('\n'));
-            QFile file(out);
-            QVERIFY(file.open(QIODevice::ReadOnly));
-            const QJsonObject report = QJsonDocument::fromJson(file.readAll()).object();
+            const QJsonObject report = QJsonDocument::fromJson(readFile(out)).object();
             const QJsonArray nodes = report.value(QLatin1String("nodes")).toArray();
             QCOMPARE(nodes.size(), 2);
             const QJsonArray samples = nodes[0].toObject().value(QLatin1String("samples")).toArray();
@@ -208,9 +205,7 @@ private Q_SLOTS:
                          events.contains(QLatin1String("does not answer")),
                      qPrintable(events));
 
-            QFile page(html);
-            QVERIFY(page.open(QIODevice::ReadOnly));
-            const QByteArray text = page.readAll();
+            const QByteArray text = readFile(html);
             QVERIFY(text.contains("prefers-color-scheme") && !text.contains("<b>why</b>") &&
                     !text.contains("<script"));
             QVERIFY(!text.contains("src=") && !text.contains("@import") && !text.contains("url("));

@@ -59,14 +59,17 @@ private:
         const SendReply reply = cluster().client(cluster().leader()).send(message);
         return reply.ok() ? reply.seq : 0;
     }
+    HttpReply ask(int node, const QByteArray& method, const QByteArray& target, const QByteArray& body = {})
+    {
+        return cluster().client(node).http().request(method, target, body, Milliseconds(patienceMs));
+    }
     HttpReply acknowledge(int node, const QByteArray& recipient, quint64 seq)
     {
-        return cluster().client(node).http().post("/inbox/" + recipient + "/ack", seqBody(seq),
-                                                  Milliseconds(patienceMs));
+        return ask(node, "POST", "/inbox/" + recipient + "/ack", seqBody(seq));
     }
     QJsonObject inbox(int node, const QByteArray& target)
     {
-        return cluster().client(node).http().get("/inbox/" + target, Milliseconds(patienceMs)).json();
+        return ask(node, "GET", "/inbox/" + target).json();
     }
     QJsonObject kept(int node)
     {
@@ -85,19 +88,12 @@ private:
     }
     void setRule(const QByteArray& rule)
     {
-        const HttpReply reply = cluster()
-                                    .client(cluster().awaitLeader())
-                                    .http()
-                                    .post("/cluster/retention", rule, Milliseconds(patienceMs));
+        const HttpReply reply = ask(cluster().awaitLeader(), "POST", "/cluster/retention", rule);
         QVERIFY2(reply.status == 200, reply.body.constData());
     }
     void clearRule(const QByteArray& query)
     {
-        const HttpReply reply =
-            cluster()
-                .client(cluster().awaitLeader())
-                .http()
-                .request("DELETE", "/cluster/retention" + query, {}, Milliseconds(patienceMs));
+        const HttpReply reply = ask(cluster().awaitLeader(), "DELETE", "/cluster/retention" + query);
         QVERIFY2(reply.status == 200, reply.body.constData());
     }
 };
@@ -235,17 +231,14 @@ void TestInbox::cursorsOutliveLeadersAndSnapshots()
     const int wiped = cluster().othersThan(leader).front();
     cluster().wipe(wiped);
     for (const int node : cluster().othersThan(wiped))
-        QCOMPARE(
-            cluster().client(node).http().post("/cluster/snapshot", "{}", Milliseconds(patienceMs)).status,
-            200);
+        QCOMPARE(ask(node, "POST", "/cluster/snapshot", "{}").status, 200);
     QVERIFY(cluster().restart(wiped));
     QVERIFY(await([&] {
         return inbox(wiped, "bob?consistency=local&limit=1")[QLatin1String("cursor")].toInteger() == 31;
     }));
     QVERIFY(cluster().awaitEqual());
     QCOMPARE(kept(wiped)[QLatin1String("messages")].toInteger(), 35);
-    const QJsonObject retention =
-        cluster().client(wiped).http().get("/cluster/retention", Milliseconds(patienceMs)).json();
+    const QJsonObject retention = ask(wiped, "GET", "/cluster/retention").json();
     QCOMPARE(retention[QLatin1String("rules")].toArray().size(), 1);
 }
 
@@ -270,8 +263,7 @@ void TestInbox::whatRetentionRemovesIsGoneEverywhere()
     const qint64 first = status->json[QLatin1String("first_seq")].toInteger();
     QVERIFY(first > 50);
     for (int node = 0; node < 3; ++node) {
-        const QJsonObject page =
-            cluster().client(node).http().get("/messages?limit=1000", Milliseconds(patienceMs)).json();
+        const QJsonObject page = ask(node, "GET", "/messages?limit=1000").json();
         const QJsonArray messages = page[QLatin1String("messages")].toArray();
         QCOMPARE(messages.size(), kept(node)[QLatin1String("messages")].toInteger());
         QCOMPARE(messages.first().toObject()[QLatin1String("seq")].toInteger(), first);
@@ -347,14 +339,7 @@ void TestInbox::rulesFromTheCommandLine()
     const ClientRun tried =
         retention({QStringLiteral("--max-messages"), QStringLiteral("2"), QStringLiteral("--dry-run")});
     QVERIFY2(tried.output.contains("removes"), tried.text().constData());
-    QCOMPARE(cluster()
-                 .client(0)
-                 .http()
-                 .get("/cluster/retention", Milliseconds(patienceMs))
-                 .json()[QLatin1String("rules")]
-                 .toArray()
-                 .size(),
-             1);
+    QCOMPARE(ask(0, "GET", "/cluster/retention").json()[QLatin1String("rules")].toArray().size(), 1);
     const ClientRun cleared =
         retention({QStringLiteral("--recipient"), recipient, QStringLiteral("--clear")});
     QVERIFY2(cleared.ok(), cleared.text().constData());
