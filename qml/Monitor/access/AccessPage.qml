@@ -23,10 +23,11 @@ Page {
     readonly property bool asks: making.visible || changing.visible || rotating.visible
     /// For screenshots: the first answer has arrived.
     readonly property bool settled: tokens.known || list.error !== "" || !root.allowed
+    property bool isListingAnew: false
 
     /// Reloads the list after an action of the user. Rows may then appear and disappear even under the pointer.
     function listAnew(): void {
-        tokens.steady = false;
+        root.isListingAnew = true;
         list.run();
     }
 
@@ -90,6 +91,10 @@ Page {
         route: "listTokens"
         // There may be thousands: a long answer is asked for less often.
         repeatMs: root.visible && root.allowed ? Math.max(5000, 50 * list.elapsedMs) : 0
+
+        // The rows are released only when the answer comes: a closing dialog may uncover them under the pointer until then.
+        onBusyChanged: if (!list.busy && root.isListingAnew)
+            tokens.steady = root.isListingAnew = false
     }
     AnswerRows {
         id: tokens
