@@ -2,6 +2,7 @@
 #include "tests/bench/queues/shift.h"
 
 #include <cstdlib>
+#include <string>
 #include <thread>
 #include <utility>
 
@@ -16,9 +17,9 @@ Workload readWorkload(int count, char** words)
     workload.fills = step == "fill";
     workload.ports = bench::numbers(words[2]);
     workload.servers = bench::numbers(words[3]);
-    workload.jobs = std::atoi(words[4]);
-    workload.workers = std::atoi(words[5]);
-    workload.batch = std::atoi(words[6]);
+    workload.jobs = std::stoi(words[4]);
+    workload.workers = std::stoi(words[5]);
+    workload.batch = std::stoi(words[6]);
     workload.way = words[7];
     if (workload.ports.size() != 3 || workload.servers.empty() || workload.jobs < 1 || workload.workers < 1 ||
         workload.batch < 1)

@@ -3,6 +3,7 @@
 
 #include <charconv>
 #include <cstdlib>
+#include <string>
 #include <thread>
 
 namespace sending {
@@ -14,9 +15,9 @@ Workload readWorkload(int count, char** words)
     Workload workload;
     workload.ports = bench::numbers(words[1]);
     workload.servers = bench::numbers(words[2]);
-    workload.seconds = std::atoi(words[3]);
-    workload.inFlight = std::atoi(words[4]);
-    workload.connections = std::atoi(words[5]);
+    workload.seconds = std::stoi(words[3]);
+    workload.inFlight = std::stoi(words[4]);
+    workload.connections = std::stoi(words[5]);
     workload.bytes = std::strtoul(words[6], nullptr, 10);
     if (workload.ports.size() != 3 || workload.servers.empty() || workload.seconds < 1 ||
         workload.connections < 1 || workload.inFlight < workload.connections)
