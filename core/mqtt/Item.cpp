@@ -60,9 +60,9 @@ bool appendHeaderAs(std::string& out, PropertyId id, const std::string& text)
 
 } // namespace
 
-replica::Draft draftOf(const Publish& publish, std::string_view topic, std::string_view client)
+messaging::Draft draftOf(const Publish& publish, std::string_view topic, std::string_view client)
 {
-    replica::Draft draft;
+    messaging::Draft draft;
     draft.recipient = topic;
     draft.headers.reserve(3 + publish.properties.all.size());
     draft.headers.emplace_back(clientHeader, client);

@@ -13,7 +13,7 @@
 namespace dsmsg::mqtt {
 
 /// Converts a PUBLISH into a draft, without an id and a sender yet. `topic` has its alias resolved.
-replica::Draft draftOf(const Publish& publish, std::string_view topic, std::string_view client);
+messaging::Draft draftOf(const Publish& publish, std::string_view topic, std::string_view client);
 
 /// A message, prepared once for all its subscribers.
 struct Item
