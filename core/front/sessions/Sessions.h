@@ -97,8 +97,8 @@ private:
     Instant idleSince_;
     std::unique_ptr<Subscription> following_;
     Seq tail_;
-    std::map<std::string, std::vector<queues::JobResult>> results_;  ///< by queue
-    Release release_ = Release::V1_0;                                ///< from the last ExchangedSessions
+    std::map<std::string, std::vector<queues::JobResult>> results_; ///< by queue
+    Release release_ = Release::V1_0;                               ///< from the last ExchangedSessions
     bool isAnnouncingStop_ = false;
     bool isSendPosted_ = false;
     QTimer sweeper_;
