@@ -164,7 +164,7 @@ MUTATIONS: list[tuple[str, str | list[str], str | list[str], str | list[str]]] =
     ("queues: a refused batch forgets the removal that is in the log", "queues/dispatch/QueueDispatcher.cpp",
      "takeBack();\n    forgetBatches();", "takeBack();\n    close();"),
     ("queues: a refused batch closes the dispatcher", "replica/queues/QueueBatcher.cpp",
-     "&queues::QueueDispatcher::takeBackBatch", "&QueueDispatcher::close"),
+     "&queues::QueueDispatcher::takeBackBatch", "&queues::QueueDispatcher::close"),
     ("queues: a snapshot without the queues of earlier versions", "state/snapshots/SnapshotBuilder.cpp",
      "    for (const StatePart& part : parts) {", "    for (const StatePart& part : std::vector<StatePart>()) {"),
     ("queues: a snapshot ends before all leaves are sent", "state/snapshots/SnapshotSource.cpp",
