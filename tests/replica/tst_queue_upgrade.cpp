@@ -43,7 +43,7 @@ private Q_SLOTS:
     {
         Office office(tiny());
         leaveQueue(office);
-        office.restart();
+        office.restore();
         QCOMPARE(office.numbers("q"), (Seqs{2, 1, 19, 1, 1}));
         QCOMPARE(office.job("q", 2).job.note, "why");
         const auto taken = office.take("q", 99);
@@ -70,8 +70,8 @@ private Q_SLOTS:
         Office office(tiny());
         leaveQueue(office);
         office.restart();
-        int turns = 0;
-        for (; turns < 99 && !office.ledger().legacy().all().empty(); ++turns) {
+        int batches = 0;
+        for (; batches < 99 && !office.ledger().legacy().all().empty(); ++batches) {
             const auto decided = office.state().dispatcher().serve({}, office.time()).value();
             office.commit({}, decided.operations);
             for (Seq seq(1); seq <= Seq(25); ++seq) {
@@ -79,7 +79,7 @@ private Q_SLOTS:
                 QCOMPARE(office.ledger().isOpenAnywhere("q", seq, key), seq != Seq(1));
             }
         }
-        QVERIFY2(turns > 2 && turns < 99, qPrintable(QString::number(turns)));
+        QVERIFY2(batches > 2 && batches < 99, qPrintable(QString::number(batches)));
     }
 
     void aSettlementWaitsUntilTheLinesAreGone()
