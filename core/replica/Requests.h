@@ -12,6 +12,8 @@
 
 #include "core/base/Result.h"
 #include "core/messaging/Orders.h"
+#include "core/messaging/room/Room.h"
+#include "core/messaging/room/RoomReport.h"
 #include "core/queues/QueueRequests.h"
 #include "core/raft/Raft.h"
 #include "core/replica/Submission.h"
@@ -110,6 +112,24 @@ struct PreviewRetention
     messaging::RetentionRule rule;
 
     Need need() const { return needOf(messaging::RecordView(rule)); }
+};
+
+/// Sets the room of the cluster; one without bytes takes it away.
+struct SetRoom
+{
+    using Answer = FromLeader<messaging::Room>;
+    messaging::Room room;
+
+    static Need need() { return {Release::V1_2, "room"}; }
+};
+
+/// Asks what takes the room. Changes nothing.
+struct ShowRoom
+{
+    using Answer = FromLeader<messaging::RoomReport>;
+    std::uint64_t previewed = 0; ///< asks what a room of so many bytes would do; 0: no preview
+
+    static Need need() { return {Release::V1_2, "room"}; }
 };
 
 /// Removes one message from all nodes, as if its ttl had ended. NotFound: none has that seq. Refused: it

@@ -7,6 +7,7 @@
 
 #include <span>
 
+#include "core/messaging/room/RoomGate.h"
 #include "core/replica/Engine.h"
 #include "core/replica/Part.h"
 #include "core/replica/forwarding/LeaderRequest.h"
@@ -21,6 +22,13 @@ public:
     {
     }
 
+    /// Null: the room refuses nobody.
+    void setRoomGate(std::shared_ptr<const messaging::RoomGate> gate) { roomGate_ = std::move(gate); }
+    /// Why there is no room for a message to `recipient`; empty: there is.
+    std::string whyNoRoom(std::string_view recipient) const
+    {
+        return roomGate_ ? roomGate_->refusal(recipient) : std::string();
+    }
     bool hasTokens() const { return !access_->open(); }
     /// The answer to a submission that arrives at `now` and is not taken; none: it is taken.
     std::optional<SendResult> refusal(const Submission& submission, UnixTime now) const;
@@ -43,6 +51,7 @@ private:
     std::optional<Denied> denial(const Submission& submission) const;
 
     const Engine& engine_;
+    std::shared_ptr<const messaging::RoomGate> roomGate_;
     std::shared_ptr<const messaging::Access> access_ = std::make_shared<const messaging::Access>();
 };
 
