@@ -21,6 +21,7 @@ constexpr char resultPart = 'r';
 void JobHistories::load()
 {
     wasUsed_ = rows_.first(rows_.key(0, historyList)).has_value();
+    growth_.clear();
 }
 
 std::string JobHistories::keyOf(std::string_view queue, Seq seq) const
@@ -55,12 +56,39 @@ messaging::JobHistory JobHistories::find(std::string_view queue, Seq seq) const
             std::string(rows_.find(key + resultPart).value_or(""))};
 }
 
+std::optional<UnixTime> JobHistories::resultAt(std::string_view queue, Seq seq) const
+{
+    if (!wasUsed_ || !rows_.find(keyOf(queue, seq) + resultPart))
+        return std::nullopt;
+    const std::vector<Attempt> attempts = attemptsAt(keyOf(queue, seq));
+    return attempts.empty() ? std::nullopt : std::optional(attempts.back().ended);
+}
+
+std::uint64_t JobHistories::bytesOf(Seq seq) const
+{
+    if (!wasUsed_)
+        return 0;
+    std::uint64_t bytes = 0;
+    const std::string prefix = rows_.key(0, historyList, seq.value);
+    for (auto row = rows_.first(prefix); row; row = rows_.first(std::string(row->key) + '\0', prefix.size()))
+        bytes += row->key.size() + row->value.size();
+    return bytes;
+}
+
+void JobHistories::replace(const std::string& key, std::string_view value)
+{
+    const auto sizeWith = [&](std::string_view one) { return one.empty() ? 0 : std::ssize(key) + std::ssize(one); };
+    growth_.back().bytes += sizeWith(value) - sizeWith(rows_.find(key).value_or(""));
+    value.empty() ? rows_.erase(key) : rows_.put(key, value);
+}
+
 void JobHistories::add(std::string_view queue, const JobNote& note)
 {
+    growth_.push_back({std::string(queue), note.seq});
     wasUsed_ = true;
     const std::string key = keyOf(queue, note.seq);
     if (!note.progress.empty())
-        rows_.put(key + progressPart, note.progress);
+        replace(key + progressPart, note.progress);
     if (!note.attempt)
         return;
     std::vector<Attempt> attempts = attemptsAt(key);
@@ -70,15 +98,16 @@ void JobHistories::add(std::string_view queue, const JobNote& note)
     CborWriter writer;
     for (const Attempt& attempt : attempts)
         writeRecord(writer, attempt);
-    rows_.put(key + attemptsPart, writer.buffer());
-    note.result.empty() ? rows_.erase(key + resultPart) : rows_.put(key + resultPart, note.result);
+    replace(key + attemptsPart, writer.buffer());
+    replace(key + resultPart, note.result);
 }
 
 void JobHistories::reopened(std::string_view queue, Seq seq)
 {
     wasUsed_ = true;
-    rows_.erase(keyOf(queue, seq) + progressPart);
-    rows_.put(keyOf(queue, seq) + reopenedPart, "1");
+    growth_.push_back({std::string(queue), seq});
+    replace(keyOf(queue, seq) + progressPart, {});
+    replace(keyOf(queue, seq) + reopenedPart, "1");
 }
 
 bool JobHistories::wasReopened(std::string_view queue, Seq seq) const

@@ -11,6 +11,14 @@ namespace dsmsg::queues {
 class JobHistories
 {
 public:
+    /// By how much the history of a job has grown; negative if it has shrunk.
+    struct Growth
+    {
+        std::string queue;
+        Seq seq;
+        std::int64_t bytes = 0;
+    };
+
     /// `rows` outlives this.
     explicit JobHistories(QueueRows& rows)
         : rows_(rows)
@@ -22,6 +30,12 @@ public:
     bool has(std::string_view queue, Seq seq) const;
     bool wasReopened(std::string_view queue, Seq seq) const;
     messaging::JobHistory find(std::string_view queue, Seq seq) const;
+    /// When the job got its result; none: it has none.
+    std::optional<UnixTime> resultAt(std::string_view queue, Seq seq) const;
+    /// The size of the message's histories in all queues.
+    std::uint64_t bytesOf(Seq seq) const;
+    /// What add() and reopened() have changed since the last call.
+    std::vector<Growth> takeGrowth() { return std::exchange(growth_, {}); }
 
     void add(std::string_view queue, const JobNote& note);
     /// The job runs again: its progress goes.
@@ -31,8 +45,11 @@ public:
 private:
     std::string keyOf(std::string_view queue, Seq seq) const;
     std::vector<Attempt> attemptsAt(const std::string& key) const;
+    /// Writes a row, or erases it if `value` is empty, and adds the difference to the last Growth.
+    void replace(const std::string& key, std::string_view value);
 
     QueueRows& rows_;
+    std::vector<Growth> growth_;
     /// False only while the table has no row, so plain jobs need no lookup. load() and each write set it.
     bool wasUsed_ = false;
 };

@@ -82,6 +82,7 @@ public:
 
     /// A queue in which a job has expired since the last call; empty: none.
     std::string takeExpiry() { return std::exchange(expiredIn_, {}); }
+    std::vector<JobHistories::Growth> takeGrowth() { return histories_.takeGrowth(); }
     bool hasChanges() const { return !changed_.empty(); }
     /// Puts the changed heads into the rows, and returns the changed parts.
     std::vector<messaging::StatePart> takeChanges();

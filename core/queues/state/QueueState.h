@@ -51,6 +51,8 @@ public:
     /// The replicated rows. Those of the number 0 belong to no queue.
     QueueRows& rows() { return replicated_; }
     const QueueRows& rows() const { return replicated_; }
+    /// The rows that this node derives. Here, too, the number 0 is free.
+    QueueRows& localRows() { return local_; }
 
     /// Enforces unique names among jobs that were sent before their queue existed. Call it before `seq` is
     /// first handed out. Returns Cancelled records for the jobs of its name that lose, perhaps `seq` itself.
@@ -77,6 +79,7 @@ public:
     const std::vector<Seq>& voided() const { return voided_; }
     /// See JobLedger::takeExpiry().
     std::string takeExpiry() { return ledger_.takeExpiry(); }
+    std::vector<JobHistories::Growth> takeGrowth() { return ledger_.takeGrowth(); }
     Result<void> write();
     void committed();
     /// Whether the unwritten changes are many.

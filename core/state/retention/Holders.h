@@ -57,6 +57,38 @@ public:
     const Result<void>& health() const { return health_; }
 
 private:
+    /// What the queues or the inboxes of a message say of it.
+    struct Claim
+    {
+        Hold hold{};
+        bool isTaken = false; ///< one of them has it, or has had it
+    };
+
+    Claim ofQueues(const StoredMessage& stored, const Respect& respect) const;
+    Hold ofOpenJob(const queues::QueueHead& queue, const StoredMessage& stored, const Respect& respect) const;
+    Hold ofSettledJob(const queues::QueueHead& queue, const StoredMessage& stored,
+                      const Respect& respect) const;
+    Claim ofInboxes(const StoredMessage& stored);
+    std::vector<InboxCursor> readCursorsOf(const std::string& recipient);
+    bool isKeptHookEvent(const Message& message) const;
+    bool waitsForConsumer(const Message& message) const;
+    /// The value of a read. After a failure it is empty, and health() says why.
+    template <class Value>
+    Value checked(Result<Value> read)
+    {
+        if (!read && health_)
+            health_ = read.error();
+        return read ? std::move(*read) : Value();
+    }
+
+    const StateMachine& machine_;
+    const queues::JobLedger& ledger_;
+    MessageReader& reader_;
+    const std::span<const RetentionRule> rules_;
+    const UnixTime now_;
+    std::map<std::string, std::vector<InboxCursor>> cursors_; ///< of the inboxes that get each recipient
+    std::optional<FilterTree<std::string>> inboxFilters_;     ///< none: not read yet
+    std::set<std::string> filteredInboxes_;                   ///< the names in `inboxFilters_`
     Result<void> health_;
 };
 

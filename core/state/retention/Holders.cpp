@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/state/retention/Holders.h"
+
+#include "core/state/StateMachine.h"
+#include "core/state/sessions/Retained.h"
+
+namespace dsmsg::messaging {
+
+namespace {
+
+bool hasWaitedItsWeek(const Message& message, UnixTime now)
+{
+    return std::max(message.receiveTs, message.at.value_or(message.receiveTs)) + unclaimedTime <= now;
+}
+
+} // namespace
+
+Holders::Holders(const StateMachine& machine, MessageReader& reader, std::span<const RetentionRule> rules,
+                 UnixTime now)
+    : machine_(machine)
+    , ledger_(machine.queues().ledger())
+    , reader_(reader)
+    , rules_(rules)
+    , now_(now)
+{
+}
+
+Hold Holders::of(const StoredMessage& stored, const Respect& respect)
+{
+    const Message& message = stored.message;
+    if (!stored.delivery)
+        return {{Holder::Kind::Ordering}, Hold::Later::All};
+    if (Hold bridge = respect.consumers ? bridgeOf(stored.seq, message.recipient) : Hold())
+        return bridge;
+    const Claim jobs = ofQueues(stored, respect);
+    if (jobs.hold || !respect.consumers)
+        return jobs.hold;
+    if (message.idSpace == mqttIdSpace && retainedOf(machine_.queues().rows(), message.recipient) == stored.seq)
+        return {{Holder::Kind::Retained}};
+    if (message.at > respect.dueAfter) {
+        if (const queues::QueueHead* own = ledger_.find(message.recipient); own == nullptr || own->rule.filter)
+            return {{Holder::Kind::Unclaimed, message.recipient}};
+    }
+    const bool isHookEvent = respect.hooks && isKeptHookEvent(message);
+    if (!respect.room && !isHookEvent)
+        return {};
+    const Claim inboxes = ofInboxes(stored);
+    if (inboxes.hold) // under a rule, a cursor holds only the events of hooks
+        return {inboxes.hold, respect.room ? inboxes.hold.later : Hold::Later::Unknown};
+    if (!jobs.isTaken && !inboxes.isTaken && (isHookEvent || waitsForConsumer(message)))
+        return {{Holder::Kind::Unclaimed, message.recipient}};
+    return {};
+}
+
+Hold Holders::of(Seq seq, const std::string& recipient) const
+{
+    if (retainedOf(machine_.queues().rows(), recipient) == seq)
+        return {{Holder::Kind::Retained}};
+    StoredMessage unread;
+    unread.seq = seq;
+    unread.message.recipient = recipient;
+    const Hold job = ofQueues(unread, {}).hold;
+    return job ? job : bridgeOf(seq, recipient);
+}
+
+Hold Holders::bridgeOf(Seq seq, std::string_view recipient) const
+{
+    Hold hold;
+    for (const auto& [name, bridge] : *machine_.bridges().all()) {
+        const Hold::Later later = bridge.holds.empty() ? Hold::Later::All : Hold::Later::OfRecipient;
+        if (later > hold.later && bridge.needs(seq, recipient))
+            hold = {{Holder::Kind::Bridge, name}, later};
+    }
+    return hold;
+}
+
+Holders::Claim Holders::ofQueues(const StoredMessage& stored, const Respect& respect) const
+{
+    Claim claim;
+    ledger_.forEachQueueOf(stored.message.recipient, [&](const queues::QueueHead& queue) {
+        claim.isTaken = claim.isTaken || stored.seq > queue.beganAfter;
+        if (claim.hold && claim.hold.kind != Holder::Kind::Result)
+            return;
+        const bool isOpen = ledger_.isOpen(queue, stored.seq, stored.message.key);
+        if (Hold hold = isOpen ? ofOpenJob(queue, stored, respect) : ofSettledJob(queue, stored, respect))
+            claim.hold = std::move(hold);
+    });
+    return claim;
+}
+
+Hold Holders::ofOpenJob(const queues::QueueHead& queue, const StoredMessage& stored,
+                        const Respect& respect) const
+{
+    const auto job = ledger_.job(queue, stored.seq);
+    const JobState state = job ? job->state : JobState::Waiting;
+    const bool isHalted =
+        respect.room && queue.rule.isEndpoint() && (queue.rule.paused || !queue.rule.disabled.empty());
+    const bool mayGo = !respect.consumers || (isHalted && hasWaitedItsWeek(stored.message, now_));
+    if (mayGo && state != JobState::Leased)
+        return {};
+    const bool beginsBacklog = queue.number != 0 && stored.seq > queue.reach && !(isHalted && stored.message.at);
+    return {{state == JobState::Dead ? Holder::Kind::DeadJob : Holder::Kind::Queue, queue.name},
+            beginsBacklog ? Hold::Later::OfRecipient : Hold::Later::Unknown};
+}
+
+Hold Holders::ofSettledJob(const queues::QueueHead& queue, const StoredMessage& stored,
+                           const Respect& respect) const
+{
+    const Message& message = stored.message;
+    UnixTime until = UnixTime::min();
+    if (const auto resultAt = respect.room ? ledger_.histories().resultAt(queue.name, stored.seq) : std::nullopt)
+        until = *resultAt + resultTime;
+    if (respect.keepDone && queue.rule.keepDone && stored.seq > queue.beganAfter) {
+        const UnixTime doneAt = ledger_.doneTimes().find(queue.number, stored.seq).value_or(message.receiveTs);
+        until = std::max(until, doneAt + *queue.rule.keepDone);
+    }
+    // A test event stays for a minute, so that the client that asked for it can see its attempt.
+    if (respect.keepDone && message.group == testGroup)
+        until = std::max(until, message.receiveTs + std::chrono::minutes(1));
+    return until > now_ ? Hold{{Holder::Kind::Result, queue.name}} : Hold();
+}
+
+std::vector<InboxCursor> Holders::readCursorsOf(const std::string& recipient)
+{
+    if (recipient == everybody)
+        return checked(reader_.inboxes(1)).behind;
+    if (!inboxFilters_) {
+        inboxFilters_.emplace();
+        for (const InboxFilter& one : checked(reader_.inboxFilters("", "\xff"))) {
+            inboxFilters_->insert(one.filter, one.inbox);
+            filteredInboxes_.insert(one.inbox);
+        }
+    }
+    std::vector<InboxCursor> cursors;
+    const auto add = [&](const std::string& inbox) {
+        if (const auto seq = checked(reader_.cursor(inbox)))
+            cursors.push_back({inbox, *seq});
+    };
+    if (!filteredInboxes_.contains(recipient))
+        add(recipient);
+    inboxFilters_->match(recipient, add);
+    return cursors;
+}
+
+Holders::Claim Holders::ofInboxes(const StoredMessage& stored)
+{
+    const auto [known, isNew] = cursors_.try_emplace(stored.message.recipient);
+    if (isNew)
+        known->second = readCursorsOf(known->first);
+    for (const InboxCursor& cursor : known->second) {
+        if (cursor.seq < stored.seq)
+            return {{{Holder::Kind::Inbox, cursor.recipient}, Hold::Later::OfRecipient}, true};
+    }
+    return {{}, !known->second.empty()};
+}
+
+bool Holders::isKeptHookEvent(const Message& message) const
+{
+    if (!message.idSpace.starts_with(hookPrefix) || hasWaitedItsWeek(message, now_))
+        return false;
+    const TokenPtr token = machine_.access()->hookNamed(std::string_view(message.idSpace).substr(hookPrefix.size()));
+    return machine_.room().isSet() || (token && token->hook->keepsEvents);
+}
+
+bool Holders::waitsForConsumer(const Message& message) const
+{
+    const auto namesIt = [&](const RetentionRule& rule) {
+        return rule.recipient && rule.limits.removes() && rule.covers(message.recipient);
+    };
+    return !message.ttl && message.idSpace != mqttIdSpace && !hasWaitedItsWeek(message, now_) &&
+           std::ranges::none_of(rules_, namesIt);
+}
+
+} // namespace dsmsg::messaging
