@@ -7,6 +7,7 @@ dsmsg_layer(messaging WITHOUT_MOC
           compat/ArrayForms.h compat/ChunkVersions.h compat/CommandVersions.h
           jobs/Endpoint.cpp jobs/Endpoint.h jobs/JobHistory.h jobs/JobOptions.h jobs/JobStatus.h jobs/Jobs.cpp jobs/Jobs.h jobs/Schedule.h
           records/Forms.h records/Record.cpp records/Record.h records/Tables.cpp
+          room/Holder.h room/Room.h room/RoomGate.cpp room/RoomGate.h room/RoomReport.h
           sessions/Steps.cpp sessions/Steps.h sessions/Unstored.h
           topics/FilterTree.h topics/TopicFilter.cpp topics/TopicFilter.h topics/TopicsFormat.h
   DEPENDS dsmsg_base dsmsg_raft dsmsg_signing dsmsg_timesync)

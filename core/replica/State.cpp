@@ -34,7 +34,10 @@ Result<void> State::tryToCommit()
 Result<bool> State::upkeep(std::size_t budget)
 {
     const std::optional<queues::QueueTime> time = dispatcher_.time();
-    return machine_.queues().upkeep(reader_, time ? time->stamp : machine_.applied().newestReceive, budget);
+    if (auto counted = machine_.accounts().upkeep(reader_, budget); !counted)
+        return counted.error();
+    auto more = machine_.queues().upkeep(reader_, time ? time->stamp : machine_.applied().newestReceive, budget);
+    return more && !machine_.accounts().isCounted() ? Result<bool>(true) : more;
 }
 
 Result<StateReport> State::apply(std::span<const raft::EntryPtr> entries,

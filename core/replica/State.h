@@ -58,7 +58,7 @@ public:
     StateReport report() const;
     /// As messaging::StateMachine::commit().
     Result<void> commit() { return machine_.commit(); }
-    /// A step of the work on the index of queues, for idle times. True: more is left.
+    /// A step of the work on the index of queues and on the accounts, for idle times. True: more is left.
     Result<bool> upkeep() { return upkeep(machine_.queues().limits().slice); }
 
     /// For an asynchronous leader; see Admission.

@@ -145,6 +145,7 @@ Result<void> StateMachine::load()
     if (auto bridges = bridges_.load(*parts); !bridges)
         return bridges;
     loadTopics(*parts);
+    accounts_.load(store_.applied());
     if (auto health = queues_.health(); !health)
         return health;
     order_.load(std::move(*held));
@@ -336,6 +337,7 @@ Result<void> StateMachine::addMessages(const Batch& batch, const SessionState::E
         order_.add({message.orderTs(), state.lastSeq}, state.delivery);
         ++state.kept.messages;
         state.kept.bytes += contentBytes(message);
+        accounts_.added(message.recipient, state.lastSeq, contentBytes(message));
         queues_.added(message, state.lastSeq);
         if (!message.job.empty())
             queues_.takeName(message, state.lastSeq, batch.orders, out.jobs);
@@ -367,6 +369,7 @@ Result<void> StateMachine::applyOrders(std::vector<Order> orders, AppliedState& 
         auto outcome = std::visit([&](auto& one) { return carryOut(one, state, out); }, order);
         if (!outcome)
             return outcome.error();
+        accounts_.followHistories();
         out.orders.push_back(*outcome);
     }
     return {};
@@ -457,6 +460,7 @@ Result<OrderOutcome> StateMachine::carryOut(const Removal& order, AppliedState& 
         return first.error();
     state.kept.first = *first;
     for (const RemovedMessage& message : *removed) {
+        accounts_.removed(message);
         queues_.removed(message);
         sessions_.removed(message);
     }

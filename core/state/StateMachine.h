@@ -18,6 +18,7 @@
 #include "core/queues/state/QueueState.h"
 #include "core/raft/Entry.h"
 #include "core/state/Tail.h"
+#include "core/state/room/RoomAccounts.h"
 #include "core/state/sessions/SessionState.h"
 #include "core/state/snapshots/RecentRemovals.h"
 
@@ -57,6 +58,9 @@ public:
     /// The queue state; valid when order() is.
     const queues::QueueState& queues() const { return queues_; }
     queues::QueueState& queues() { return queues_; }
+    /// What takes the room; valid when order() is.
+    const RoomAccounts& accounts() const { return accounts_; }
+    RoomAccounts& accounts() { return accounts_; }
     /// The bridge registry; valid when order() is.
     const BridgeRegistry& bridges() const { return bridges_; }
     /// The MQTT sessions; valid when order() is.
@@ -137,6 +141,7 @@ private:
     std::shared_ptr<Access> changedAccess_; ///< a writable alias of `access_`, if this entry has copied it
     queues::QueueState queues_;
     SessionState sessions_{queues_};
+    RoomAccounts accounts_{queues_};
     BridgeRegistry bridges_;
     RecentRemovals recentRemovals_;
     const std::size_t removalBytes_;

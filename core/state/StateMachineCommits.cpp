@@ -44,8 +44,10 @@ Result<void> StateMachine::transact(const std::function<Result<void>(AppliedStat
     if (done)
         done = work(state);
     if (std::exchange(isStoreOpen_, false)) {
-        if (done)
+        if (done) {
+            accounts_.write(state);
             done = queues_.write();
+        }
         if (done)
             done = commitStore(state);
         else

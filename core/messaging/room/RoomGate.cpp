@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/messaging/room/RoomGate.h"
+
+namespace dsmsg::messaging {
+
+namespace {
+
+std::string_view causeAndRemedy(Holder::Kind holder)
+{
+    switch (holder) {
+    case Holder::Kind::Ordering:
+        return "were sent in the last seconds. Send more slowly";
+    case Holder::Kind::Bridge:
+        return "wait for a bridge. Send again when it has caught up";
+    case Holder::Kind::Queue:
+        return "are open jobs. Send again when workers have done some";
+    case Holder::Kind::DeadJob:
+        return "are dead jobs. Revive or purge them";
+    case Holder::Kind::Inbox:
+        return "wait in an inbox. Send again when its reader has caught up";
+    case Holder::Kind::Retained:
+        return "are retained. Clear some of those topics";
+    case Holder::Kind::Result:
+        return "have results, which stay for ten minutes. Send more slowly";
+    case Holder::Kind::Unclaimed:
+        return "wait for their first worker or inbox. Start one, or give such messages a ttl";
+    case Holder::Kind::Nobody:
+        break;
+    }
+    return "are still needed. Send again later";
+}
+
+} // namespace
+
+std::string levelAccountOf(std::string_view recipient)
+{
+    const std::size_t slash = recipient.find('/');
+    return slash == std::string_view::npos ? std::string() : std::string(recipient.substr(0, slash + 1)) + '#';
+}
+
+std::string RoomGate::refusal(std::string_view recipient) const
+{
+    if (isFullOfIds)
+        return "the ids of removed messages fill the room of the cluster. Enlarge it by dsmsg room SIZE, or "
+               "forget them sooner by dsmsg retention --forget-ids-after";
+    auto account = accounts.find(recipient);
+    if (account == accounts.end() && recipient.find('/') != std::string_view::npos)
+        account = accounts.find(levelAccountOf(recipient));
+    if (account == accounts.end())
+        return refusesUnlisted ? "the room of the cluster is full of needed messages to very many recipients, "
+                                 "and takes no further recipient. dsmsg room shows who holds them"
+                               : "";
+    if (!account->second)
+        return {};
+    return "the room of the cluster is full, and the messages to \"" + account->first + "\" " +
+           std::string(causeAndRemedy(*account->second)) + "; dsmsg room shows or enlarges the room";
+}
+
+} // namespace dsmsg::messaging

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The kept messages of one recipient, of one first level of topics, or of all other names.
+#pragma once
+
+#include "core/messaging/Store.h"
+#include "core/messaging/room/Holder.h"
+
+namespace dsmsg::messaging {
+
+/// The name of the account that has the messages without another.
+inline constexpr std::string_view sharedAccount = "#";
+
+/// Finds the recipients that bring a large part of an account's new bytes (Misra and Gries, 1982).
+class HeavyRecipients
+{
+public:
+    /// Counts a message. True: its recipient is heavy, and its count begins anew.
+    bool add(std::string_view recipient, std::uint64_t bytes);
+
+private:
+    struct Counter
+    {
+        std::uint32_t recipient = 0; ///< recipientMark()
+        std::uint32_t lead = 0;      ///< in bytes; 0: the counter is free
+    };
+    std::array<Counter, 4> counters_{};
+};
+
+/// What a leader has learnt of an account. It is not stored; another leader learns it again.
+struct AccountWalk
+{
+    Seq head{};  ///< the account has no message up to here
+    Seq front{}; ///< each of its messages up to here was needed when the walk passed it
+    Seq again{}; ///< those were asked again up to here, in this lap
+    /// A removal may be lost. So `front` passes messages that are to go only when the last of them is gone.
+    Seq lastTaken{};
+    Seq frontAfterRemoval{};
+    /// The account's last message when its history was last used up; 0: the account is not pinned.
+    Seq pinnedThrough{};
+    std::uint64_t pinned = 0; ///< the bytes that it has up to there; each removal keeps this true
+    Holder holder{};          ///< of the last needed message that the walk has met
+};
+
+struct Account
+{
+    std::string name{};
+    Seq from{}; ///< its first message; earlier ones to its names are in a wider account
+    Seq last{};
+    std::uint64_t messages = 0;
+    std::uint64_t bytes = 0; ///< RoomAccounts::bytesOf() of them all
+    bool isWritten = true;   ///< the store has the members above
+    HeavyRecipients heavy{};
+    mutable AccountWalk walk{};
+
+    /// Whether it may have the messages of several recipients.
+    bool isWide() const { return name == sharedAccount || name.ends_with("/#"); }
+    /// A query for a page of its messages. That of a wide account may find others, too.
+    PageQuery pageAfter(Seq after) const;
+};
+
+} // namespace dsmsg::messaging

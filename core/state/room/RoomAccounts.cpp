@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/state/room/RoomAccounts.h"
+
+#include "core/messaging/room/RoomGate.h"
+
+namespace dsmsg::messaging {
+
+std::vector<const Account*> RoomAccounts::largest(std::size_t most) const
+{
+    std::vector<const Account*> all;
+    all.reserve(accounts_.size());
+    for (const auto& [name, account] : accounts_)
+        all.push_back(&account);
+    const auto end = all.begin() + static_cast<std::ptrdiff_t>(std::min(most, all.size()));
+    std::partial_sort(all.begin(), end, all.end(), [](const Account* a, const Account* b) {
+        return a->bytes != b->bytes ? a->bytes > b->bytes : a->from < b->from;
+    });
+    all.erase(end, all.end());
+    return all;
+}
+
+const Account* RoomAccounts::find(std::string_view recipient, Seq seq) const
+{
+    const auto named = [&](std::string_view name) {
+        const auto found = accounts_.find(name);
+        return found != accounts_.end() && found->second.from <= seq ? &found->second : nullptr;
+    };
+    if (const Account* own = named(recipient))
+        return own;
+    const std::string level = levelAccountOf(recipient);
+    const Account* wide = level.empty() ? nullptr : named(level);
+    return wide != nullptr ? wide : named(sharedAccount);
+}
+
+bool RoomAccounts::isIn(const Account& account, const StoredMessage& stored) const
+{
+    return !account.isWide() || find(stored.message.recipient, stored.seq) == &account;
+}
+
+std::uint64_t RoomAccounts::bytesOf(const StoredMessage& stored) const
+{
+    return contentBytes(stored.message) + bytesPerMessage + queues_.ledger().histories().bytesOf(stored.seq);
+}
+
+Account& RoomAccounts::open(std::string_view name, Seq seq)
+{
+    if (const auto found = accounts_.find(name); found != accounts_.end())
+        return found->second;
+    Account& account = accounts_[std::string(name)];
+    account.name = name;
+    account.from = seq;
+    account.walk.head = account.walk.front = seq.previous();
+    return account;
+}
+
+Account& RoomAccounts::accountForNew(std::string_view recipient, Seq seq, std::uint64_t bytes)
+{
+    if (const auto own = accounts_.find(recipient); own != accounts_.end())
+        return own->second;
+    const bool hasNames = accounts_.size() < namesMax;
+    const bool maySplit = accounts_.size() < 3 * namesMax;
+    const std::string level = levelAccountOf(recipient);
+    if ((hasNames && level.empty()) || (maySplit && queues_.ledger().find(recipient) != nullptr))
+        return open(recipient, seq);
+    Account& wide = open(!level.empty() && (hasNames || accounts_.contains(level)) ? level : sharedAccount, seq);
+    return wide.heavy.add(recipient, bytes) && maySplit ? open(recipient, seq) : wide;
+}
+
+void RoomAccounts::change(Account& account, Seq seq, std::int64_t bytes)
+{
+    const auto changed = [bytes](std::uint64_t sum) {
+        return static_cast<std::uint64_t>(std::max<std::int64_t>(static_cast<std::int64_t>(sum) + bytes, 0));
+    };
+    bytes_ -= account.bytes;
+    account.bytes = account.messages == 0 ? 0 : changed(account.bytes);
+    bytes_ += account.bytes;
+    if (seq <= account.walk.pinnedThrough)
+        account.walk.pinned = changed(account.walk.pinned);
+    if (std::exchange(account.isWritten, false))
+        unwritten_.push_back(account.name);
+}
+
+void RoomAccounts::count(std::string_view recipient, Seq seq, std::uint64_t bytes)
+{
+    Account& account = accountForNew(recipient, seq, bytes);
+    counted_ = account.last = seq;
+    ++account.messages;
+    ++messages_;
+    change(account, seq, static_cast<std::int64_t>(bytes));
+}
+
+void RoomAccounts::added(std::string_view recipient, Seq seq, std::uint64_t contentBytes)
+{
+    hasChanged_ = true;
+    if (isCounted())
+        count(recipient, seq, contentBytes + bytesPerMessage);
+    last_ = seq;
+}
+
+void RoomAccounts::followHistories()
+{
+    for (const queues::JobHistories::Growth& growth : queues_.takeGrowth()) {
+        if (growth.seq > counted_)
+            continue;
+        hasChanged_ = true;
+        const queues::QueueHead* queue = queues_.ledger().find(growth.queue);
+        if (Account* account = queue != nullptr && !queue->rule.filter ? find(queue->name, growth.seq) : nullptr)
+            change(*account, growth.seq, growth.bytes);
+        else
+            unplaced_[growth.seq] += growth.bytes;
+    }
+}
+
+void RoomAccounts::removed(const RemovedMessage& message)
+{
+    hasChanged_ = true;
+    Account* account = message.seq <= counted_ ? find(message.recipient, message.seq) : nullptr;
+    if (account == nullptr)
+        return;
+    const std::uint64_t bytes =
+        message.bytes + bytesPerMessage + queues_.ledger().histories().bytesOf(message.seq);
+    const auto unplaced = unplaced_.extract(message.seq);
+    --account->messages;
+    --messages_;
+    change(*account, message.seq, (unplaced ? unplaced.mapped() : 0) - static_cast<std::int64_t>(bytes));
+    if (AccountWalk& walk = account->walk; message.seq == walk.lastTaken)
+        walk.front = std::max(walk.front, walk.frontAfterRemoval);
+    if (account->messages == 0)
+        accounts_.erase(accounts_.find(account->name));
+}
+
+Result<void> RoomAccounts::placeGrowth(MessageReader& reader)
+{
+    constexpr std::size_t readAtOnce = 32; // few, because their sizes are unknown
+    while (!unplaced_.empty()) {
+        std::vector<Seq> seqs;
+        auto end = unplaced_.begin();
+        for (; end != unplaced_.end() && seqs.size() < readAtOnce; ++end)
+            seqs.push_back(end->first);
+        const auto messages = reader.bySeqs(seqs);
+        if (!messages)
+            return messages.error();
+        for (const StoredMessage& stored : *messages) {
+            if (Account* account = find(stored.message.recipient, stored.seq))
+                change(*account, stored.seq, unplaced_[stored.seq]);
+        }
+        unplaced_.erase(unplaced_.begin(), end);
+        hasChanged_ = true;
+    }
+    return {};
+}
+
+Result<void> RoomAccounts::upkeep(MessageReader& reader, std::size_t budget)
+{
+    while (!isCounted() && budget > 0) {
+        PageQuery query = Account{std::string(sharedAccount)}.pageAfter(counted_);
+        query.limit = static_cast<std::uint32_t>(std::min<std::size_t>(budget, query.limit));
+        budget -= query.limit;
+        const auto page = reader.page(query);
+        if (!page)
+            return page.error();
+        for (const StoredMessage& stored : page->messages)
+            count(stored.message.recipient, stored.seq, bytesOf(stored));
+        counted_ = page->more ? page->scannedThrough : last_;
+        hasChanged_ = true;
+    }
+    return placeGrowth(reader);
+}
+
+} // namespace dsmsg::messaging
