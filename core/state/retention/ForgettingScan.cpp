@@ -14,6 +14,9 @@ constexpr int agendaTimesPerDelay = 64;
 constexpr Duration agendaGrainLeast = std::chrono::seconds(1);
 /// A node that has not called find() for this long is not the leader, and drops its agenda.
 constexpr Duration agendaLife = std::chrono::minutes(10);
+constexpr Duration idTimeInRoom = std::chrono::days(1);
+/// Sources of webhooks repeat an event for days.
+constexpr Duration hookIdTimeInRoom = std::chrono::days(7);
 
 } // namespace
 
@@ -26,7 +29,7 @@ std::optional<Duration> ForgettingScan::Delays::of(std::optional<std::uint32_t> 
 }
 
 /// Where several rules could apply to a tombstone, the longest delay counts.
-ForgettingScan::Delays ForgettingScan::delaysOf(std::span<const RetentionRule> rules)
+ForgettingScan::Delays ForgettingScan::delaysOf(std::span<const RetentionRule> rules, const Room& room, const Access& access)
 {
     Delays delays;
     Duration longest{};
@@ -41,6 +44,12 @@ ForgettingScan::Delays ForgettingScan::delaysOf(std::span<const RetentionRule> r
         } else {
             delays.cluster = after;
         }
+    }
+    if (room.isSet() && !delays.cluster) {
+        delays.cluster = idTimeInRoom;
+        for (const auto& [name, hook] : access.hooks())
+            delays.recipients.try_emplace(recipientMark(hook->grants.front().names), hookIdTimeInRoom);
+        longest = std::max(longest, hookIdTimeInRoom);
     }
     if (delays.cluster)
         delays.unmarked = longest;
@@ -117,7 +126,7 @@ Result<void> ForgettingScan::visitDue(std::vector<Seq>& seqs, std::size_t& bytes
     return {};
 }
 
-Result<ForgettingScan::Found> ForgettingScan::find(UnixTime now)
+Result<ForgettingScan::Found> ForgettingScan::find(UnixTime now, const Room& room, const Access& access)
 {
     const ForgettingState state = store_.applied().forgetting;
     if (!state.hasBegun())
@@ -125,7 +134,7 @@ Result<ForgettingScan::Found> ForgettingScan::find(UnixTime now)
     const auto rules = store_.rules();
     if (!rules)
         return rules.error();
-    if (Delays delays = delaysOf(*rules); delays != delays_)
+    if (Delays delays = delaysOf(*rules, room, access); delays != delays_)
         restart(std::move(delays));
     now_ = now;
 

@@ -30,8 +30,8 @@ public:
     }
 
     /// Finds the tombstones that are due at the cluster time `now`. Do not call it again before the last
-    /// result is applied or its proposal is lost.
-    Result<Found> find(UnixTime now);
+    /// result is applied or its proposal is lost. With a `room`, ids that no rule speaks of are forgotten, too.
+    Result<Found> find(UnixTime now, const Room& room = {}, const Access& access = {});
     /// Puts new tombstones on the agenda. Must be called for every removal.
     void removed(std::span<const RemovedMessage> messages, UnixTime at);
 
@@ -48,7 +48,7 @@ private:
         bool operator==(const Delays&) const = default;
     };
 
-    static Delays delaysOf(std::span<const RetentionRule> rules);
+    static Delays delaysOf(std::span<const RetentionRule> rules, const Room& room, const Access& access);
     void restart(Delays delays);
     /// When the tombstone's id is to be forgotten; none: never.
     std::optional<UnixTime> dueOf(const Tombstone& tombstone, UnixTime since) const;
