@@ -21,6 +21,11 @@ struct RoomGate
     bool refusesUnlisted = false;
     bool isFullOfIds = false;
 
+    bool refuses(const std::string& account) const
+    {
+        const auto found = accounts.find(account);
+        return isFullOfIds || (found != accounts.end() && found->second);
+    }
     /// Why a message to `recipient` is refused; empty: it is taken. It names nothing of other clients.
     std::string refusal(std::string_view recipient) const;
 };

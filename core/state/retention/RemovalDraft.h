@@ -30,6 +30,7 @@ public:
     }
 
     bool empty() const { return seqs_.empty(); }
+    std::size_t size() const { return seqs_.size(); }
     bool isFull() const { return left_.messages == 0 || left_.bytes == 0; }
     /// False if the draft is full; the message is then not added.
     bool take(const StoredMessage& stored);

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/state/room/RoomPolicy.h"
+
+namespace dsmsg::messaging {
+
+namespace {
+
+constexpr std::uint64_t smallPercent = 1;
+constexpr std::uint64_t crowdPercent = 50;
+constexpr std::uint64_t overdraftPercent = 20; ///< beyond fullPercent
+
+struct Threshold
+{
+    std::uint64_t bytes = UINT64_MAX; ///< an account that needs so many is refused
+    bool isCrowded = false;           ///< small accounts fill the room, so new ones are refused, too
+};
+
+Threshold thresholdOf(const Room& room, std::uint64_t idBytes, std::span<const AccountNeed> needs)
+{
+    const std::uint64_t full = room.percent(fullPercent);
+    std::uint64_t needed = idBytes;
+    std::uint64_t largest = 0;
+    std::uint64_t crowd = 0;
+    std::uint64_t inCrowd = 0;
+    for (const AccountNeed& need : needs) {
+        // What an account holds beyond the room, as after the room was lowered, is no fault of the others.
+        needed += std::min(need.bytes, full);
+        largest = std::max(largest, std::min(need.bytes, full));
+        if (need.bytes > 0 && need.bytes < room.percent(smallPercent)) {
+            crowd += need.bytes;
+            ++inCrowd;
+        }
+    }
+    if (needed < full)
+        return {};
+    if (inCrowd > 0 && crowd >= room.percent(crowdPercent) && needed >= room.bytes)
+        return {crowd / inCrowd / 2 + 1, true};
+    const std::uint64_t overdraft = std::min((needed - full) / (room.percent(1) + 1), overdraftPercent);
+    return {std::max(largest - largest / overdraftPercent * overdraft, room.percent(smallPercent))};
+}
+
+} // namespace
+
+std::shared_ptr<const RoomGate> gateFor(const Room& room, std::uint64_t idBytes,
+                                        std::span<const AccountNeed> needs)
+{
+    auto gate = std::make_shared<RoomGate>();
+    gate->isFullOfIds = idBytes >= room.percent(fullPercent);
+    if (gate->isFullOfIds)
+        return gate;
+    const Threshold threshold = thresholdOf(room, idBytes, needs);
+    for (const AccountNeed& need : needs) {
+        if (need.bytes >= threshold.bytes)
+            gate->accounts.emplace(need.account->name, need.holder);
+    }
+    if (gate->accounts.empty())
+        return nullptr;
+    gate->refusesUnlisted = threshold.isCrowded || gate->accounts.contains(sharedAccount);
+    for (const AccountNeed& need : needs) {
+        if (gate->refusesUnlisted || gate->accounts.contains(levelAccountOf(need.account->name)))
+            gate->accounts.try_emplace(need.account->name);
+    }
+    return gate;
+}
+
+} // namespace dsmsg::messaging

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/state/room/RoomScan.h"
+
+#include "core/state/StateMachine.h"
+#include "core/state/room/AccountTrim.h"
+
+namespace dsmsg::messaging {
+
+namespace {
+
+/// So many of the largest pinned accounts are visited in every search, and as many of the others in turn.
+constexpr std::size_t pinnedPerSearch = 6;
+constexpr std::uint64_t urgentPercent = 3;
+
+} // namespace
+
+std::uint64_t RoomScan::used() const
+{
+    return machine_.accounts().bytes() + idBytesOf(machine_.applied());
+}
+
+bool RoomScan::isUrgent() const
+{
+    const Room& room = machine_.room();
+    return room.isSet() && used() > std::max(room.percent(fullPercent), usedAfter_ + room.percent(urgentPercent));
+}
+
+Result<bool> RoomScan::trim(RoomSearch& search, std::span<AccountNeed> needs)
+{
+    const Room& room = machine_.room();
+    std::uint64_t history = 0; // or not known to be needed
+    for (const AccountNeed& need : needs)
+        history += excessOf(need.account->bytes, need.bytes);
+    const std::size_t turns = needs.size() / pinnedPerSearch + 1;
+    std::uint64_t level = 0; // the size of the largest account that has history left
+    bool hasFound = false;
+    for (std::size_t rank = 0; rank < needs.size(); ++rank) {
+        AccountNeed& need = needs[rank];
+        const Account& account = *need.account;
+        const std::uint64_t wanted = excessOf(usedAfter_, room.percent(trimmedPercent));
+        if (wanted == 0 || search.isOver() || account.bytes < level)
+            return wanted > 0;
+        const std::uint64_t unknown = excessOf(account.bytes, need.bytes);
+        const std::uint64_t surplus = excessOf(history, room.percent(historyPercent));
+        const bool isDue = rank < pinnedPerSearch || hasFound || (rank + searches_) % turns == 0;
+        if ((unknown == 0 || surplus == 0) && (need.bytes == 0 || !isDue))
+            continue;
+        // Down to the size of the next account, but in large steps.
+        const std::uint64_t next = rank + 1 < needs.size() ? needs[rank + 1].account->bytes : 0;
+        const std::uint64_t share = std::max(account.bytes - next, account.bytes / 4);
+        AccountTrim visit(search, account, wanted, std::min(share, surplus));
+        const auto isUsedUp = visit.run();
+        if (!isUsedUp)
+            return isUsedUp.error();
+        hasFound = visit.taken() > 0;
+        usedAfter_ = excessOf(usedAfter_, visit.taken());
+        need = {&account, visit.needed(), account.walk.holder.kind};
+        const std::uint64_t left = excessOf(account.bytes, visit.taken());
+        history = history - unknown + excessOf(left, need.bytes);
+        level = history <= room.percent(historyPercent) ? 0 : std::max(level, *isUsedUp ? 0 : left);
+    }
+    return search.isOver() || (level > 0 && usedAfter_ > room.percent(trimmedPercent));
+}
+
+Result<RetentionScan::Found> RoomScan::find(Holders& holders, UnixTime now, RemovalQuota quota)
+{
+    constexpr std::uint64_t bytesPerWork = 4096;
+    const Room& room = machine_.room();
+    const RoomAccounts& accounts = machine_.accounts();
+    usedAfter_ = used();
+    const std::uint64_t limit = room.percent(std::exchange(isTrimming_, false) ? trimmedPercent : fullPercent);
+    if (!room.isSet() || !accounts.isCounted() || usedAfter_ <= limit) {
+        gate_.reset();
+        return RetentionScan::Found();
+    }
+    ++searches_;
+    std::vector<AccountNeed> needs;
+    for (const Account* account : accounts.largest())
+        needs.push_back({account, account->walk.pinned, account->walk.holder.kind});
+    RoomSearch search{accounts, reader_, holders, respectOfRoom(now), RemovalDraft(quota),
+                      4 * quota.messages + quota.bytes / bytesPerWork};
+    const auto more = trim(search, needs);
+    if (!more)
+        return more.error();
+    gate_ = gateFor(room, idBytesOf(machine_.applied()), needs);
+    std::vector<SeqRange> ranges = search.draft.ranges();
+    isTrimming_ = *more || countOf(ranges) < search.draft.size();
+    return RetentionScan::Found{std::move(ranges), isTrimming_};
+}
+
+} // namespace dsmsg::messaging

@@ -1,0 +1,265 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What the room counts, what it removes and spares, and whom it refuses.
+#include "tests/replica/Office.h"
+#include "tests/support/Suite.h"
+
+namespace dsmsg::replica::testing::room {
+
+using messaging::Holder;
+using messaging::Message;
+
+constexpr std::uint64_t roomBytes = 1'000'000;
+
+/// A leader with a room in which each message takes about one percent.
+struct Cluster : Office
+{
+    Cluster() { commit({}, {messaging::Room{roomBytes}}); }
+
+    void sendNeeded(const std::string& recipient, int count, std::size_t bytes = 9900)
+    {
+        sendMany(recipient, count, [&](Message& message, int) { message.payload.assign(bytes, '1'); });
+    }
+    void sendHistory(const std::string& recipient, int count)
+    {
+        sendMany(recipient, count, [](Message& message, int) {
+            message.payload.assign(9900, '1');
+            message.ttl = 10'000h;
+        });
+    }
+    /// Carries out all that the leader finds.
+    void trim()
+    {
+        for (int searches = 0; searches < 1000; ++searches) {
+            const State::Removals removals = state().removals(stamp()).value();
+            gate = removals.roomGate;
+            std::vector<messaging::Order> orders = messaging::removalsOf(removals.found.ranges);
+            orders.emplace_back(messaging::Forgetting{removals.found.forgotten});
+            commit({}, orders);
+            if (!removals.found.more)
+                return;
+        }
+        QFAIL("the search does not end");
+    }
+    void finishWithResults(const std::string& queue, std::uint32_t jobs)
+    {
+        for (const LeasedMessage& job : take(queue, jobs)) {
+            SettleJobs request{queue, {{job.lease, SettleAction::Done, {}, {}}}, {}, {}};
+            request.settlements.front().result.assign(9900, '1');
+            QVERIFY(ask<SettledJobs>(request));
+        }
+    }
+    const messaging::RoomAccounts& accounts() { return state().machine().accounts(); }
+    std::uint64_t kept(const std::string& name)
+    {
+        for (const messaging::Account* account : accounts().largest()) {
+            if (account->name == name)
+                return account->messages;
+        }
+        return 0;
+    }
+    bool refuses(const std::string& recipient) const { return gate && !gate->refusal(recipient).empty(); }
+    messaging::RoomReport report(std::uint64_t previewed = 0) { return state().showRoom({previewed}, stamp()).value(); }
+
+    std::shared_ptr<const messaging::RoomGate> gate;
+};
+
+class TestRoom : public QObject
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void theLargestAccountLosesItsOldestHistory()
+    {
+        Cluster cluster;
+        cluster.sendHistory("lamp", 5);
+        cluster.sendHistory("camera", 84);
+        cluster.trim();
+        QCOMPARE(cluster.kept("camera"), 84U);
+        cluster.sendHistory("camera", 20);
+        cluster.trim();
+        QCOMPARE(cluster.kept("lamp"), 5U);
+        QCOMPARE(cluster.kept("camera"), 79U);
+        QCOMPARE(cluster.store().nextKept(Seq(6)).value(), Seq(31));
+        QVERIFY(!cluster.gate);
+    }
+
+    void aLostRemovalIsFoundAgain()
+    {
+        Cluster cluster;
+        cluster.sendHistory("camera", 100);
+        const auto lost = cluster.state().removals(cluster.stamp()).value().found.ranges;
+        QVERIFY(!lost.empty());
+        QCOMPARE(cluster.state().removals(cluster.stamp()).value().found.ranges, lost);
+    }
+
+    void twoHeavyTopicsPartFromTheirLevel()
+    {
+        Cluster cluster;
+        for (int round = 0; round < 40; ++round) {
+            cluster.sendHistory("home/door", 1);
+            cluster.sendHistory("home/yard", 1);
+            cluster.send("home/lamp");
+        }
+        QVERIFY(cluster.kept("home/door") > 0 && cluster.kept("home/yard") > 0);
+        QCOMPARE(cluster.kept("home/lamp"), 0U);
+    }
+
+    void onlyTheQueueWithoutWorkersIsRefusedAndItDrains()
+    {
+        Cluster cluster;
+        cluster.set("team/hog");
+        cluster.set("busy");
+        cluster.sendHistory("camera", 50);
+        cluster.sendNeeded("busy", 15);
+        cluster.sendNeeded("team/hog", 80);
+        cluster.trim();
+        QCOMPARE(cluster.kept("team/hog"), 80U);
+        QCOMPARE(cluster.kept("busy"), 15U);
+        QCOMPARE(cluster.kept("camera"), 9U); // a tenth of the room
+        QVERIFY(cluster.refuses("team/hog"));
+        for (const char* other : {"busy", "camera", "team/other", "new"})
+            QVERIFY(!cluster.refuses(other));
+        QVERIFY(cluster.report().mainHolder == (Holder{Holder::Kind::Queue, "team/hog"}));
+
+        cluster.done("team/hog", cluster.take("team/hog", 10));
+        cluster.trim();
+        QCOMPARE(cluster.kept("team/hog"), 70U);
+        QVERIFY(!cluster.gate);
+    }
+
+    void aSecondHogIsRefusedButNoSmallAccount()
+    {
+        Cluster cluster;
+        cluster.sendNeeded("first", 300);
+        cluster.sendNeeded("second", 10);
+        cluster.send("small");
+        cluster.trim();
+        QVERIFY(cluster.refuses("first") && !cluster.refuses("second"));
+        cluster.sendNeeded("second", 15);
+        cluster.trim();
+        QVERIFY(cluster.refuses("second") && !cluster.refuses("small"));
+    }
+
+    void aCrowdOfNamesIsRefusedUntilItsWeekIsOver()
+    {
+        Cluster cluster;
+        cluster.send("small");
+        for (int name = 0; name < 300; ++name)
+            cluster.sendNeeded("reply." + std::to_string(name), 1, 4000);
+        cluster.trim();
+        QVERIFY(cluster.refuses("reply.new") && !cluster.refuses("small"));
+        cluster.pass(messaging::unclaimedTime - 1s);
+        cluster.trim();
+        QCOMPARE(cluster.accounts().messages(), 301U);
+        cluster.pass(1s);
+        cluster.trim();
+        QVERIFY(!cluster.gate && cluster.accounts().bytes() < roomBytes * 9 / 10);
+    }
+
+    void aCursorHoldsWhatItHasNotPassed()
+    {
+        Cluster cluster;
+        cluster.sendHistory("bob", 120);
+        cluster.commit({}, {messaging::MoveCursor{"bob", Seq(7)}});
+        cluster.trim();
+        QCOMPARE(cluster.kept("bob"), 113U);
+        QVERIFY(cluster.report().largest.at(0).oldestHolder == (Holder{Holder::Kind::Inbox, "bob"}));
+    }
+
+    void historyIsFoundBehindManyNeededMessages()
+    {
+        Cluster cluster;
+        cluster.sendNeeded("q", 2000, 400);
+        std::vector<LeasedMessage> last;
+        for (int takes = 0; takes < 4; ++takes)
+            last = cluster.take("q", 500);
+        cluster.trim();
+        QVERIFY(cluster.refuses("q"));
+        cluster.done("q", last);
+        for (int seconds = 0; seconds < 5; ++seconds)
+            cluster.trim();
+        QVERIFY(!cluster.refuses("q"));
+        QCOMPARE(cluster.store().applied().kept.first, Seq(1));
+    }
+
+    void resultsCountAndStayForTenMinutes()
+    {
+        for (const bool hasFilter : {false, true}) {
+            Cluster cluster;
+            const std::string queue = hasFilter ? "audit" : "q";
+            cluster.set(queue, {.filter = hasFilter ? std::optional(messaging::TopicFilter::all()) : std::nullopt});
+            cluster.sendMany("q", 100);
+            cluster.finishWithResults(queue, 100);
+            cluster.pass(messaging::resultTime - 1s);
+            cluster.trim();
+            QVERIFY(cluster.refuses("q") && cluster.kept("q") == 100);
+            cluster.pass(1s);
+            cluster.trim();
+            QVERIFY(!cluster.gate && cluster.kept("q") < 90);
+        }
+    }
+
+    void countsOutliveARestartAndAreRebuiltAfterASnapshot()
+    {
+        Cluster cluster;
+        for (int name = 0; name < 120; ++name)
+            cluster.sendHistory("a" + std::to_string(name % 7) + "/b", 1);
+        cluster.sendMany("q", 5);
+        cluster.finishWithResults("q", 5);
+        cluster.trim();
+        const std::uint64_t bytes = cluster.accounts().bytes();
+        cluster.restart();
+        QVERIFY(cluster.accounts().isCounted());
+        QCOMPARE(cluster.accounts().bytes(), bytes);
+        cluster.restore();
+        QVERIFY(!cluster.accounts().isCounted());
+        while (cluster.state().upkeep().value()) {
+        }
+        QCOMPARE(cluster.accounts().bytes(), bytes);
+        QCOMPARE(cluster.accounts().messages(), cluster.store().applied().kept.messages);
+    }
+
+    void aQueueGetsAnAccountBeyondTheLimitOfNames()
+    {
+        Cluster cluster;
+        for (std::size_t first = 0; first <= messaging::RoomAccounts::namesMax; first += 2000)
+            cluster.sendMany("", 2000, [](Message& message, int) { message.recipient = message.msgId; });
+        cluster.set("q");
+        cluster.send("q");
+        cluster.restart();
+        QCOMPARE(cluster.kept("#"), 2000U);
+        QCOMPARE(cluster.kept("q"), 1U);
+    }
+
+    void idsAreForgottenAfterADayAndNeverGiveWay()
+    {
+        Cluster cluster;
+        for (int batch = 0; batch < 6; ++batch)
+            cluster.sendMany("log", 2000, [](Message& message, int) { message.ttl = 1s; });
+        cluster.pass(1s);
+        cluster.trim();
+        cluster.pass(23h);
+        cluster.trim();
+        QVERIFY(cluster.refuses("anybody"));
+        cluster.pass(2h);
+        cluster.trim();
+        cluster.trim();
+        QVERIFY(!cluster.gate && cluster.report().ids == 0);
+    }
+
+    void aPreviewTellsWhatASmallerRoomWouldDo()
+    {
+        Cluster cluster;
+        cluster.sendHistory("camera", 50);
+        cluster.sendNeeded("q", 30);
+        const messaging::RoomReport half = cluster.report(roomBytes / 2);
+        QCOMPARE(half.largest.at(0).removes / 10'000, 37U);
+        QVERIFY(half.largest.at(1).removes == 0 && half.refusedAccounts == 0);
+        QVERIFY(cluster.report(roomBytes / 4).largest.at(1).isRefused);
+    }
+};
+
+} // namespace dsmsg::replica::testing::room
+
+DSMSG_SUITE(dsmsg::replica::testing::room::TestRoom)
+#include "tst_room.moc"
