@@ -45,6 +45,7 @@ constexpr std::array codeRows{
     CodeRow{Code::Damaged,           "damaged",            503},
     CodeRow{Code::LimitReached,      "limit_reached",      507},
     CodeRow{Code::DiskFull,          "disk_full",          507, "reserve"},
+    CodeRow{Code::NoRoom,            "no_room",            507},
     CodeRow{Code::Untrusted,         "untrusted",          0},
 };
 // clang-format on

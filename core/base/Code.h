@@ -14,7 +14,7 @@ enum class Code : std::uint8_t
 {
     None, NotLeader, Invalid, TlsRequired, MemberExists, Unauthenticated, Forbidden, NotFound, MethodNotAllowed,
     Timeout, Conflict, LeaseLost, JobCancelled, TooLarge, Unsupported, WebSocketRequired, OverLimit, Internal,
-    Unavailable, NotServing, CatchingUp, NoQuorum, NeedsUpgrade, Damaged, LimitReached, DiskFull,
+    Unavailable, NotServing, CatchingUp, NoQuorum, NeedsUpgrade, Damaged, LimitReached, DiskFull, NoRoom,
     Untrusted, ///< from the client library, not from a node: the node's certificate was rejected
 };
 // clang-format on

@@ -33,6 +33,8 @@ Failure failureOf(const replica::Denied& denied)
         return {Code::Forbidden, denied.reason};
     case replica::Denied::Cause::Conflict:
         return {Code::Conflict, denied.reason};
+    case replica::Denied::Cause::NoRoom:
+        return {Code::NoRoom, denied.reason};
     case replica::Denied::Cause::Invalid:
         break;
     }

@@ -21,6 +21,9 @@ struct Draft : Properties
     std::optional<UnixTime> ts;                   ///< the client's timestamp; none: the leader's time
     std::optional<timesync::StatedClock> clock{}; ///< what the client knows of its clock; checked
     std::optional<Duration> delay{};              ///< like `at`, but counted from the arrival
+    /// A worker sends it inside a job, so it passes a full room and may use a part of the disk's reserve.
+    /// It is not stored.
+    bool fromJob = false;
 };
 
 /// Why the draft's times are invalid, regardless of when it arrives; empty: they are valid.

@@ -96,7 +96,7 @@ struct Unavailable
     Code code = Code::Unavailable;  ///< of a rejection by this node; links between nodes do not carry it
 };
 
-/// A write that is not stored, and that is useless to repeat as it is.
+/// A write that is not stored, and that is useless to repeat now.
 struct Denied
 {
     enum class Cause : std::uint8_t
@@ -105,6 +105,7 @@ struct Denied
         Unauthenticated,
         Forbidden,
         Conflict, ///< its id belongs to a message for another recipient
+        NoRoom,   ///< the room or a quota is full for its recipient; it can succeed once consumers catch up
     };
     Cause cause = Cause::Invalid;
     std::string reason;

@@ -121,7 +121,7 @@ inline constexpr std::tuple lastValues{Error::Kind::OverLimit,
                                        messaging::StepRefusal::OverLimit,
                                        AckLevel::All,
                                        Unavailable::Fate::Committed,
-                                       Denied::Cause::Conflict,
+                                       Denied::Cause::NoRoom,
                                        messaging::CorrectionMethod::Hybrid};
 
 template <class Enumeration>
