@@ -9,6 +9,7 @@
 //   [5, name, token or null, fingerprint?]     [11, batch of steps]
 //   [6, queue, rule or null]                   [12, upkeep]
 //                                              [13, queue, [job ...]]
+//                                              [14, room]
 #include "core/messaging/Orders.h"
 
 namespace dsmsg::messaging {
@@ -29,7 +30,8 @@ enum Kind : std::uint64_t
     Forget = 10,
     Stepping = 11,
     Upkeep = 12,
-    Offer = 13
+    Offer = 13,
+    Budget = 14
 };
 
 void writeUnlessRemoved(CborWriter& writer, const auto& record)
@@ -55,6 +57,13 @@ void write(CborWriter& writer, const RetentionRule& order)
 {
     writer.array(2);
     writer.unsignedInteger(Retention);
+    writeRecord(writer, order);
+}
+
+void write(CborWriter& writer, const Room& order)
+{
+    writer.array(2);
+    writer.unsignedInteger(Budget);
     writeRecord(writer, order);
 }
 
@@ -223,6 +232,8 @@ std::vector<SeqRange> readRanges(CborReader& reader, std::uint64_t messagesMax)
 
 bool setsForgetting(const Order& order)
 {
+    if (const auto* room = std::get_if<Room>(&order))
+        return room->isSet();
     if (const auto* rule = std::get_if<RetentionRule>(&order))
         return rule->limits.forgetIdsAfter.has_value();
     const auto* set = std::get_if<SetQueue>(&order);
@@ -231,6 +242,8 @@ bool setsForgetting(const Order& order)
 
 bool needsTopics(const Order& order)
 {
+    if (const auto* room = std::get_if<Room>(&order))
+        return room->isSet();
     if (const auto* rule = std::get_if<RetentionRule>(&order))
         return rule->isFilter;
     if (const auto* set = std::get_if<SetCursor>(&order))
@@ -253,6 +266,8 @@ Need needOfRecord(const Order& order)
         return unlessRemoved(set->bridge);
     if (const auto* set = std::get_if<SetSchedule>(&order))
         return unlessRemoved(set->schedule);
+    if (std::holds_alternative<Room>(order))
+        return {Release::V1_2, "room"};
     const auto* rule = std::get_if<RetentionRule>(&order);
     return rule != nullptr ? needOf(RecordView(*rule)) : Need();
 }
@@ -295,10 +310,6 @@ Order readOrder(CborReader& reader)
     }
     if (kind == Place && (fields == 3 || fields == 4))
         return readSetCursor(reader, fields == 4);
-    if (kind == Stepping && fields == 2)
-        return readSessionSteps(reader);
-    if (kind == Upkeep && fields == 2)
-        return readSessionUpkeep(reader);
     if (kind == Admit && (fields == 3 || fields == 4))
         return readSetToken(reader, fields == 4);
     if (kind == Queueing && fields == 3) {
@@ -315,13 +326,21 @@ Order readOrder(CborReader& reader)
         return readSetSchedule(reader);
     if (kind == Offer && fields == 3)
         return readJobOffer(reader);
-    if (kind == Jobs && fields == 2)
+    if (fields != 2)
+        reader.fail();
+    if (kind == Stepping)
+        return readSessionSteps(reader);
+    if (kind == Upkeep)
+        return readSessionUpkeep(reader);
+    if (kind == Jobs)
         return readJobChange(reader);
-    if (kind == Retention && fields == 2)
+    if (kind == Retention)
         return readRecord<RetentionRule>(reader);
-    if (kind == Forget && fields == 2)
+    if (kind == Budget)
+        return readRecord<Room>(reader);
+    if (kind == Forget)
         return Forgetting{readRanges(reader, forgettingsMax)};
-    if (kind != Remove || fields != 2)
+    if (kind != Remove)
         reader.fail();
     return Removal{readRanges(reader, removalsMax)};
 }

@@ -22,6 +22,7 @@
 #include "core/messaging/jobs/Jobs.h"
 #include "core/messaging/jobs/Schedule.h"
 #include "core/messaging/records/Record.h"
+#include "core/messaging/room/Room.h"
 #include "core/messaging/sessions/Steps.h"
 
 namespace dsmsg::messaging {
@@ -111,7 +112,7 @@ struct Forgetting
 };
 
 using Order = std::variant<MoveCursor, RetentionRule, Removal, SetCursor, SetToken, SetQueue, JobChange,
-                           SetBridge, SetSchedule, Forgetting, SessionSteps, SessionUpkeep, JobOffer>;
+                           SetBridge, SetSchedule, Forgetting, SessionSteps, SessionUpkeep, JobOffer, Room>;
 
 /// What came of an order.
 struct OrderOutcome
@@ -132,9 +133,9 @@ struct RemovedMessage
     bool operator==(const RemovedMessage&) const = default;
 };
 
-/// Whether the order sets `forgetIdsAfter` or `keepDone`.
+/// Whether the order sets `forgetIdsAfter`, `keepDone` or a room.
 bool setsForgetting(const Order& order);
-/// Whether the order has a filter, or is about sessions.
+/// Whether the order has a filter, sets a room, or is about sessions.
 bool needsTopics(const Order& order);
 /// The release that the record in `order` needs, if it has a record.
 Need needOfRecord(const Order& order);

@@ -26,6 +26,22 @@ void Retention::handle(const SetRetention& set, AnswerTo<SetRetention> answer)
         pacer_.ruleProposed(at->index);
 }
 
+void Retention::handle(const SetRoom& set, AnswerTo<SetRoom> answer)
+{
+    if (const auto why = leadership_.cannotOrder())
+        return answer(Leadership::refused<messaging::Room>(*why));
+    const auto at = orders_.carryOut(
+        set.room, "whether the room is set is not known",
+        [room = set.room, answer = std::move(answer)](const Result<messaging::OrderOutcome>& outcome) {
+            if (outcome)
+                answer(room);
+            else
+                answer(outcome.error());
+        });
+    if (at)
+        pacer_.ruleProposed(at->index);
+}
+
 void Retention::handle(const RemoveMessage& remove, AnswerTo<RemoveMessage> answer)
 {
     if (const auto why = leadership_.cannotOrder())

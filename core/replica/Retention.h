@@ -28,6 +28,7 @@ public:
     }
 
     void handle(const SetRetention& set, AnswerTo<SetRetention> answer);
+    void handle(const SetRoom& set, AnswerTo<SetRoom> answer);
     void handle(const PreviewRetention& preview, AnswerTo<PreviewRetention> answer);
     void handle(const RemoveMessage& remove, AnswerTo<RemoveMessage> answer);
 

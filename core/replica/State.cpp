@@ -76,6 +76,8 @@ StateReport State::report() const
     report.oldestHeld = machine_.order().oldest();
     report.hasQueues = !machine_.queues().ledger().all().empty();
     report.sessions = machine_.sessions().outlook();
+    report.room = machine_.room();
+    report.isRoomDecided = machine_.isRoomDecided();
     report.access = machine_.access();
     report.bridges = machine_.bridges().all();
 

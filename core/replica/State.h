@@ -34,6 +34,8 @@ struct StateReport
     bool replaced = false;              ///< by a snapshot, since the last report
 
     messaging::SessionOutlook sessions{};
+    messaging::Room room{};
+    bool isRoomDecided = false; ///< a room was ever set or taken away
     bool hasQueues = false;
     std::vector<std::string> queueNews{}; ///< queues that may have a message for a waiting taker
     std::string expiredIn{};              ///< a queue in which an open job has expired; empty: none

@@ -144,6 +144,8 @@ Result<void> StateMachine::load()
         return queues;
     if (auto bridges = bridges_.load(*parts); !bridges)
         return bridges;
+    if (auto room = loadRoom(*parts); !room)
+        return room;
     loadTopics(*parts);
     accounts_.load(store_.applied());
     if (auto health = queues_.health(); !health)
@@ -151,6 +153,20 @@ Result<void> StateMachine::load()
     order_.load(std::move(*held));
     access_ = std::make_shared<const Access>(*tokens);
     loaded_ = true;
+    return {};
+}
+
+Result<void> StateMachine::loadRoom(const std::vector<StatePart>& parts)
+{
+    const auto part = std::ranges::find(parts, roomPartKey, &StatePart::key);
+    room_ = {};
+    isRoomDecided_ = part != parts.end();
+    if (!isRoomDecided_)
+        return {};
+    CborReader value(part->value);
+    readRecord(value, room_);
+    if (!value.finished())
+        return Error{Error::Kind::Corrupt, "What the state keeps of the room is damaged"};
     return {};
 }
 
@@ -440,6 +456,17 @@ Result<OrderOutcome> StateMachine::carryOut(const RetentionRule& order, AppliedS
     if (auto set = store_.setRule(order); !set)
         return set.error();
     return OrderOutcome{true, {}};
+}
+
+Result<OrderOutcome> StateMachine::carryOut(const Room& order, AppliedState&, AppliedEntry&)
+{
+    CborWriter value;
+    writeRecord(value, order);
+    if (auto set = store_.setPart({std::string(roomPartKey), value.take()}); !set)
+        return set.error();
+    room_ = order;
+    isRoomDecided_ = true;
+    return OrderOutcome{true};
 }
 
 Result<OrderOutcome> StateMachine::carryOut(const Removal& order, AppliedState& state, AppliedEntry& out)

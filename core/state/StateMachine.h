@@ -63,6 +63,10 @@ public:
     RoomAccounts& accounts() { return accounts_; }
     /// The bridge registry; valid when order() is.
     const BridgeRegistry& bridges() const { return bridges_; }
+    /// The room; valid when order() is.
+    const Room& room() const { return room_; }
+    /// Whether a room was ever set or taken away.
+    bool isRoomDecided() const { return isRoomDecided_; }
     /// The MQTT sessions; valid when order() is.
     const SessionState& sessions() const { return sessions_; }
     std::uint64_t subscribersOf(const std::string& queue) const override
@@ -78,6 +82,7 @@ public:
     Result<void> load();
 
 private:
+    Result<void> loadRoom(const std::vector<StatePart>& parts);
     Result<void> applyTogether(std::span<const raft::EntryPtr> entries, std::vector<AppliedEntry>& outcomes);
     Result<void> beginCommand(const Batch& batch);
     Result<AppliedEntry> applyOne(const raft::EntryPtr& entry, AppliedState& state);
@@ -90,6 +95,7 @@ private:
     Result<OrderOutcome> carryOut(const MoveCursor& order, AppliedState& state, AppliedEntry& out);
     Result<OrderOutcome> carryOut(const SetCursor& order, AppliedState& state, AppliedEntry& out);
     Result<OrderOutcome> carryOut(const RetentionRule& order, AppliedState& state, AppliedEntry& out);
+    Result<OrderOutcome> carryOut(const Room& order, AppliedState& state, AppliedEntry& out);
     Result<OrderOutcome> carryOut(const Removal& order, AppliedState& state, AppliedEntry& out);
     Result<OrderOutcome> carryOut(const Forgetting& order, AppliedState& state, AppliedEntry& out);
     Result<OrderOutcome> carryOut(const SetToken& order, AppliedState& state, AppliedEntry& out);
@@ -143,6 +149,7 @@ private:
     SessionState sessions_{queues_};
     RoomAccounts accounts_{queues_};
     BridgeRegistry bridges_;
+    Room room_;
     RecentRemovals recentRemovals_;
     const std::size_t removalBytes_;
     Seq slicedBefore_;                   ///< the next entry's slices have removed its messages before this
@@ -150,6 +157,7 @@ private:
     std::set<std::string> filteredInboxes_;
     UnstoredTopics unstored_;
     std::optional<std::uint64_t> unstoredAt_; ///< JobLedger::headChanges() of `unstored_`; none: it is stale
+    bool isRoomDecided_ = false;
     bool hasTopicsMark_ = false;
     bool loaded_ = false; ///< the members above match the store
 };

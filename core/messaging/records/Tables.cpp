@@ -175,6 +175,11 @@ constexpr Field bridge[]{
     {15, "accepts_loss", member<&Bridge::acceptsLoss>, plain, Nothing, V1_2},
 };
 
+constexpr Form roomBytes{roomBytesMin, std::uint64_t{1} << 60, "a whole number of bytes, from 1048576 (1 MiB) to 1e18"};
+constexpr Field room[]{
+    {1, "bytes", member<&Room::bytes>, orNull(roomBytes), Both, V1_2, "the size of the room; at least 1 MiB"},
+};
+
 // clang-format on
 
 bool isSoundRule(const void* record)
@@ -208,6 +213,7 @@ const Table Attempt::table{tables::attempt, defaultsOf<Attempt>};
 const Table Reopening::table{tables::reopening, defaultsOf<Reopening>};
 const Table RetentionRule::table{tables::retentionRule, defaultsOf<RetentionRule>, &arrays::retentionRule,
                                  tables::isSoundRule};
+const Table Room::table{tables::room, defaultsOf<Room>};
 const Table Token::table{tables::token, defaultsOf<Token>, &arrays::token, tables::isSoundToken};
 const Table PreviousSecret::table{tables::previousSecret, defaultsOf<PreviousSecret>,
                                   &arrays::previousSecret};

@@ -11,6 +11,10 @@ namespace dsmsg::messaging {
 inline constexpr std::uint64_t bytesPerMessage = 110;
 /// What the id of a removed message costs: its tombstone, and its entry in the index.
 inline constexpr std::uint64_t bytesPerRemovedId = 90;
+/// The smallest room that a client or the option may set.
+inline constexpr std::uint64_t roomBytesMin = std::uint64_t{1} << 20;
+/// The key of the StatePart with the room. The part stays when the room is taken away.
+inline constexpr std::string_view roomPartKey = "#room";
 
 struct Room
 {

@@ -46,6 +46,8 @@ void parts(auto& io, A<AckInbox> auto& v) { record(io, v.cursor.recipient, v.cur
 void parts(auto& io, A<SetInbox> auto& v) { record(io, v.order.recipient, v.order.seq, v.toLast, v.order.setsFilter, v.order.filter); }
 void parts(auto& io, A<SetRetention> auto& v) { record(io, v.rule); }
 void parts(auto& io, A<PreviewRetention> auto& v) { record(io, v.rule); }
+void parts(auto& io, A<SetRoom> auto& v) { record(io, v.room); }
+void parts(auto& io, A<ShowRoom> auto& v) { record(io, v.previewed); }
 void parts(auto& io, A<RemoveMessage> auto& v) { record(io, v.seq); }
 void parts(auto& io, A<ChangeToken> auto& v) { record(io, v.order, v.lifetime, v.mayOpen); }
 void parts(auto& io, A<messaging::Grant> auto& v) { record(io, v.act, v.names); }
@@ -132,6 +134,15 @@ inline void parts(In& in, std::map<std::string, std::uint64_t>& counts)
 void parts(auto& io, A<messaging::RetentionEffect> auto& v)
 {
     record(io, v.messages, v.bytes, v.oldest, v.newest, v.recipients, v.ofOthers, v.complete, v.waits);
+}
+
+void parts(auto& io, A<messaging::Holder> auto& v) { record(io, v.kind, v.name); }
+void parts(auto& io, A<messaging::AccountReport> auto& v) { record(io, v.name, v.messages, v.bytes, v.oldest, v.oldestHolder, v.needed, v.mainHolder, v.removes, v.isRefused); }
+
+void parts(auto& io, A<messaging::RoomReport> auto& v)
+{
+    record(io, v.room, v.used, v.ids, v.accounts, v.isCounted, v.largest, v.removes, v.refusedAccounts,
+           v.refusesNewNames, v.isFullOfIds, v.mainHolder, v.mainHeld);
 }
 
 void parts(auto& io, A<messaging::RefusedStep> auto& v) { record(io, v.position, v.why); }

@@ -40,8 +40,9 @@ inline void parts(In& in, messaging::Message& message)
 }
 
 template <class Order>
-concept InLog = A<Order, messaging::RetentionRule> || A<Order, messaging::SetToken> ||
-    A<Order, messaging::SetBridge> || A<Order, messaging::SetSchedule> || A<Order, messaging::SessionSteps>;
+concept InLog =
+    A<Order, messaging::RetentionRule> || A<Order, messaging::SetToken> || A<Order, messaging::SetBridge> ||
+    A<Order, messaging::SetSchedule> || A<Order, messaging::SessionSteps> || A<Order, messaging::Room>;
 
 void parts(Out& out, const InLog auto& order)
 {
@@ -109,6 +110,7 @@ inline constexpr std::tuple lastValues{Error::Kind::OverLimit,
                                        messaging::Act::Deliver,
                                        messaging::JobState::Cancelled,
                                        messaging::JobStatus::Done,
+                                       messaging::Holder::Kind::Unclaimed,
                                        queues::ShowQueues::Sort::Dead,
                                        queues::ChangeJob::Action::Stop,
                                        queues::SettleAction::Check,
