@@ -62,4 +62,5 @@ measure "A new leader" "$programs/suites_cluster" kills
 measure "A follower catches up" "$bench/catch_up.sh" --programs "$programs"
 measure "Space under a rule" "$bench/years.py" "$programs" rule --millions 4 --no-purge
 measure "Space of a queue, and a purge" "$bench/years.py" "$programs" queue --millions 3
+measure "A full room" "$bench/room.py" "$programs" --times 4 --rounds 1
 [ "${#failed[@]}" -eq 0 ] || (IFS=, && fail "these measurements failed: ${failed[*]}")
