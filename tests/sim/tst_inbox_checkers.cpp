@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The checkers of inboxes and retention are shown to fail: one node with a log drawn by hand, first healthy,
-// then broken in the one way that each is there for.
+// The checkers of inboxes, retention and the room are shown to fail: one node with a log drawn by hand, first
+// healthy, then broken in the one way that each is there for.
 #include <QtTest>
 
 #include "app/sim/checkers/Inboxes.h"
+#include "app/sim/checkers/RoomUse.h"
 #include "app/sim/memory/MemoryStore.h"
 #include "core/messaging/Command.h"
 #include "core/state/StateMachine.h"
@@ -17,6 +18,7 @@ using messaging::MoveCursor;
 using messaging::Order;
 using messaging::Removal;
 using messaging::RetentionRule;
+using messaging::Room;
 using messaging::SetCursor;
 
 namespace {
@@ -272,6 +274,54 @@ private Q_SLOTS:
         told.expired = false;
         watched.removals.onAcknowledge(watched.cluster, watched.node(), told);
         QVERIFY(!watched.healthy());
+    }
+
+    void onlyAFullRoomRemovesAndOnlyHistory()
+    {
+        const auto mayGoAfter = [](const std::vector<Order>& orders) {
+            Watched watched;
+            for (int sent = 0; sent < 50; ++sent)
+                watched.send("bob");
+            for (const Order& order : orders)
+                watched.commit({}, {order});
+            watched.commit({}, {Removal{{{Seq(2), 1}}}});
+            return watched.healthy();
+        };
+        const Room full{4000};
+        const MoveCursor read{"bob", Seq(2)};
+        const RetentionRule named{"bob", {.messages = 1000}};
+        QVERIFY(mayGoAfter({full, read}));
+        QVERIFY(mayGoAfter({full, named}));
+        QVERIFY(!mayGoAfter({full})); // it waits for its first consumer
+        QVERIFY(!mayGoAfter({full, named, MoveCursor{"bob", Seq(1)}}));
+        QVERIFY(!mayGoAfter({full, read, messaging::SetQueue{"bob", messaging::QueueRule()}}));
+        QVERIFY(!mayGoAfter({full, read, Room()}));
+        QVERIFY(!mayGoAfter({Room{40'000}, read}));
+    }
+
+    void accountsAreComparedWithWhatIsKept()
+    {
+        Watched watched;
+        RoomUse use(watched.removals.room());
+        AccountsView view{1, 10 + messaging::bytesPerMessage, {Seq(1), 1, 10}};
+        use.onAccounts(watched.cluster, watched.node(), view);
+        QVERIFY(!use.violation());
+        view.historyBytes = 1;
+        use.onAccounts(watched.cluster, watched.node(), view);
+        QVERIFY(use.violation());
+    }
+
+    void nobodyIsRefusedWithoutARoom()
+    {
+        Watched watched;
+        const auto mayRefuse = [&] {
+            RoomUse use(watched.removals.room());
+            use.onOutcome(watched.cluster, {"m", "bob"}, replica::Denied{replica::Denied::Cause::NoRoom, ""});
+            return !use.violation();
+        };
+        QVERIFY(!mayRefuse());
+        watched.commit({}, {Room{4000}});
+        QVERIFY(mayRefuse());
     }
 };
 

@@ -138,6 +138,15 @@ struct LedgerView
     std::map<std::string, Queue> queues;
 };
 
+/// The sums of a node's accounts, once it has counted all messages, and what its state holds.
+struct AccountsView
+{
+    std::uint64_t messages = 0;
+    std::uint64_t bytes = 0;
+    messaging::KeptMessages kept{};
+    std::uint64_t historyBytes = 0;
+};
+
 /// The id and the recipient of a message. No two clients send the same pair.
 using Address = std::pair<std::string, std::string>;
 
@@ -196,6 +205,7 @@ public:
     virtual void onQueueReport(const ClusterView&, const NodeView&, const queues::QueueReport&) {}
     virtual void onJobReport(const ClusterView&, const queues::JobReport&) {}
     virtual void onLedger(const ClusterView&, const NodeView&, const LedgerView&) {}
+    virtual void onAccounts(const ClusterView&, const NodeView&, const AccountsView&) {}
     /// A worker is about to report that it has finished the job of that lease.
     virtual void onJobDone(const ClusterView&, const std::string& /*queue*/, Seq, std::uint64_t /*lease*/,
                            const std::string& /*result*/)

@@ -27,8 +27,14 @@ void Removals::onWrite(const ClusterView&, const NodeView& node, const raft::Wri
             continue;
         const UnixTime latest = node.time.cluster + node.time.bound.value_or(Duration{});
         written_[{entry->index, entry->term}] = {std::max(latest, node.time.stamped),
-                                                 node.state.applied.index};
+                                                 node.state.applied.index, node.state.applied.index};
     }
+}
+
+void Removals::onBatch(const ClusterView&, const BatchView& batch)
+{
+    if (const auto written = written_.find({batch.index, batch.term}); written != written_.end())
+        written->second.searched = batch.applied;
 }
 
 void Removals::onStep(const ClusterView&, const NodeView&)
@@ -52,6 +58,7 @@ void Removals::applyCommand(const raft::EntryPtr& entry)
             add(*messaging::decodeMessage(batch->messages[i]), seqs[i]);
     }
     for (const messaging::Order& order : batch->orders) {
+        room_.follow(order, entry->index, Seq(messages_.size()));
         if (const auto* rule = std::get_if<messaging::RetentionRule>(&order))
             rules_[rule->recipient] = rule->limits;
         else if (const auto* removal = std::get_if<messaging::Removal>(&order))
@@ -102,6 +109,7 @@ void Removals::remove(const messaging::Removal& removal, const raft::Entry& entr
                             ", ttl ", message.ttl ? message.ttl->count() : 0, ", at most ",
                             written->second.latest.time_since_epoch().count(), ") and no rule says so",
                             message.at > written->second.latest ? ", and it is not due" : "",
+                            "; room: ", whyRoomKeeps(seq, written->second),
                             "; cluster: ", describe(std::nullopt, all_),
                             "; recipient: ", describe(message.recipient, of_[message.recipient]));
             message.removedAt = entry.index;
@@ -175,8 +183,24 @@ bool Removals::allowed(const Known& message, Seq seq, const Written& written)
         ++causes_.done;
         return true;
     }
-    return allowedBy(rules_[std::nullopt], all_, message, seq, written) ||
-           allowedBy(rules_[message.recipient], of_[message.recipient], message, seq, written);
+    if (allowedBy(rules_[std::nullopt], all_, message, seq, written) ||
+        allowedBy(rules_[message.recipient], of_[message.recipient], message, seq, written))
+        return true;
+    const bool isTrimmed = whyRoomKeeps(seq, written).empty();
+    causes_.room += isTrimmed ? 1U : 0U;
+    return isTrimmed;
+}
+
+std::string Removals::whyRoomKeeps(Seq seq, const Written& written) const
+{
+    // The room before this entry counts: a search is void if the room has changed since.
+    const std::uint64_t room = room_.bytesAt(LogIndex(reached_.size()));
+    if (room == 0)
+        return "there is none";
+    const std::uint64_t used = room_.usedAtMost(keptAt(written.searched), written.searched);
+    if (used <= room / 100 * 85)
+        return text("at most ", used, " of ", room, " bytes are used");
+    return room_.needOf(seq, written.searched, written.latest);
 }
 
 bool Removals::allowedBy(const messaging::RetentionLimits& limits, const Kept& kept, const Known& message,

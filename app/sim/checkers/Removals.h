@@ -13,7 +13,7 @@
 #include <utility>
 #include <vector>
 
-#include "app/sim/checkers/CommittedLog.h"
+#include "app/sim/checkers/RoomModel.h"
 #include "core/messaging/Command.h"
 
 namespace dsmsg::sim {
@@ -21,6 +21,7 @@ namespace dsmsg::sim {
 /// Nothing is removed before it is delivered, nor without a ttl that ended or a rule in force that says so,
 /// the oldest first; no rule removes a message that is not due, unless its queue has settled or purged it;
 /// a queue drops only settled jobs; an id is forgotten only as long after its removal as a rule says;
+/// beyond that, only a full room removes, and nothing that was needed when the leader searched;
 /// every node keeps what the log says; a repeat of what was removed is told so.
 class Removals final : public Checker
 {
@@ -45,6 +46,7 @@ public:
         std::uint64_t bytes = 0;
         std::uint64_t pastNotDue = 0; ///< removed by a rule while an older message without a queue stayed
         std::uint64_t done = 0;
+        std::uint64_t room = 0;
         std::uint64_t forgotten = 0;
     };
 
@@ -56,6 +58,7 @@ public:
     void onStart(const ClusterView&, const NodeView& node) override { compare(node); }
     void onInstall(const ClusterView&, const NodeView& node) override { compare(node); }
     void onWrite(const ClusterView&, const NodeView& node, const raft::Write& write) override;
+    void onBatch(const ClusterView&, const BatchView& batch) override;
     void onStep(const ClusterView&, const NodeView& node) override;
     void onApply(const ClusterView&, const NodeView& node, std::span<const raft::EntryPtr>,
                  const std::vector<messaging::AppliedEntry>&, const messaging::AppliedState&) override
@@ -70,6 +73,12 @@ public:
     /// Whether the node has carried out only some slices of the removal in its next entry.
     bool isAmidRemoval(const NodeView& node) const;
     const Causes& causes() const { return causes_; }
+    const RoomModel& room() const { return room_; }
+    /// After a committed entry.
+    messaging::KeptMessages keptAt(LogIndex index) const
+    {
+        return index ? reached_[index.value - 1] : messaging::KeptMessages();
+    }
 
 private:
     struct Kept
@@ -82,6 +91,7 @@ private:
     {
         UnixTime latest{}; ///< the time was at most this
         LogIndex applied;
+        LogIndex searched; ///< the state in which it found the messages; not after `applied`
     };
     void applyCommand(const raft::EntryPtr& entry);
     void add(const messaging::MessageView& message, Seq seq);
@@ -91,6 +101,8 @@ private:
     bool allowed(const Known& message, Seq seq, const Written& written);
     bool allowedBy(const messaging::RetentionLimits& limits, const Kept& kept, const Known& message, Seq seq,
                    const Written& written);
+    /// Why the room does not remove the message; empty: it may.
+    std::string whyRoomKeeps(Seq seq, const Written& written) const;
     bool isStampedAhead(Seq seq, const Written& written) const;
     /// The queue of the message after that entry; by default, before the one that is being applied.
     const ModelQueue& queueOf(Seq seq, std::optional<LogIndex> index = {}) const;
@@ -98,6 +110,7 @@ private:
     void compare(const NodeView& node);
 
     const CommittedLog& committed_;
+    RoomModel room_{committed_};
     std::vector<Known> messages_;
     std::vector<Seq> setBackAt_; ///< messages that are stamped before their predecessor
     Kept all_;

@@ -41,7 +41,7 @@ void Rights::onOutcome(const ClusterView&, const Address& address, const replica
 {
     using Cause = replica::Denied::Cause;
     const auto* denied = std::get_if<replica::Denied>(&result);
-    if (denied == nullptr || denied->cause == Cause::Conflict)
+    if (denied == nullptr || denied->cause == Cause::Conflict || denied->cause == Cause::NoRoom)
         return;
     const Sent& sent = sent_.at(address);
     // A leader that was deposed and does not know it yet judges by an older version.

@@ -197,6 +197,12 @@ namespace dsmsg::sim {
     X(JobsLimited, "queue: paused or limited")                                                               \
     X(JobsTicked, "queue: a tick of a schedule sent")                                                        \
     X(InboxCursorRemoved, "inbox: cursor removed")                                                           \
+    X(RoomSet, "room: set")                                                                                  \
+    X(RoomCleared, "room: cleared")                                                                          \
+    X(RoomUncounted, "room: a node counts its accounts anew")                                                \
+    X(RoomTrimmed, "room: message trimmed")                                                                  \
+    X(RoomRefused, "room: message refused")                                                                  \
+    X(RoomDrained, "room: a full cluster drained, and took messages again")                                  \
     X(RuleSet, "retention: rule set")                                                                        \
     X(RuleCleared, "retention: rule cleared")                                                                \
     X(RemovedByTtl, "retention: message removed, its ttl had ended")                                         \
@@ -271,7 +277,7 @@ namespace dsmsg::sim {
     X(ReadIndexGiven, "core named the index for a read")                                                     \
     X(ReadIndexRefused, "core refused a read")
 
-enum class Kind : std::uint8_t
+enum class Kind : std::uint16_t
 {
 #define DSMSG_SIM_ENUMERATOR(name, text) name,
     DSMSG_SIM_KINDS(DSMSG_SIM_ENUMERATOR)

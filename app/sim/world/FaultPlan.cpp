@@ -144,6 +144,13 @@ void FaultPlan::healEverything()
     victims_.links.linksChanged();
 }
 
+void FaultPlan::restartOne()
+{
+    SimNode& each = victim();
+    takeDown(each, random_.chance(1, 2));
+    restart(each);
+}
+
 Duration FaultPlan::lasting(Duration low, Duration high)
 {
     return Duration(random_.between(low.count(), high.count() + 1));

@@ -39,6 +39,8 @@ public:
     /// Ends every fault: all nodes run, all links are whole, all disks are fast. Nothing new happens
     /// afterwards.
     void healEverything();
+    /// Kills a node or cuts its power, and starts it at once. Also after healEverything().
+    void restartOne();
     /// A node is at an interesting point of taking in a snapshot.
     void installing(int slot, InstallStage stage);
     /// The node has found out that its disk lost what it had promised: it sets everything aside and begins

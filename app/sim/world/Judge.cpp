@@ -20,6 +20,7 @@
 #include "app/sim/checkers/Linearizability.h"
 #include "app/sim/checkers/Logs.h"
 #include "app/sim/checkers/Rights.h"
+#include "app/sim/checkers/RoomUse.h"
 #include "app/sim/checkers/Snapshots.h"
 
 namespace dsmsg::sim {
@@ -61,6 +62,7 @@ Judge::Judge(const ClusterView& cluster)
     removals_ = removals.get();
     checkers_.push_back(std::move(removals));
     checkers_.push_back(std::make_unique<InboxCursors>(*committed_, *removals_));
+    checkers_.push_back(std::make_unique<RoomUse>(removals_->room()));
     auto jobs = std::make_unique<Jobs>(*committed_);
     jobs_ = jobs.get();
     checkers_.push_back(std::move(jobs));

@@ -57,6 +57,7 @@ public:
     }
     void jobReport(const queues::JobReport& report) { each(&Checker::onJobReport, report); }
     void ledger(const NodeView& node, const LedgerView& view) { each(&Checker::onLedger, node, view); }
+    void accounts(const NodeView& node, const AccountsView& view) { each(&Checker::onAccounts, node, view); }
     void jobDone(const std::string& queue, Seq seq, std::uint64_t lease, const std::string& result)
     {
         each(&Checker::onJobDone, queue, seq, lease, result);

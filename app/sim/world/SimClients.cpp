@@ -183,7 +183,7 @@ void SimProcess::deny(const Submitted& submitted, const replica::Denied& denied)
 {
     lab_.trace.line(nameOfSlot(machine_.view.slot), " denies ", submitted.msgId, ": ", denied.reason);
     constexpr std::array kinds{Kind::DeniedInvalid, Kind::DeniedUnauthenticated, Kind::DeniedForbidden,
-                               Kind::DeniedConflict};
+                               Kind::DeniedConflict, Kind::RoomRefused};
     lab_.coverage.seen(kinds[static_cast<std::size_t>(denied.cause)]);
     submitted.answer({Reply::Kind::Denied, Seq{}, -1});
 }
@@ -299,6 +299,19 @@ void SimProcess::setRule(const messaging::RetentionRule& rule, OrderAnswer answe
                                lab_.coverage.seen(rule.limits.none() ? Kind::RuleCleared : Kind::RuleSet);
                            answer(orderReply(told, Seq()));
                        });
+    });
+}
+
+void SimProcess::setRoom(const messaging::Room& room, OrderAnswer answer)
+{
+    tell([this, room, answer = std::move(answer)](replica::Replica& replica) {
+        replica.handle(replica::SetRoom{room}, [this, answer](const replica::SetRoom::Answer& told) {
+            if (const auto* set = std::get_if<messaging::Room>(&told)) {
+                lab_.trace.line(nameOfSlot(machine_.view.slot), " has set the room to ", set->bytes);
+                lab_.coverage.seen(set->isSet() ? Kind::RoomSet : Kind::RoomCleared);
+            }
+            answer(orderReply(told, Seq()));
+        });
     });
 }
 

@@ -177,6 +177,7 @@ public:
     void readInbox(const InboxDemand& demand, InboxAnswer answer);
     void setCursor(const messaging::SetCursor& order, OrderAnswer answer);
     void setRule(const messaging::RetentionRule& rule, OrderAnswer answer);
+    void setRoom(const messaging::Room& room, OrderAnswer answer);
     void changeToken(const messaging::SetToken& change, OrderAnswer answer);
     void askQueue(const replica::LeaderRequest& request, const JobsAnswer& answer);
     /// Gives the replica an administrator's command. False: it was refused. The process must not be frozen.
@@ -276,6 +277,7 @@ private:
     void takeCensus();
     void reportIndex();
     void reportLedger();
+    void reportAccounts();
     /// Runs the continuation of a query to the state, and tells the judge about the entries that it
     /// writes.
     void reportBatch(BatchView batch, const Then& then);

@@ -181,6 +181,18 @@ void SimProcess::reportLedger()
     if (lab_.judge.removals().isAmidRemoval(machine_.view))
         return;
     lab_.judge.ledger(machine_.view, ledgerView(*state_, machine_.state->reader()));
+    reportAccounts();
+}
+
+void SimProcess::reportAccounts()
+{
+    const messaging::StateMachine& machine = state_->machine();
+    if (!machine.accounts().isCounted())
+        return lab_.coverage.seen(Kind::RoomUncounted);
+    AccountsView view{machine.accounts().messages(), machine.accounts().bytes(), machine.applied().kept};
+    for (Seq seq = view.kept.first; seq <= machine.applied().lastSeq; ++seq)
+        view.historyBytes += machine.queues().ledger().histories().bytesOf(seq);
+    lab_.judge.accounts(machine_.view, view);
 }
 
 void SimProcess::reportBatch(BatchView batch, const Then& then)

@@ -158,6 +158,8 @@ World::World(const WorldOptions& options)
         lab_, Victims{nodes_, *network_, *links_, LinkQuality{}, SimDisk::Speed{}});
     for (int slot = 0; options.seed % 3 == 0 && slot < count_; ++slot)
         devices_.push_back(std::make_unique<Devices>(lab_, node(slot)));
+    if (options.seed % 4 == 1)
+        addRoomOperator();
 }
 
 SimNode::Options World::drawMachine()
@@ -247,6 +249,14 @@ void World::addConsumers()
     manager_ = std::make_unique<QueueManager>(lab_, count_, call);
 }
 
+void World::addRoomOperator()
+{
+    roomOperator_ = std::make_unique<RoomOperator>(
+        lab_, RoomOperator::Calls{.command = std::bind_front(&World::callForOrder, this),
+                                  .send = std::bind_front(&World::call, this),
+                                  .restartNode = [this] { faults_->restartOne(); }});
+}
+
 World::~World() = default;
 
 WorldResult World::run()
@@ -265,6 +275,8 @@ WorldResult World::run()
         devices->start();
     manager_->start();
     retention_->start();
+    if (roomOperator_)
+        roomOperator_->start();
     if (random_.chance(2, 3)) {
         keeper_->start();
         stranger_->start();
@@ -272,6 +284,8 @@ WorldResult World::run()
     runUntil(Duration(random_.between(10000000, 30000000)));
     administrator_->finish();
     retention_->finish();
+    if (roomOperator_)
+        roomOperator_->finish();
     keeper_->finish();
     stranger_->finish();
     if (random_.chance(1, 10)) { // schedules miss ticks
@@ -280,6 +294,7 @@ WorldResult World::run()
     }
     faults_->healEverything();
     healedTime();
+    tryRoom();
 
     WorldResult result;
     result.violation = lab_.judge.violation();
@@ -291,6 +306,7 @@ WorldResult World::run()
     lab_.coverage.add(Kind::RemovedByCount, causes.count);
     lab_.coverage.add(Kind::RemovedByBytes, causes.bytes);
     lab_.coverage.add(Kind::RemovedAsDone, causes.done);
+    lab_.coverage.add(Kind::RoomTrimmed, causes.room);
     lab_.coverage.add(Kind::IdForgotten, causes.forgotten);
     lab_.coverage.add(Kind::IdStoredAgain, lab_.judge.committed().storedAgain());
     lab_.coverage.add(Kind::PassedOverNotDue, causes.pastNotDue);
@@ -360,6 +376,22 @@ void World::healedTime()
         const raft::Member* member = lab_.judge.committed().configuration().find(each->server());
         if (each->everWiped() && member != nullptr && member->role == raft::MemberRole::Voter)
             lab_.coverage.seen(Kind::Readmitted);
+    }
+}
+
+void World::tryRoom()
+{
+    // A cluster that never took a room may run an earlier release. Small disks fill before the room does.
+    if (!lab_.progressDue || !lab_.judge.removals().room().wasEverSet() || smallDisks_)
+        return;
+    const SimTime deadline = lab_.events.now() + 3 * livenessBound;
+    while (!lab_.judge.violation()) {
+        const std::string amiss = roomOperator_->continueTrial();
+        if (amiss.empty())
+            return lab_.coverage.seen(Kind::RoomDrained);
+        if (lab_.events.now() > deadline)
+            return lab_.judge.condemn({"RoomTrial", text(amiss, "; ", describeDivergence())});
+        runUntil(lab_.events.now() + milliseconds(100));
     }
 }
 

@@ -22,6 +22,7 @@
 #include "app/sim/world/QueueManager.h"
 #include "app/sim/world/ReadingClient.h"
 #include "app/sim/world/RetentionClient.h"
+#include "app/sim/world/RoomOperator.h"
 #include "app/sim/world/SimNetwork.h"
 #include "app/sim/world/SimNode.h"
 #include "app/sim/world/Stranger.h"
@@ -87,9 +88,11 @@ private:
     SimNode::Options drawMachine();
     void addClients();
     void addConsumers();
+    void addRoomOperator();
 
     void runUntil(SimTime end);
     void healedTime();
+    void tryRoom();
     bool converged() const;
     std::string unfinishedMembers() const;
     std::string unfinishedJobs() const;
@@ -112,6 +115,7 @@ private:
     std::vector<std::unique_ptr<ReadingClient>> readers_;
     std::vector<std::unique_ptr<Consumer>> consumers_;
     std::unique_ptr<RetentionClient> retention_;
+    std::unique_ptr<RoomOperator> roomOperator_; ///< null in most seeds
     std::unique_ptr<TokenKeeper> keeper_;
     std::unique_ptr<Stranger> stranger_;
     std::vector<std::unique_ptr<JobWorker>> workers_;
