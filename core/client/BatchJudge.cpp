@@ -14,7 +14,8 @@ HttpReply aloneReply(const HttpReply& reply, const JsonObject& result)
 {
     HttpReply alone = reply;
     if (const QString status = textOf(result["status"]); !status.isEmpty())
-        alone.status = status == QLatin1String("ok") ? 200
+        alone.status = status == QLatin1String("ok")                               ? 200
+                       : textOf(result["reason_code"]) == QLatin1String("no_room") ? 507
                        : status == QLatin1String("bad_request")
                            ? int(std::clamp(numberOf(result["code"]).value_or(400), 400.0, 499.0))
                            : 503;
@@ -55,6 +56,7 @@ BatchJudge::BatchJudge(std::vector<Call::Judge> judges, Until until)
     : judges_(std::move(judges))
     , until_(until)
     , settled_(judges_.size())
+    , lackedRoom_(judges_.size())
 {
 }
 
@@ -63,15 +65,18 @@ Call::Verdict BatchJudge::judge(const HttpReply& reply)
     const std::vector<HttpReply> alone = aloneReplies(reply);
     const bool each = alone.size() == judges_.size();
     // A 401 does not count: without a valid token, half of the batch would be refused too.
-    refusedWhole_ = !each && reply.status >= 400 && reply.status != 401 && !isTransient(reply.status);
+    refusedWhole_ = !each && reply.status != 401 && isRefusal(reply);
     if (refusedWhole_)
         return Call::Verdict::Finish;
     HttpReply whole = reply;
     if (reply.status == 200)
         whole.body.clear(); // else it would count as the answer to each message
     for (std::size_t i = 0; i < judges_.size(); ++i) {
-        if (!settled_[i])
-            settled_[i] = judges_[i](each ? alone[i] : whole) == Call::Verdict::Finish;
+        if (settled_[i] && !lackedRoom_[i])
+            continue;
+        const HttpReply& own = each ? alone[i] : whole;
+        settled_[i] = judges_[i](own) == Call::Verdict::Finish;
+        lackedRoom_[i] = lacksRoom(own);
     }
     const auto enough = until_ == Until::All ? std::ssize(judges_) : 1;
     return std::ranges::count(settled_, true) >= enough ? Call::Verdict::Finish : Call::Verdict::Retry;

@@ -36,6 +36,7 @@ private:
     const std::vector<Call::Judge> judges_;
     const Until until_;
     std::vector<bool> settled_;
+    std::vector<bool> lackedRoom_; ///< a request that is repeated for other messages may store these
     bool refusedWhole_ = false;
 };
 

@@ -99,7 +99,7 @@ enum class SendOutcome
                   ///< rejected
     Rejected,     ///< certainly not stored by any attempt
     Unknown,      ///< may be stored; sending it again with the same id is safe
-    Refused,      ///< the cluster will never take this message as it is; certainly not stored
+    Refused,      ///< certainly not stored, and not retried; with Code::NoRoom it may be taken later
 };
 
 struct SendResult
@@ -118,7 +118,7 @@ struct SendResult
     bool noAccess = false;   ///< Refused for lack of a valid token, as any other message would be
     bool differs = false;    ///< `duplicate`, but the first copy has another payload, sender or recipient
     /// The node refused the message itself: its form, its size or its id. False: it was refused for a missing
-    /// right, or by an intermediary such as a proxy, and the same message succeeds once that is corrected.
+    /// right, for lack of room, or by a proxy, and the same message succeeds once that is corrected.
     bool messageAtFault = false;
     int status = 0; ///< Refused: the HTTP status that POST /send gives for it
 

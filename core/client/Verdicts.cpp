@@ -64,15 +64,25 @@ Code codeOf(const HttpReply& reply)
                : codeOfAnswer(reply.status, name.toStdString(), readReason(reply.body).toStdString());
 }
 
+bool lacksRoom(const HttpReply& reply)
+{
+    return reply.status == 507 && codeOf(reply) == Code::NoRoom;
+}
+
+bool isRefusal(const HttpReply& reply)
+{
+    return (reply.status >= 400 && !isTransient(reply.status)) || lacksRoom(reply);
+}
+
 Error failureOf(const HttpReply& reply)
 {
-    const bool refused = reply.status >= 400 && !isTransient(reply.status);
+    const bool refused = isRefusal(reply);
     return {refused ? Error::Kind::Invalid : Error::Kind::Busy, inWords(reply).toStdString(), codeOf(reply)};
 }
 
 Call::Verdict judgeRead(const HttpReply& reply)
 {
-    const bool settled = isAnswer(reply.status) || (reply.status >= 400 && !isTransient(reply.status));
+    const bool settled = isAnswer(reply.status) || isRefusal(reply);
     return settled ? Call::Verdict::Finish : Call::Verdict::Retry;
 }
 
@@ -85,7 +95,8 @@ Call::Verdict SendJudge::judge(const HttpReply& reply)
             result_ = *read;
             return Call::Verdict::Finish;
         }
-    } else if (auto read = readUnavailable(reply.body); read && isTransient(reply.status)) {
+    } else if (auto read = readUnavailable(reply.body);
+               read && isTransient(reply.status) && !lacksRoom(reply)) {
         result_ = *read;
         mayBeStored_ |= result_.outcome == SendOutcome::Unknown;
         result_.reason = said_ = inWords(reply);
@@ -96,7 +107,7 @@ Call::Verdict SendJudge::judge(const HttpReply& reply)
     result_.code = codeOf(reply);
     if (reply.status == 429)
         std::tie(said_, saidCode_) = std::pair(result_.reason, result_.code);
-    const bool refused = reply.status >= 400 && !isTransient(reply.status);
+    const bool refused = isRefusal(reply);
     result_.outcome = refused ? SendOutcome::Refused : SendOutcome::Rejected;
     result_.noAccess = reply.status == 401;
     result_.messageAtFault = blamesMessage(reply);

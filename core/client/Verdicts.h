@@ -16,6 +16,10 @@ bool isAnswer(int status);
 /// For a person: which node, and why it did not do what it was asked for.
 QString inWords(const HttpReply& reply);
 Code codeOf(const HttpReply& reply);
+/// Whether the room or a quota has refused a message. That lasts until its recipient's backlog has shrunk.
+bool lacksRoom(const HttpReply& reply);
+/// Whether the request has failed, and is not repeated.
+bool isRefusal(const HttpReply& reply);
 /// Invalid when the node refused for good, else Busy.
 Error failureOf(const HttpReply& reply);
 /// A read is repeated until it has an answer or a refusal.

@@ -102,6 +102,8 @@ QByteArray resultJson(const SendResult& result)
                                      {"msg_id", result.msgId},
                                      {"reason", result.reason},
                                      {"attempts", result.attempts}});
+    if (result.code != Code::None)
+        put(object, "code", QString::fromUtf8(nameOf(result.code)));
     if (result.seq > 0)
         put(object, "seq", double(result.seq));
     return compact(object);

@@ -2,7 +2,7 @@
 //
 // Asks the nodes of a cluster until one of them answers. Every request can be repeated: messages have ids, and all other
 // requests are idempotent.
-import { Refused, Unavailable } from "./errors.js";
+import { noRoom, Refused, Unavailable } from "./errors.js";
 import { fromJson, toJson } from "./json.js";
 import { now, pause } from "./time.js";
 import { askNode, Hung, openTransport } from "./transport.js";
@@ -235,10 +235,11 @@ function checkAnswer(node, { status, retryAfter }, answer, { isRotated, wantsRes
     const results = answer?.results ?? [answer ?? {}];
     // "committed": on a majority of disks, if not on all that were asked for.
     if ((status < 300 && answer) || results.some(({ outcome }) => outcome === "committed")) return;
-    const reason = `${results[0]?.reason ?? answer?.reason ?? "is this a node of dsmsg?"} (HTTP ${status})`;
-    const code = results[0]?.reason_code ?? answer?.code;
+    const cause = results.find(({ reason_code }) => reason_code === noRoom) ?? results[0];
+    const reason = `${cause?.reason ?? answer?.reason ?? "is this a node of dsmsg?"} (HTTP ${status})`;
+    const code = cause?.reason_code ?? answer?.code;
     if (status === 429) throw new Limited(`${node}: ${reason}`, retryAfter);
-    if (status < 400 || status >= 500 || status === 408 || isRotated)
+    if (status < 400 || (status >= 500 && code !== noRoom) || status === 408 || isRotated)
         throw new Unavailable(`${node}: ${reason}`, status, code);
     if (!wantsResults || !answer?.results) throw new Refused(reason, status, code);
 }

@@ -2,6 +2,9 @@
 //
 // The errors that the client throws, and what a handler throws or returns.
 
+/** The code of a message that the room or a quota refuses. */
+export const noRoom = "no_room";
+
 class Failure extends Error {
     /** @param {string} reason @param {number} [status] @param {string} [code] */
     constructor(reason, status, code) {

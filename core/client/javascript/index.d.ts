@@ -438,7 +438,7 @@ declare class Failure extends Error {
     drafts?: Draft[];
 }
 
-/** The cluster refused the request, and would refuse it again. */
+/** The cluster refused the request, and would refuse it again. The code "no_room" passes when a backlog has shrunk. */
 export class Refused extends Failure {}
 
 /** The request timed out without a definite answer. */

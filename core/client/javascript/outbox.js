@@ -3,7 +3,7 @@
 // Concurrent sends share one request. A lane has one request in flight, which keeps the order of the calls; calls that
 // come meanwhile form the next request. Each `ack` has a lane, because "all" may wait for long.
 import { Serialized, Trouble } from "./cluster.js";
-import { Refused, Unavailable } from "./errors.js";
+import { noRoom, Refused, Unavailable } from "./errors.js";
 import { endOfTurn, graceMs, onAbort, pause, startTimer, stopTimer } from "./time.js";
 
 const messagesMax = 1000;
@@ -196,8 +196,8 @@ class Lane {
 
     #record(call, results) {
         for (const result of results) {
-            if (result.status === "bad_request") {
-                const status = result.code ?? 400;
+            if (result.status === "bad_request" || result.reason_code === noRoom) {
+                const status = result.reason_code === noRoom ? 507 : (result.code ?? 400);
                 return this.#fail(call, new Refused(`${result.reason} (HTTP ${status})`, status, result.reason_code));
             }
             // This message and all after it are resent; each is stored once.
@@ -216,7 +216,8 @@ class Lane {
     #refuse(parts, error) {
         const count = [...parts.values()].reduce((sum, more) => sum + more, 0);
         const status = error instanceof Refused ? error.status : undefined;
-        if ((status === 400 && parts.size > 1) || (status === 413 && count > 1)) this.#most = Math.ceil(count / 2);
+        const mayBlameOne = status === 400 || status === 507;
+        if ((mayBlameOne && parts.size > 1) || (status === 413 && count > 1)) this.#most = Math.ceil(count / 2);
         else for (const call of parts.keys()) this.#fail(call, error);
     }
 

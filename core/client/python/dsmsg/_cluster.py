@@ -15,7 +15,7 @@ from typing import Any
 from ._access import Access
 from ._background import spawn
 from ._clock import monotonic
-from ._errors import Limited, Refused, Unavailable, logger
+from ._errors import NO_ROOM, Limited, Refused, Unavailable, logger
 from ._http import Connections, Response
 from ._json import read_answer, to_json
 
@@ -143,8 +143,9 @@ class Cluster:
         # "committed": on a majority of disks, if not on all that were asked for.
         if (status < 300 and answer) or "committed" in [one.get("outcome") for one in results]:
             return answer
-        reason = results[0].get("reason") or answer.get("reason") or "is this a node of dsmsg?"
-        code = results[0].get("reason_code") or answer.get("code", "")
+        cause = next((one for one in results if one.get("reason_code") == NO_ROOM), results[0])
+        reason = cause.get("reason") or answer.get("reason") or "is this a node of dsmsg?"
+        code = cause.get("reason_code") or answer.get("code", "")
         if leader := response.headers.get("location", "").removesuffix(request[1]):
             self._prefer(leader)
         if status == 429:
@@ -152,7 +153,7 @@ class Cluster:
             raise Limited(f"{node.url}: {reason} (HTTP 429)", seconds)
         if status == 401 and token != await self.access.token(attempts.left()):
             raise Unavailable(f"{node.url}: the token was rotated during the request", status)
-        if 400 <= status < 500 and status != 408:
+        if (400 <= status < 500 and status != 408) or (status >= 500 and code == NO_ROOM):
             raise Refused(f"{reason} (HTTP {status})", status, answer, code)
         raise Unavailable(f"{node.url}: {reason} (HTTP {status})", status, answer, code)
 

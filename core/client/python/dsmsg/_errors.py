@@ -6,6 +6,8 @@ import re
 from datetime import datetime, timedelta
 from typing import Any
 
+NO_ROOM = "no_room"  #: the code of a message that the room or a quota refuses
+
 _CONTROL = re.compile("[\x00-\x1f\x7f-\x9f\u2028\u2029]")
 
 
@@ -31,7 +33,8 @@ class Error(Exception):
 
 
 class Refused(Error):
-    """The cluster refused the request, and would refuse it again."""
+    """The cluster refused the request, and would refuse it again. The code "no_room" passes when
+    the recipient's backlog has shrunk."""
 
 
 class Unavailable(Error):

@@ -13,7 +13,7 @@ from urllib.parse import quote
 from ._background import Operation, Reply, background, spawn, wait_for_event
 from ._clock import monotonic
 from ._cluster import Attempts, Cluster, pause
-from ._errors import Error, Refused
+from ._errors import NO_ROOM, Error, Refused
 from ._json import Encoder, to_json
 from ._messages import Draft, Receipt
 from ._values import plain
@@ -103,15 +103,16 @@ class Parcel(Operation[list[Receipt]]):
     def take_results(self, results: list[Any]) -> None:
         before = len(self._receipts)
         for result in results:
-            if result["status"] == "bad_request":
-                status, code = result.get("code", 400), result.get("reason_code", "")
+            code = result.get("reason_code", "")
+            if result["status"] == "bad_request" or code == NO_ROOM:
+                status = 507 if code == NO_ROOM else result.get("code", 400)
                 return self.fail(Refused(f"{result['reason']} (HTTP {status})", status, code=code))
             if result["status"] == "error" and result["outcome"] != "committed":
                 # This message and all after it are resent; each is stored once.
                 self.rests_until = monotonic() + pause()
                 if self.attempts:
                     self.attempts.said.setdefault("", result["reason"])
-                    self.attempts.code = result.get("reason_code", "")
+                    self.attempts.code = code
                 break
             if not result.get("already_open"):
                 result["msg_id"] = self._ids[len(self._receipts)]
