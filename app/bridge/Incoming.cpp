@@ -119,7 +119,8 @@ QList<client::Draft> Incoming::nextDrafts()
             hasOmittedHeaders(draft.msgId, headerSupport_.obstacle());
         }
         drafts << draft;
-        if (!rights_.maySendAs(draft.sender) || (!draft.headers.isEmpty() && !headerSupport_.isProven()))
+        if (waitsForRoom_ || !rights_.maySendAs(draft.sender) ||
+            (!draft.headers.isEmpty() && !headerSupport_.isProven()))
             break;
     }
     return drafts;
@@ -135,6 +136,7 @@ void Incoming::take(const QList<client::SendResult>& results)
             else if (item.mayOmitHeaders && headerSupport_.noteRejection(result))
                 break;
         }
+        waitsForRoom_ = result.code == Code::NoRoom || (waitsForRoom_ && !result.isStored());
         // The outcome Committed does not say whether another message already had the id.
         const bool isAcknowledged = result.outcome == client::SendOutcome::Acknowledged;
         if (isAcknowledged && result.differs) {

@@ -41,6 +41,7 @@ private:
     QList<Source::Item> items_; ///< of the batch in flight
     QStringList refusals_;      ///< one for each finished item, as Source::settle() takes them
     qsizetype stored_ = 0;      ///< how many finished items were no duplicates
+    bool waitsForRoom_ = false; ///< the next message was refused with no_room, and is retried alone
 };
 
 } // namespace dsmsg::bridge
