@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include <QScopeGuard>
 #include <QUrlQuery>
 
 #include "core/client/Answers.h"
@@ -177,10 +178,16 @@ void Client::acknowledgeInbox(const QString& recipient, quint64 seq,
 std::unique_ptr<QueueWorker> Client::work(const QueueQuery& query, QueueWorker::Receiver receiver,
                                           QueueWorker::Observer observer)
 {
+    auto handler = [shared = isInHandler_, receiver = std::move(receiver)](const QueueJob& job) {
+        // The guard has its own pointer, because the receiver may destroy its worker.
+        const auto restore =
+            qScopeGuard([shared, before = std::exchange(*shared, true)] { *shared = before; });
+        receiver(job);
+    };
     return std::make_unique<QueueWorker>(QueueWorker::Settings{endpoints_.fromTurn(), options_.limits,
                                                                options_.proxy, options_.access,
                                                                options_.observer, random_.next()},
-                                         query, std::move(receiver), std::move(observer));
+                                         query, std::move(handler), std::move(observer));
 }
 
 void Client::measureClock(std::function<void(std::optional<ClockOffset>)> receiver)

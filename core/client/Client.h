@@ -51,6 +51,7 @@ public:
         bool keepsOrder = false;
         /// Reads are answered only by a node that has every acknowledged write. Nodes before 1.1 ignore it.
         bool freshReads = false;
+        bool fromJob = false; ///< the default of Draft::fromJob, for a client that only serves jobs
     };
 
     explicit Client(Options options);
@@ -122,6 +123,7 @@ private:
     void ask(Endpoints& endpoints, Call::Request request, Call::Limits limits,
              std::function<void(Result<QByteArray>)> receiver);
     Call* newCall(Endpoints& endpoints, Call::Request request, Call::Limits limits);
+    void markOrigin(Draft& draft) const;
     QByteArray bodyOf(Draft& draft);
     void sendOne(const Draft& draft, std::optional<Ack> lane, std::function<void(SendResult)> receiver);
     void submit(Sending sending);
@@ -135,6 +137,8 @@ private:
     Http http_;
     ClockMeter meter_;
     Outbox outbox_;
+    /// Shared with the handlers of work(), which may destroy the client.
+    const std::shared_ptr<bool> isInHandler_ = std::make_shared<bool>(false);
     QHash<QString, QString> inboxClusters_; ///< by recipient: the cluster that its last page came from
     QObject calls_; ///< parent of the calls under way; the last member, so that they go first
 };

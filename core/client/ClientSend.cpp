@@ -40,6 +40,13 @@ bool fitInUrl(const Headers& headers)
     return std::ranges::all_of(headers, isPlain) && headersQuery(headers).size() <= queryMax;
 }
 
+/// Whether POST /in can carry all options of `draft`.
+bool fitsIntake(const Draft& draft)
+{
+    return !isForQueue(draft) && draft.idSpace.isEmpty() && !draft.briefId &&
+           !draft.fromJob.value_or(false) && fitInUrl(draft.headers);
+}
+
 /// The request POST /in for `draft`.
 Call::Request intakeRequest(const Draft& draft)
 {
@@ -84,6 +91,11 @@ SendResult refusalAsMalformed(const QString& msgId)
 
 } // namespace
 
+void Client::markOrigin(Draft& draft) const
+{
+    draft.fromJob = draft.fromJob.value_or(options_.fromJob || *isInHandler_);
+}
+
 /// The body of POST /send; gives the message an id when it has none.
 QByteArray Client::bodyOf(Draft& draft)
 {
@@ -101,9 +113,9 @@ void Client::send(const Draft& draft, std::function<void(SendResult)> receiver)
 void Client::sendOne(const Draft& draft, std::optional<Ack> lane, std::function<void(SendResult)> receiver)
 {
     Draft named = draft;
-    if (!draft.contentType.isEmpty() &&
-        (isForQueue(draft) || !draft.idSpace.isEmpty() || !fitInUrl(draft.headers)))
-        named = inJson(draft);
+    markOrigin(named);
+    if (!named.contentType.isEmpty() && !fitsIntake(named))
+        named = inJson(named);
     const QByteArray body = bodyOf(named);
     if (isMalformed(draft))
         return QTimer::singleShot(0, &calls_, [receiver = std::move(receiver), id = named.msgId] {
@@ -133,6 +145,8 @@ void Client::sendOne(const Draft& draft, std::optional<Ack> lane, std::function<
 void Client::sendBatch(QList<Draft> drafts, std::function<void(QList<SendResult>)> receiver)
 {
     DSMSG_ASSERT(!drafts.isEmpty(), "a batch without a message has no result");
+    for (Draft& draft : drafts)
+        markOrigin(draft);
     if (drafts.size() == 1)
         return sendOne(drafts.first(), std::nullopt,
                        [receiver = std::move(receiver)](const SendResult& result) { receiver({result}); });

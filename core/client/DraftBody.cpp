@@ -69,6 +69,10 @@ QByteArray draftMembers(const Draft& draft, UnixTime now, const std::optional<Cl
     addSeconds("at", draft.at);
     if (!draft.job.isEmpty())
         body += ",\"job\":" + jobOptionsJson(draft.job);
+    if (draft.briefId)
+        body += ",\"brief_id\":true";
+    if (draft.fromJob.value_or(false))
+        body += ",\"from_job\":true";
     if (!draft.headers.isEmpty())
         body += ",\"headers\":" + headersJson(draft.headers);
     if (!draft.payload.isEmpty())

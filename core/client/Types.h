@@ -82,6 +82,10 @@ struct Draft
     QString group{};               ///< a queue serves groups of equal priority round-robin; empty: none
     QString idSpace{};             ///< of `msgId`; only administrators may name another; empty: the token's
     JobOptions job{};
+    bool briefId = false; ///< nothing repeats it later, so its id is forgotten when it is removed
+    /// A full cluster takes it, because a job cannot end without it. None: true during the call of a worker's
+    /// handler, and else as Client::Options::fromJob.
+    std::optional<bool> fromJob{};
 };
 
 /// Where and on which disks a message is.

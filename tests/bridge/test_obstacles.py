@@ -56,6 +56,17 @@ class TestObstacles(PostgresTest):
         self.await_rows("dsmsg_outbox", 0)
         self.assertEqual(self.payloads(), [1])
 
+    def test_a_row_without_room_waits_and_is_not_overtaken(self):
+        proxy = self.begin_behind_a_proxy(*self.outbox())
+        full = {"status": "error", "code": "no_room", "reason": "full", "outcome": "rejected"}
+        proxy.intercept = lambda data: b'"first"' in data and answer(507, json.dumps(full))
+        self.insert("('bob', '\"first\"')", "('bob', '2')", "('bob', '3')")
+        await_that(lambda: len(proxy.requests('POST /send[? ].*"first"')) >= 2)
+        self.assertEqual(self.payloads(), [])
+        proxy.intercept = lambda data: None
+        self.await_rows("dsmsg_outbox", 0)
+        self.assertEqual(self.payloads(), ["first", 2, 3])
+
     def test_no_answer_of_a_proxy_is_a_refusal(self):
         proxy = self.begin_behind_a_proxy(*self.outbox())
         tls_only = {"status": "error", "reason": "this node takes TLS only", "outcome": "rejected"}

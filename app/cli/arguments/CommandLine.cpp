@@ -292,6 +292,7 @@ std::optional<client::Client::Options> CommandLine::clientOptions() const
         return std::nullopt;
     }
     client::Client::Options options;
+    options.fromJob = qgetenv("DSMSG_FROM_JOB") == "1";
     const auto total = seconds("timeout", options.limits.total);
     if (!total)
         return std::nullopt;

@@ -81,6 +81,7 @@ client::Draft answerTo(const client::Message& question, const QString& name, con
     if (ttl.isDouble())
         answer.ttl = ttl.toDouble();
     answer.ack = client::Ack::Quorum; // the question is acknowledged next, perhaps at another leader
+    answer.fromJob = true;
     setOutput(answer, output);
     return answer;
 }

@@ -85,6 +85,7 @@ void WorkRun::begin(const client::QueueJob& job)
     running.command = std::make_unique<UserCommand>(
         std::move(command), warden_, [this, lease = job.lease](const End& end) { ended(lease, end); });
     running.command->start(job.message, {{"DSMSG_ATTEMPT", QString::number(job.attempt)},
+                                         {"DSMSG_FROM_JOB", QStringLiteral("1")},
                                          {"DSMSG_KEY", job.message.key},
                                          {"DSMSG_PRIORITY", QString::number(job.message.priority)},
                                          {"DSMSG_GROUP", job.message.group}});

@@ -3,10 +3,11 @@
 // Checks a message and encodes it at once, so that the program may change its objects while the message waits.
 import { checkOptions } from "./errors.js";
 import { fromJson, kindOf } from "./json.js";
+import { isInJob } from "./origin.js";
 import { bodyOf, checkBytes, messageJson, plainHeaders } from "./wire.js";
 
 export const draftFields = `payload recipient sender msg_id id_space ttl key delay at priority group headers
-    content_type ts clock job`.split(/\s+/);
+    content_type ts clock job brief_id from_job`.split(/\s+/);
 
 /** A draft that was copied from a stored message has these fields, too. The nodes ignore them. */
 const storedFields = `seq cluster_id original_ts corrected_ts receive_ts correction_metadata delivery_seq late clamped
@@ -69,7 +70,7 @@ export class Encoded {
         this.msg_id = typeof msg_id === "bigint" ? String(msg_id) : msg_id;
         this.key = draft.key;
         this.#draft = draft;
-        this.#json = messageJson(draft, cluster.encode);
+        this.#json = messageJson(isInJob() ? { ...draft, from_job: draft.from_job ?? true } : draft, cluster.encode);
     }
 
     get json() {

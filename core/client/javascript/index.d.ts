@@ -47,6 +47,10 @@ export interface Draft<T = unknown> {
     /** The payload is stored as bytes of this type, a string as UTF-8. */
     content_type?: string;
     job?: JobOptions;
+    /** The id is forgotten when the message is removed, because nothing will repeat it then. */
+    brief_id?: boolean;
+    /** A full cluster takes it, because a job cannot end without it. In Node, by default true in a handler. */
+    from_job?: boolean;
 }
 
 export interface SendOptions {

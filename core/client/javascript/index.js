@@ -7,6 +7,7 @@ import { Endpoint, listEndpoints } from "./endpoints.js";
 import { checkOptions, Dead, JobFailed, Postpone, Refused, Result, Retry, Unavailable } from "./errors.js";
 import { loadCrypto, newId, uniqueId } from "./ids.js";
 import { kindOf } from "./json.js";
+import { asJob } from "./origin.js";
 import { Outbox } from "./outbox.js";
 import { answering, ask } from "./questions.js";
 import { JobQueue, listQueues } from "./queues.js";
@@ -136,7 +137,8 @@ export class Client {
         if (!(jobs >= 1 && jobs < Infinity)) throw new TypeError("jobs must be a number, 1 or more");
         await loadCrypto();
         const options = { jobs: Math.floor(jobs), size, lease: secondsOf(lease) ?? undefined, worker, drain };
-        await new Worker(this.#cluster, queue, handle, options).run([signal, this.#stopped.signal], this.#deadline.signal);
+        const inJob = await asJob(handle);
+        await new Worker(this.#cluster, queue, inJob, options).run([signal, this.#stopped.signal], this.#deadline.signal);
     }
 
     #track(promise) {

@@ -2,13 +2,14 @@
 //
 // The parts that need Node. Browsers never load this file. Node's own fetch() is several times slower than node:http,
 // cannot close its connections, and trusts only the authorities that Node was started with.
+import { AsyncLocalStorage } from "node:async_hooks";
 import { Buffer } from "node:buffer";
 import { webcrypto } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { Agent, request } from "node:http";
 import { Agent as SecureAgent } from "node:https";
 
-export { webcrypto };
+export { AsyncLocalStorage, webcrypto };
 
 const redirectsMax = 5;
 

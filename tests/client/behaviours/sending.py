@@ -1,9 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The checks of the rows about sending and reading."""
 
+import json
+import re
 import timeit
 from collections.abc import Callable
 
+from relay import answer
 from scene import Scene
 from working import ODD_JSON, STOP_SECONDS
 
@@ -38,6 +41,41 @@ def too_large_is_413(scene: Scene) -> None:
     outcomes = scene.send("a b large c")
     scene.assertEqual(outcomes, ["stored", "stored", "refused-413", "stored"])
     scene.assertCountEqual(scene.payloads(), ["a", "b", "c"])
+
+
+def no_room_for_a_request(scene: Scene) -> None:
+    refusal = {"status": "error", "code": "no_room", "reason": "full", "outcome": "rejected"}
+    scene.relay.intercept = lambda data: b'"hog"' in data and answer(507, json.dumps(refusal))
+    scene.assertEqual(scene.send("a b hog c"), ["stored", "stored", "refused-507", "stored"])
+    scene.assertCountEqual(scene.payloads(), ["a", "b", "c"])
+
+
+def no_room_for_a_message(scene: Scene) -> None:
+    """The relay answers as a node whose room refuses the payload "hog"."""
+    def judge(data: bytes) -> bytes | None:
+        words = re.findall(rb'"payload": ?"(\w+)"', data)
+        if b"hog" not in words:
+            return None
+        refused.extend(word for word in words if word == b"hog")
+        results = [no if word == b"hog" else {"status": "ok", "seq": 1} for word in words]
+        body = {"results": results} if b'"messages"' in data else no
+        return answer(507 if set(words) == {b"hog"} else 200, json.dumps(body))
+
+    no = {"status": "error", "reason_code": "no_room", "reason": "full", "outcome": "rejected"}
+    refused: list[bytes] = []
+    scene.relay.intercept = judge
+    outcomes = scene.send("a b hog c", "hog hog hog")
+    scene.assertEqual(outcomes, ["stored", "stored", "refused-507", "stored", *["refused-507"] * 3])
+    scene.assertEqual(len(refused), 4)
+
+
+def only_a_handler_sends_from_a_job(scene: Scene) -> None:
+    scene.call("unique")
+    scene.assertEqual(scene.relay.requests("from_job"), [])
+    scene.add("sends")
+    scene.work()
+    scene.until(lambda: scene.stored(".next"))
+    scene.assertTrue(scene.relay.requests('POST /send.*"from_job": ?true'))
 
 
 def hung_node_costs_once(scene: Scene) -> None:

@@ -69,6 +69,10 @@ TABLE: list[tuple[str, Check, dict[str, str]]] = [
      NO_CALLS | {THREADS: "calls of different threads have no order"}),
     ("lone_send_waits_for_nothing", sending.lone_one_waits_for_nothing, NO_CALLS),
     ("inbox_acknowledges_in_batches", sending.inbox_acknowledges_in_batches, NO_CALLS),
+    # A full room.
+    ("no_room_for_a_message_fails_it_alone", sending.no_room_for_a_message, NO_CALLS),
+    ("no_room_for_a_request_fails_only_its_cause", sending.no_room_for_a_request, NO_CALLS),
+    ("only_a_handler_sends_from_a_job", sending.only_a_handler_sends_from_a_job, {}),
     # Whatever a handler does, only its job is affected.
     ("any_value_is_done", is_done("value"), TYPED | {COMMAND: "the exit code is the only value"}),
     ("handler_exits", fails_alone("exit", "2"),

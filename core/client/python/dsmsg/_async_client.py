@@ -40,11 +40,13 @@ class AsyncClient(BaseClient):
         sender: str | None = None, msg_id: Id | None = None, ttl: Seconds | None = None,
         key: Id | None = None, delay: Seconds | None = None, at: Moment | None = None,
         headers: Headers | None = None, content_type: str | None = None,
-        priority: int | None = None, group: Id | None = None, job: JobOptions | None = None
+        priority: int | None = None, group: Id | None = None, job: JobOptions | None = None,
+        brief_id: bool | None = None, from_job: bool | None = None
     ) -> Coroutine[Any, Any, Receipt]:
         draft = Draft(
             payload, recipient, sender, msg_id, ttl, key, delay, at=at, headers=headers,
-            content_type=content_type, priority=priority, group=group, job=job
+            content_type=content_type, priority=priority, group=group, job=job, brief_id=brief_id,
+            from_job=from_job
         )
         return first(self._session.send([draft], ack, timeout))
 

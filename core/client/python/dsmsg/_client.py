@@ -52,13 +52,15 @@ class Client(BaseClient):
         sender: str | None = None, msg_id: Id | None = None, ttl: Seconds | None = None,
         key: Id | None = None, delay: Seconds | None = None, at: Moment | None = None,
         headers: Headers | None = None, content_type: str | None = None,
-        priority: int | None = None, group: Id | None = None, job: JobOptions | None = None
+        priority: int | None = None, group: Id | None = None, job: JobOptions | None = None,
+        brief_id: bool | None = None, from_job: bool | None = None
     ) -> Receipt:
         """Returns when the message is stored: once, however many requests that takes. The keywords
         are those of Draft. `ack`: whose disks must have it, "leader", "quorum" or "all"."""
         draft = Draft(
             payload, recipient, sender, msg_id, ttl, key, delay, at=at, headers=headers,
-            content_type=content_type, priority=priority, group=group, job=job
+            content_type=content_type, priority=priority, group=group, job=job, brief_id=brief_id,
+            from_job=from_job
         )
         return self.send_many([draft], ack, timeout)[0]
 

@@ -47,6 +47,8 @@ class Draft:
     job: JobOptions | None = field(default=None, kw_only=True)
     #: the id is forgotten when the message is removed, because nothing will repeat it then
     brief_id: bool | None = field(default=None, kw_only=True)
+    #: a full cluster takes it, because a job cannot end without it; by default true in a handler
+    from_job: bool | None = field(default=None, kw_only=True)
 
     @property
     def has_id(self) -> bool:

@@ -16,6 +16,7 @@ from ._cluster import Attempts, Cluster, pause
 from ._errors import NO_ROOM, Error, Refused
 from ._json import Encoder, to_json
 from ._messages import Draft, Receipt
+from ._origin import is_in_job
 from ._values import plain
 from ._wire import message_json
 
@@ -41,6 +42,11 @@ def new_id() -> str:
             ])
 
 
+def fields_of(draft: Draft, id: Any) -> dict[str, Any]:
+    from_job = is_in_job() if draft.from_job is None else draft.from_job
+    return vars(draft) | {"msg_id": id, "from_job": from_job or None}
+
+
 class Parcel(Operation[list[Receipt]]):
     """The messages of one call. The calling thread encodes them."""
 
@@ -52,7 +58,7 @@ class Parcel(Operation[list[Receipt]]):
         self._ids = [plain(one.msg_id) if one.has_id else new_id() for one in self._drafts]
         self._receipts: list[Receipt] = []
         self._texts = [
-            message_json(vars(draft) | {"msg_id": id}, encoder).encode()
+            message_json(fields_of(draft, id), encoder).encode()
             for draft, id in zip(self._drafts, self._ids)
         ]
         self._timer: asyncio.Handle | None = None

@@ -19,7 +19,8 @@ from ._background import in_thread, own_mailbox, value_of, waiting
 from ._clock import monotonic
 from ._errors import logger
 from ._json import Encoder
-from ._session import Session, is_in_work
+from ._origin import is_in_work
+from ._session import Session
 from ._settlements import (PROGRESS_BYTES, RETURN, Job, Running, check_handler, ends_the_work,
                            of_batch, of_raised, of_returned)
 from ._wire import value_json

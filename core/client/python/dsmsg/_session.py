@@ -6,7 +6,6 @@ import math
 import os
 import weakref
 from collections.abc import Callable, Coroutine, Iterable
-from contextvars import ContextVar
 from typing import Any, TypeAlias, TypeVar
 
 from ._access import Access
@@ -15,14 +14,12 @@ from ._clock import monotonic
 from ._cluster import Cluster
 from ._json import Encoder
 from ._messages import Draft, Message
+from ._origin import is_in_work
 from ._outbox import Outbox, Parcel
 from ._reading import Inboxes, Subscription
 from ._values import Seconds, seconds_in
 from ._worker import Plan, Worker
 
-#: True in a handler, and in a signal handler that interrupts work(). Neither can wait for the end
-#: of the work.
-is_in_work = ContextVar("is_in_work", default=False)
 T = TypeVar("T")
 Polls: TypeAlias = "set[asyncio.Task[Any]]"
 

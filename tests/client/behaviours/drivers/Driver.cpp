@@ -70,7 +70,7 @@ public:
     Worker(Client& client, const QueueQuery& query, std::chrono::seconds stopTimeout)
         : stopTimeout_(stopTimeout)
         , worker_(client.work(
-              query, [this](const QueueJob& job) { begin(job); },
+              query, [this, &client](const QueueJob& job) { begin(client, job); },
               [this](const QueueWorkerState& state) { observe(state); }))
     {
         QObject::connect(&poll_, &QTimer::timeout, [this] { poll(); });
@@ -78,10 +78,13 @@ public:
     }
 
 private:
-    void begin(const QueueJob& job)
+    void begin(Client& client, const QueueJob& job)
     {
         say("begun " + QByteArray::number(job.message.seq));
         const QString word = job.message.payloadText();
+        if (word == u"sends")
+            client.send(draftOf("sent", job.message.recipient + QLatin1String(".next")),
+                        [](const SendResult&) {});
         if (word == u"report")
             worker_->reportProgress(job.lease, R"({"part":1})");
         if (word == u"hold" || word == u"report")

@@ -58,6 +58,8 @@ async function handle(job)
     if (signal.aborted)
         console.log("lost");
     signal.throwIfAborted();
+    if (word === "sends")
+        await pause(1).then(() => client.send("sent", recipient));
     if (results.has(word))
         return new Result(results.get(word));
     if (job.sender === "echo") {

@@ -13,7 +13,7 @@ from decimal import Decimal
 from typing import Any
 
 from dsmsg import Draft, Job, JobOptions, Message, Postpone, Receipt, Refused, Result, Retry
-from dsmsg import Unavailable
+from dsmsg import Client, Unavailable
 
 PAYLOADS = {
     "large": "x" * 2_000_000,
@@ -98,6 +98,8 @@ def result_of(job: Message) -> Any:
         return Draft(job.payload if content_type == "application/json" else data, recipient)
     if not isinstance(word, str):
         return None
+    if word == "sends":
+        Client().send(b"\xff", recipient)
     if word in FAILURES:
         raise FAILURES[word]()
     if word in RESULTS:

@@ -13,6 +13,7 @@ send() { "$dsmsg" send finished --to "$queue" --json "$@" | show 'j["seq"], "ope
 case $2:$4 in
     work:*)
         lease=${5#0} stop=${6#0}
+        export DRIVEN="$dsmsg"
         exec "$dsmsg" work "$queue" --jobs "$4" ${lease:+--lease "$lease"} ${stop:+--stop-timeout "$stop"} \
             --send-output "$queue.next" --result --progress --postpone 1h --exec ". '$0'"
         ;;
@@ -39,6 +40,7 @@ case $(cat) in
     hang) trap '' TERM && until [ -e go ]; do sleep 0.1; done ;;
     report) echo 'progress: {"part":1}' >&2 && until [ -e go ]; do sleep 0.1; done && echo '{"rows":2}' ;;
     huge) head -c 70000 /dev/zero | tr '\0' x ;;
+    sends) "$DRIVEN" send sent --to "$DSMSG_RECIPIENT.next" >&2 ;;
     later) exit 75 ;;
     tick) until [ -e go ]; do echo tick >>events && sleep 0.1; done ;;
     exit) exit 2 ;;
