@@ -1,12 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Celery while its cluster cannot be reached."""
+"""Celery while its cluster cannot be reached, or is full."""
 
 import os
+import shutil
 import signal
 
 from celery_shop import CeleryTest
 from cluster import Cluster, await_that
-from dsmsg import Client
+from dsmsg import Client, Unavailable
 
 
 class TestCeleryOutages(CeleryTest):
@@ -15,8 +16,8 @@ class TestCeleryOutages(CeleryTest):
         self.cluster = self.enterContext(Cluster(size=1))
         self.cluster.leader()
         self.use(self.cluster)
-        client = self.enterContext(Client(self.cluster.addresses))
-        self.queue = client.queue(f"{self.namespace}.celery")
+        self.client = self.enterContext(Client(self.cluster.addresses))
+        self.queue = self.client.queue(f"{self.namespace}.celery")
 
     def test_beat_goes_on_after_it_has_failed_to_send(self):
         self.url += "?timeout=1"
@@ -31,6 +32,20 @@ class TestCeleryOutages(CeleryTest):
         self.cluster.restart(0)
         sent = self.queue.numbers().ready
         await_that(lambda: self.queue.numbers().ready > sent + 2, self.logs)
+
+    def test_the_first_worker_drains_a_full_disk(self):
+        self.evaluate("chord([flaky.s(), add.s(1, 1) | add.s(1)], total.s() | echo.s())().id")
+        self.cluster.kill(0)
+        reserve = 2 * shutil.disk_usage(self.cluster.folder).free
+        self.cluster.nodes[0].start("--disk-reserve-bytes", str(reserve))
+        self.cluster.leader()
+        self.assertRaises(Unavailable, self.client.send, 1, "other", timeout=0.5)
+        self.start_worker("-E")
+        self.assertEqual(self.await_runs(2), ["total", "5"])
+        await_that(lambda: "events are dropped" in self.logs(), self.logs)
+        self.cluster.restart(0)
+        binding = f"/retained?filter={self.namespace}.bindings/celery.pidbox/%23"
+        await_that(lambda: self.client.request("GET", binding)["messages"], self.logs)
 
     def test_a_time_limit_holds_meanwhile(self):
         self.url += "?timeout=600"

@@ -31,7 +31,7 @@ class Attempts:
         self.said: dict[str, str] = {}  #: the first failure reason of each node, or its 429
         self.status = 0
         self.code = ""  #: of the last refusal
-        self.last: Unavailable | None = None
+        self.full: Unavailable | None = None  #: the last answer 507: a full disk, or a limit
 
     def continue_from(self, earlier: "Attempts") -> None:
         self.said, self.status, self.code = dict(earlier.said), earlier.status, earlier.code
@@ -96,7 +96,9 @@ class Cluster:
         for node in self._nodes:
             node.close()
 
-    async def request(self, method: str, path: str, body: Any, timeout: float) -> Any:
+    async def request(
+        self, method: str, path: str, body: Any, timeout: float, *, waits_if_full: bool = True
+    ) -> Any:
         """A `body` of bytes is JSON that is serialized already."""
         if not re.fullmatch("[A-Za-z]+ [!-~]+", f"{method} {path}"):
             raise ValueError("write a path in ASCII without blanks, as urllib.parse.quote does")
@@ -105,6 +107,8 @@ class Cluster:
             content = to_json(body).encode()
         attempts = Attempts(timeout)
         while not (answer := await self.ask_each(method, path, content, attempts)):
+            if attempts.full and not waits_if_full:
+                raise attempts.full
             await asyncio.sleep(min(pause(), attempts.left()))
             if attempts.left() <= 0:
                 raise attempts.error()
@@ -131,7 +135,8 @@ class Cluster:
                 if error.status != 307 and attempts.left() > 0:
                     node.warn(f"{error}; asking again")
                 attempts.said.setdefault(node.url, str(error))
-                attempts.last, attempts.code = error, error.code or attempts.code
+                attempts.code = error.code or attempts.code
+                attempts.full = error if error.status == 507 else attempts.full
         attempts.silence = min(10, attempts.silence * 2)  # the network may be slow, not the nodes
         return None
 

@@ -69,6 +69,7 @@ class Parcel(Operation[list[Receipt]]):
         self.attempts: Attempts | None = None  #: of its last request
         self.rests_until = 0.0  #: not 0 after a node has failed to store one of the messages
         self.goes_alone = False
+        self.waits_for_disk = True  #: false: a full disk fails it at once, as a full room does
         self.company: Company | None = None
 
     def start(self, reply: Reply) -> None:
@@ -110,8 +111,9 @@ class Parcel(Operation[list[Receipt]]):
         before = len(self._receipts)
         for result in results:
             code = result.get("reason_code", "")
-            if result["status"] == "bad_request" or code == NO_ROOM:
-                status = 507 if code == NO_ROOM else result.get("code", 400)
+            is_full = code == NO_ROOM or (code == "disk_full" and not self.waits_for_disk)
+            if result["status"] == "bad_request" or is_full:
+                status = 507 if is_full else result.get("code", 400)
                 return self.fail(Refused(f"{result['reason']} (HTTP {status})", status, code=code))
             if result["status"] == "error" and result["outcome"] != "committed":
                 # This message and all after it are resent; each is stored once.
@@ -254,8 +256,8 @@ class Outbox:
                 return
         if answer:
             self.answered = monotonic()
-        elif attempts.last and attempts.last.status == 507 and "results" in attempts.last.answer:
-            answer = attempts.last.answer  # a limit was hit, perhaps not for the other calls
+        elif attempts.full and "results" in attempts.full.answer:
+            answer = attempts.full.answer  # a limit was hit, perhaps not for the other calls
         else:
             await asyncio.sleep(min(pause(), max(0, attempts.left()), attempts.silence))
             return

@@ -7,6 +7,7 @@ from celery import signals
 from celery.app.backends import BACKEND_ALIASES
 from kombu.transport import TRANSPORT_ALIASES
 
+from .._origin import Process
 from ._backend import Backend
 from ._channel import Channel
 from ._transport import Transport
@@ -21,6 +22,15 @@ def _let_workers_mingle(**_: object) -> None:
     Mingle.compatible_transports.add(Transport.driver_type)
 
 
+def _mark_as_worker(**_: object) -> None:
+    Process.is_worker = True
+
+
+def _mark_as_sender(**_: object) -> None:
+    """`worker --beat` forks its scheduler, whose tasks are new work."""
+    Process.is_worker = False
+
+
 def _guard(request: Any, **_: object) -> None:
     if isinstance(channel := request.message.channel, Channel):
         channel.deliveries.guard(request)
@@ -30,4 +40,7 @@ for _scheme in ("dsmsg", "dsmsgs"):
     TRANSPORT_ALIASES[_scheme] = "dsmsg.celery:Transport"
     BACKEND_ALIASES[_scheme] = "dsmsg.celery:Backend"
 signals.worker_init.connect(_let_workers_mingle)
+signals.worker_init.connect(_mark_as_worker)
+signals.worker_process_init.connect(_mark_as_worker)  # a pool may spawn instead of forking
+signals.beat_init.connect(_mark_as_sender)
 signals.task_received.connect(_guard)

@@ -10,6 +10,7 @@ from .._background import Call, background
 from .._clock import monotonic
 from .._queues import query
 from .._wire import body_of
+from ._declarations import Change, Declarations
 from ._site import Site
 
 AGE = 1  #: seconds for which a sender uses the bindings that it has read
@@ -35,15 +36,19 @@ class Binding(NamedTuple):
 class Bindings:
     def __init__(self, site: Site):
         self._site = site
+        self._declarations = Declarations(site)
+        self._postponed: set[Binding] = set()  # this process routes by them until they are stored
         self._known: dict[str, frozenset[Binding]] = {}  # by exchange
         self._read_at: dict[str, float] = {}
 
     def add(self, binding: Binding) -> None:
         if binding not in self._read_all(binding.exchange):
-            self._store(binding, json.dumps(binding))
+            if not self._store(binding, json.dumps(binding)):
+                self._postponed.add(binding)
             self._known[binding.exchange] |= {binding}
 
     def remove(self, binding: Binding) -> None:
+        self._postponed.discard(binding)
         self._store(binding, "")
         self._read_all(binding.exchange)
 
@@ -74,13 +79,17 @@ class Bindings:
             if not page["next"]:
                 break
             asked["from"] = page["next"]
-        self._known[exchange] = known = frozenset(Binding(*fields) for fields in found)
+        stored = frozenset(Binding(*fields) for fields in found)
+        self._postponed -= stored
+        known = stored | {one for one in self._postponed.copy() if one.exchange == exchange}
+        self._known[exchange] = known
         self._read_at[exchange] = monotonic()
         return known
 
-    def _store(self, binding: Binding, text: str) -> None:
+    def _store(self, binding: Binding, text: str) -> bool:
         topic = self._site.topic("bindings", binding.exchange, binding.queue, binding.key)
-        self._site.ask("POST", "/retained", {"messages": [{"topic": topic, "text": text}]})
+        body = {"messages": [{"topic": topic, "text": text}]}
+        return self._declarations.store(Change(f"the binding {topic}", "POST", "/retained", body))
 
 
 def words_match(pattern: list[str], words: list[str]) -> bool:

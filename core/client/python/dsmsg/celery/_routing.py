@@ -14,6 +14,7 @@ from .._clock import monotonic
 from .._errors import Refused, logger
 from .._messages import Draft
 from ._bindings import Binding, Bindings
+from ._declarations import Change, Declarations
 from ._envelope import Envelope
 from ._site import DAY, Site
 
@@ -47,6 +48,7 @@ class Router:
     def __init__(self, site: Site):
         self.bindings = Bindings(site)
         self._site = site
+        self._declarations = Declarations(site)
         self._waits: dict[str, tuple[float, float | None]] = {}
 
     def drafts(self, envelope: Envelope, exchange: str, kind: str | None, key: str) -> list[Draft]:
@@ -77,8 +79,8 @@ class Router:
             if numbers["settings"]["keep_done"] is None:
                 wait = LONGEST_WAIT
                 if not numbers["exists"]:  # retention spares the jobs of a queue with settings
-                    self._site.ask_queue("PUT", queue, {"attempts": ATTEMPTS})
-                self._site.ask_queue("PUT", queue, {"keep_done": KEEP_DONE})
+                    self._set(queue, "attempts", ATTEMPTS)
+                self._set(queue, "keep_done", KEEP_DONE)
                 wait = None
         except Refused as refusal:
             if refusal.status != 403:
@@ -91,6 +93,10 @@ class Router:
             )
         self._waits[queue] = monotonic(), wait
         return numbers
+
+    def _set(self, queue: str, setting: str, value: int) -> None:
+        subject, path = f"the setting {setting} of the queue {queue}", self._site.path_of(queue)
+        self._declarations.store(Change(subject, "PUT", path, {setting: value}))
 
     def _longest_wait(self, queue: str) -> float | None:
         read_at, wait = self._waits.get(queue, (0, None))

@@ -82,8 +82,11 @@ class Site:
     def ask(self, method: str, path: str, body: Any = None) -> Any:
         return self.client.request(method, path, body, self.timeout)
 
-    def ask_queue(self, method: str, name: str, body: Any = None) -> Any:
-        return self.ask(method, f"/queue/{quote(self.queue(name), safe='')}", body)
+    def path_of(self, name: str) -> str:
+        return f"/queue/{quote(self.queue(name), safe='')}"
+
+    def ask_queue(self, method: str, name: str) -> Any:
+        return self.ask(method, self.path_of(name))
 
     def send(self, *drafts: Draft) -> list[Receipt]:
         try:
@@ -95,7 +98,8 @@ class Site:
             raise Refused(f"{refusal}; {advice}", 413, code=refusal.code) from None
 
     def send_later(self, drafts: Sequence[Draft]) -> None:
-        """Does not wait. A worker's loop sends events, and must keep time limits in an outage."""
+        """Does not wait. A worker's loop sends events, and must keep time limits in an outage.
+        Events never end, so they are dropped while the cluster is full."""
         async def send() -> None:
             try:
                 await parcel.result()
@@ -104,7 +108,9 @@ class Site:
                     self._warned_at = monotonic()
                     logger.warning("events are dropped: %s", error)
 
-        parcel = self.session.send(brief(drafts), "quorum", LATER_TIMEOUT)
+        events = [replace(draft, brief_id=True, from_job=False) for draft in drafts]
+        parcel = self.session.send(events, "quorum", LATER_TIMEOUT)
+        parcel.waits_for_disk = False
         background().post(lambda: finish_before_exit(spawn(send())))
 
     def last_seq(self) -> int:

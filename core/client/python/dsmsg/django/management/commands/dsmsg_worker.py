@@ -14,6 +14,7 @@ from django.core.management import BaseCommand, CommandError
 from django.utils import autoreload
 
 from .... import Error
+from ...._origin import Process
 from ..._backend import Backend
 from ..._framework import signals, task_backends
 from ..._worker import Worker
@@ -39,6 +40,7 @@ class Command(BaseCommand):
             worker = self._make_worker(options)
             with ExitStack() as exits:
                 self._log_tasks(exits, options["verbosity"])
+                self._mark_process(exits)
                 if options["reload"]:
                     exits.callback(worker.wait)
                     exits.callback(worker.stop, 0)
@@ -62,6 +64,13 @@ class Command(BaseCommand):
         if options["reload"] and options["drain"]:
             raise CommandError("--reload does not go with --drain")
         return Worker(backend, names, options["jobs"], drain=options["drain"])
+
+    def _mark_process(self, exits: ExitStack) -> None:
+        """Covers the threads that a task starts. A worker in a web server's thread has only its
+        handlers marked."""
+        if current_thread() is main_thread():
+            exits.callback(setattr, Process, "is_worker", Process.is_worker)
+            Process.is_worker = True
 
     def _log_tasks(self, exits: ExitStack, verbosity: int) -> None:
         """Without DEBUG, Django's default log would not show even a failed task."""
