@@ -47,6 +47,15 @@ class TestCeleryOutages(CeleryTest):
         binding = f"/retained?filter={self.namespace}.bindings/celery.pidbox/%23"
         await_that(lambda: self.client.request("GET", binding)["messages"], self.logs)
 
+    def test_a_waiting_chord_outlives_its_first_marks(self):
+        self.settings = {"result_chord_expires": 0.1}
+        self.evaluate("chord([add.s(1, 1), add.s(1, 1) | add.s(1)], total.s() | echo.s())().id")
+        marks = f"/messages?filter={self.namespace}.chords/%23"
+        await_that(lambda: not self.client.request("GET", marks)["messages"])
+        self.settings = {}
+        self.start_worker()
+        self.assertEqual(self.await_runs(2), ["total", "5"])
+
     def test_a_time_limit_holds_meanwhile(self):
         self.url += "?timeout=600"
         self.start_worker("-E", "--heartbeat-interval", "1")

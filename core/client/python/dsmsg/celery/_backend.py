@@ -19,7 +19,7 @@ from .._errors import Unavailable
 from .._messages import Draft, Message
 from ._chords import Chord
 from ._follower import Follower
-from ._site import AT_ONCE, Site, site_at
+from ._site import AT_ONCE, FOR_EVER, Site, site_at
 from ._url import Url
 
 Meta = dict[str, Any]
@@ -60,7 +60,7 @@ class Backend(KeyValueStoreBackend):
 
     def set(self, key: bytes, value: str | bytes | None) -> None:
         payload = None if value is None else ensure_bytes(value)
-        self.site.send(Draft(payload, self._topic(key), ttl=self.expires or None))
+        self.site.send(Draft(payload, self._topic(key), ttl=self.expires or FOR_EVER))
 
     def delete(self, key: bytes) -> None:
         self.set(key, None)
@@ -156,7 +156,7 @@ class Backend(KeyValueStoreBackend):
     # Chords
 
     def apply_chord(self, header_result_args: Any, body: Any, **_: Any) -> None:
-        Chord(self, header_result_args[0]).begin(header_result_args)
+        Chord(self, header_result_args[0]).begin(header_result_args, body)
 
     def set_chord_size(self, group_id: str, chord_size: int) -> None:
         Chord(self, group_id).set_size(chord_size)

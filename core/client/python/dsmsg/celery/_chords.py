@@ -3,7 +3,10 @@
 
 The beginning of a chord, its size, each added part and each ended part are marks: small messages to
 one topic. All workers read them in the same order, so exactly one finds that its part was the last.
-A part that runs twice counts once."""
+A part that runs twice counts once.
+
+A full room removes old marks. So the parts also carry the size, in the signature of the body, and a
+chord that waits behind a backlog needs no mark."""
 
 import math
 from functools import lru_cache
@@ -17,9 +20,10 @@ from celery.utils.log import get_logger
 from kombu.utils.encoding import ensure_bytes
 
 from .._messages import Draft
-from ._site import DAY, Site
+from ._site import DAY, FOR_EVER, Site
 
 SHORTEST_LIFE = 7 * DAY  #: of a mark; a chord that outlives its first marks would never end
+SIZE = "dsmsg_chord_size"
 
 logger = get_logger("dsmsg.celery")
 
@@ -42,7 +46,8 @@ class Count:
     def note(self, seq: int, kind: str, value: Any) -> None:
         self.seq = seq
         # A chord may be applied again with the same ids, even before its last part has returned.
-        if kind == "begun" or (kind, value) == ("called", self.begun):
+        # A process that has not seen the beginning has 0 for it.
+        if kind == "begun" or kind == "called" and (value in (0, self.begun) or not self.begun):
             self._begin()
         elif kind == "size":
             self.size = value
@@ -69,17 +74,21 @@ class Chord:
         self._values = self._site.topic("chords", str(group_id), "values")
         life = backend.app.conf.get("result_chord_expires")
         if life is None:
-            self._ttl = backend.expires and max(backend.expires, SHORTEST_LIFE)
+            life = backend.expires and max(backend.expires, SHORTEST_LIFE)
         else:
-            self._ttl = backend.prepare_expires(life)
+            life = backend.prepare_expires(life)
+        self._ttl = life or FOR_EVER
 
-    def begin(self, header_result_args: Any) -> None:
+    def begin(self, header_result_args: Any, body: Any) -> None:
         """A header with groups in it gives nested lists, so its shape is stored."""
         drafts, parts = [self._mark("begun")], header_result_args[1]
         # Parts from a generator must not be read before they are sent.
-        if type(parts) in (list, tuple) and any(isinstance(one, GroupResult) for one in parts):
+        is_listed = type(parts) in (list, tuple)
+        if is_listed and any(isinstance(one, GroupResult) for one in parts):
             shape = self._backend.app.GroupResult(*header_result_args).as_tuple()
             drafts.append(self._value({"shape": shape}))
+        elif is_listed:
+            body[SIZE] = {str(self._id): len(parts)}
         self._site.send(*drafts)
 
     def set_size(self, size: int) -> None:
@@ -94,12 +103,22 @@ class Chord:
         seq = self._site.send(self._value(part), self._mark("ended", id))[1].seq
         count = count_of(self._site, self._marks)
         with count.lock:
-            for mark in self._site.read(self._marks, count.seq, seq):
-                count.note(mark.seq, *mark.payload)
+            self._catch_up(count, seq, request.chord or {})
             is_last, span, size = count.caller == id, (count.begun, count.seq), len(count.ended)
         if is_last:
             self._call_body(maybe_signature(request.chord, app=self._backend.app), span, size)
             self._site.send(self._mark("called", span[0]))
+
+    def _catch_up(self, count: Count, seq: int, body: Any) -> None:
+        if is_new := not count.seq:
+            count.size = body.get(SIZE, {}).get(str(self._id), math.inf)
+        for mark in self._site.read(self._marks, count.seq, seq):
+            count.note(mark.seq, *mark.payload)
+        if is_new and not count.begun and not count.caller:
+            logger.warning(
+                "Chord %r has lost its first marks, and may never call its body. Give the cluster "
+                "more room, or raise result_chord_expires", self._id,
+            )
 
     def _call_body(self, body: Any, span: tuple[int, int], size: int) -> None:
         try:
@@ -120,7 +139,8 @@ class Chord:
                 return list(header.get(timeout=backend.app.conf.result_chord_join_timeout))
         parts = list({part["id"]: part for part in parts}.values())
         if len(parts) < size:
-            raise ChordError("The first results have expired; raise result_chord_expires")
+            advice = "raise result_chord_expires, or give the cluster more room"
+            raise ChordError(f"The first results have expired; {advice}")
         parts.sort(key=lambda part: math.inf if part["index"] is None else part["index"])
         for part in parts:
             if part["state"] in states.EXCEPTION_STATES:
@@ -130,10 +150,10 @@ class Chord:
         return [part["result"] for part in parts]
 
     def _mark(self, kind: str, value: Any = None) -> Draft:
-        return Draft([kind, value], self._marks, ttl=self._ttl or None)
+        return Draft([kind, value], self._marks, ttl=self._ttl)
 
     def _value(self, value: dict[str, Any]) -> Draft:
-        return Draft(ensure_bytes(self._backend.encode(value)), self._values, ttl=self._ttl or None)
+        return Draft(ensure_bytes(self._backend.encode(value)), self._values, ttl=self._ttl)
 
 
 def caused(text: str, cause: BaseException | None) -> ChordError:
