@@ -42,6 +42,7 @@ load::Generator::Source LoadGenerator::source() const
     const auto named = [run = runId_, ack = client::Ack(ack_)](quint64 number, client::Draft draft) {
         draft.msgId = QStringLiteral("load-%1-%2").arg(run).arg(number + 1);
         draft.ack = ack;
+        draft.briefId = true;
         return draft;
     };
     const auto random = std::make_shared<Random>(systemSeed());
