@@ -76,3 +76,19 @@ class TestSending(Rows):
         self.assertEqual(many.exception.drafts, [bad])
         self.assertEqual([m["payload"] for m in self.stored("bob")], [1])
         self.assertRaises(Refused, self.client.send_many, [bad])
+
+
+class TestFullRoom(Rows):
+    options = (*Rows.options, "--room", "2M")
+
+    def row_only_the_hog_is_refused(self):
+        def refusal():
+            try:
+                self.client.send("x" * 100_000, "hog")
+            except Refused as refused:
+                return refused
+
+        refused = await_that(refusal)
+        self.assertEqual((refused.status, refused.code), (507, "no_room"))
+        self.assertTrue(self.client.send("on", "lamp").seq)
+        self.assertTrue(self.client.send("next", "hog", from_job=True).seq)
