@@ -170,6 +170,40 @@ private Q_SLOTS:
         QCOMPARE(restarted.store.applied(), whole.store.applied());
     }
 
+    /// The hash of an entry depends on whether the entry itself removes a message.
+    void slicesOfAnySizeLeaveTheEntryAMessage()
+    {
+        for (const std::size_t bytes : {0U, 7U, 1000U}) {
+            Node node({.pages = {}, .removalBytes = bytes});
+            node.send(3);
+            const std::vector entry{node.entryOf({}, {Removal{{{Seq(1), 3}}}})};
+            std::uint64_t keptBeforeEntry = 0;
+            const auto mayRemove = [&] {
+                keptBeforeEntry = node.store.applied().kept.messages;
+                return true;
+            };
+            QVERIFY(node.machine->apply(entry, mayRemove).ok());
+            QCOMPARE_GT(keptBeforeEntry, 0U);
+            QCOMPARE(node.store.applied().kept.messages, 0U);
+        }
+    }
+
+    void aSessionThatLeftUnderAWrongClockCountsFromTheCorrection()
+    {
+        Node node({});
+        steps::Connect connect;
+        connect.client = "sensor";
+        connect.expiry = 1h;
+        const auto sessions = [&] { return node.machine->sessions().outlook().counts.sessions; };
+        node.apply({}, {SessionSteps{7, 0, {}, noon + 720h}});
+        node.apply({}, {SessionSteps{7, 1, {{1, connect}, {1, steps::Disconnect{}}}, noon + 720h}});
+        node.apply({}, {SessionUpkeep{{}, noon, {}, true}});
+        node.apply({}, {SessionUpkeep{{}, noon + 59min}});
+        QCOMPARE(sessions(), 1U);
+        node.apply({}, {SessionUpkeep{{}, noon + 61min}});
+        QCOMPARE(sessions(), 0U);
+    }
+
     void aSessionEndsOnlyByTimeThatHasCertainlyPassed()
     {
         Node node({});
