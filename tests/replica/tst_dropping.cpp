@@ -204,6 +204,17 @@ private Q_SLOTS:
         QCOMPARE(leader.after(50min).ranges, only({3}));
     }
 
+    void openJobsStayBesideOneThatWasDoneBeforeTheSetting()
+    {
+        Leader leader;
+        leader.send("q", 3);
+        leader.order(
+            JobChange{"q", {}, false, {}, {{.seq = Seq(2), .state = JobState::Dead, .note = {}}}, {}});
+        leader.settle(3);
+        leader.keepDone(0s);
+        QCOMPARE(leader.after(1h).ranges, only({3}));
+    }
+
     void removalKeepsUpWithAFastSender_data()
     {
         QTest::addColumn<bool>("named");

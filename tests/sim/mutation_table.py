@@ -399,7 +399,8 @@ MUTATIONS: list[tuple[str, str | list[str], str | list[str], str | list[str]]] =
     ("forgetting: an asynchronous leader answers with a seq that is being forgotten", "replica/Admission.cpp",
      "if (known && !messaging::isAmong(forgotten_, *known)) {", "if (known) {"),
     ("forgetting: a queue drops jobs that are open", "state/retention/DoneScan.cpp",
-     "ledger_.isOpen(queue, stored.seq, stored.message.key) ||", "false ||"),
+     "ledger_.isOpen(queue, stored.seq, stored.message.key) ||",
+     "(ledger_.isOpen(queue, stored.seq, stored.message.key) && draft.take(stored)) ||"),
     # Clocks that were set back
     ("clocks: stamps stay with the wrong clock", "replica/Timekeeper.cpp",
      "if (isFromWrongClock(lastStamp_, cluster) || (dismisses && lastStamp_ > cluster)) {", "if (false) {"),
