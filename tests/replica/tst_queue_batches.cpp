@@ -32,6 +32,10 @@ private:
         const auto* taken = std::get_if<TakenJobs>(&decided.replies.at(0).answer);
         return taken != nullptr ? seqs(taken->messages) : Seqs();
     }
+    static Seqs takenAlong(Office& office, const SettleJobs& settle)
+    {
+        return seqs(office.ask<SettledJobs>(settle).value_or(SettledJobs()).taken.messages);
+    }
 
 private Q_SLOTS:
     void nobodyGetsWhatSomebodyElseIsBeingGiven()
@@ -94,6 +98,42 @@ private Q_SLOTS:
         }
         office.commit({}, first.operations);
         QCOMPARE(decide(office, {done}, next).replies[0].when, When::Now);
+    }
+
+    void aRepeatedSettlementGetsTheLeasesOfItsTake()
+    {
+        for (const SettleAction action : {SettleAction::Done, SettleAction::Extend}) {
+            Office office;
+            office.sendMany("q", 4);
+            const SettleJobs settle{"q",
+                                    {{office.take("q").at(0).lease, action, {}, {}}},
+                                    {},
+                                    std::get<TakeJobs>(take(1, "again"))};
+            QCOMPARE(takenAlong(office, settle), Seqs{2});
+            const LogIndex next = office.state().machine().applied().index.next();
+            const auto other = decide(office, {take(1)});
+            const auto repeat = decide(office, {settle}, next);
+            QCOMPARE(repeat.replies[0].when, When::NextBatch);
+            QVERIFY(repeat.operations.empty());
+            office.commit({}, other.operations);
+            QCOMPARE(takenAlong(office, settle), Seqs{2});
+        }
+    }
+
+    void aRepeatedSettlementWaitsUntilTheIndexIsRead()
+    {
+        Office office(tiny());
+        office.sendMany("q", 100);
+        for (int leased = 0; leased < 50; ++leased)
+            office.take("q");
+        const SettleJobs settle{"q",
+                                {{office.take("q").at(0).lease, SettleAction::Done, {}, {}}},
+                                {},
+                                std::get<TakeJobs>(take(1, "again"))};
+        const Seqs first = takenAlong(office, settle);
+        QCOMPARE(first.size(), std::size_t(1));
+        office.restore();
+        QCOMPARE(takenAlong(office, settle), first);
     }
 
     void limitsCountTheBatchThatIsNotApplied()

@@ -165,6 +165,21 @@ private Q_SLOTS:
         QCOMPARE(node.requests.size(), std::size_t(1));
     }
 
+    void theTakeOfASettlementIsRepeatedUnderOneId()
+    {
+        Forwarder node;
+        node.hear(2, 1);
+        node.request(SettleJobs{"q", {}, {}, waitingTake()});
+        node.replica().lost(ServerId(2));
+        node.hear(3, 2);
+        node.wait(100ms);
+        const auto idOf = [&](std::size_t attempt) {
+            return std::get<SettleJobs>(node.requests.at(attempt).request).take.value_or(TakeJobs()).takeId;
+        };
+        QVERIFY(!idOf(0).empty());
+        QCOMPARE(idOf(1), idOf(0));
+    }
+
     void aTakeWaitsOnAtTheNextLeaderForTheRestOfItsTime()
     {
         Forwarder node;

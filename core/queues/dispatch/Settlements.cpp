@@ -172,14 +172,43 @@ Decision& Settlements::decisionOf(const SettleJobs& request, const JobResult& re
 }
 
 /// A request to a pool has results for many queues, so it does not wait while one of them runs a long replay.
-bool Settlements::maySettle(const SettleJobs& request)
+Result<bool> Settlements::maySettle(const SettleJobs& request, std::size_t noteBytes)
 {
-    return batch_.hasRoom() && std::ranges::none_of(request.results, [&](const JobResult& result) {
-               const Decision& decision = decisionOf(request, result);
-               return decision.isTouched(result.lease.seq) ||
-                      (decision.traits().isPooled() ? decision.change.anew || !decision.operations.empty()
-                                                    : decision.isExclusive);
-           });
+    const auto isBusy = [&](const JobResult& result) {
+        const Decision& decision = decisionOf(request, result);
+        return decision.isTouched(result.lease.seq) ||
+               (decision.traits().isPooled() ? decision.change.anew || !decision.operations.empty()
+                                             : decision.isExclusive);
+    };
+    if (!batch_.hasRoom() || std::ranges::any_of(request.results, isBusy) ||
+        (batch_.used().noteBytes > 0 && batch_.used().noteBytes + noteBytes > OpenBatch::noteBytesMax))
+        return false;
+    return mayTakeAlong(request);
+}
+
+Result<bool> Settlements::mayTakeAlong(const SettleJobs& request)
+{
+    if (!request.take || request.take->takeId.empty() || isPool(request.queue))
+        return true;
+    const std::uint64_t take = messaging::hashOf(request.take->takeId);
+    Decision& decision = batch_.decision(request.queue);
+    const Decision* previous = decision.previous;
+    if (decision.isExclusive || decision.takes.contains(take) ||
+        (previous != nullptr && previous->takes.contains(take)))
+        return false;
+    if (decision.head == nullptr)
+        return true;
+    const auto prepared = batch_.prepare(decision);
+    if (!prepared)
+        return prepared.error();
+    if (*prepared)
+        return previous == nullptr || batch_.leases().takenBy(request.queue, take).empty();
+    // The leases of a take are unknown until the index is read. Results for running jobs must not wait so
+    // long.
+    return std::ranges::any_of(request.results, [&](const JobResult& result) {
+        const auto job = batch_.jobOf(decision, result.lease.seq);
+        return job && job->state == JobState::Leased && job->lease == result.lease.number;
+    });
 }
 
 Result<Reply> Settlements::serve(const SettleJobs& request, QueueKind& kind)
@@ -197,8 +226,10 @@ Result<Reply> Settlements::serve(const SettleJobs& request, QueueKind& kind)
                            "the results and the progress in one request may have " +
                                std::to_string(reportedBytesMax) + " bytes; settle fewer jobs at once",
                            Code::TooLarge}};
-    if (!maySettle(request) ||
-        (batch_.used().noteBytes > 0 && batch_.used().noteBytes + noteBytes > OpenBatch::noteBytesMax))
+    const auto may = maySettle(request, noteBytes);
+    if (!may)
+        return may.error();
+    if (!*may)
         return Reply{When::NextBatch};
     SettledJobs settled;
     for (const messaging::Draft& draft : request.send)

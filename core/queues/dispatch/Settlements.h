@@ -26,7 +26,9 @@ private:
     /// The decision on the queue that has the job.
     Decision& decisionOf(const SettleJobs& request, const JobResult& result);
     /// Whether this batch has room for the request, and no unapplied batch has changed its jobs.
-    bool maySettle(const SettleJobs& request);
+    Result<bool> maySettle(const SettleJobs& request, std::size_t noteBytes);
+    /// False if the request's take may be a repeat, and only a later batch can give it its earlier leases.
+    Result<bool> mayTakeAlong(const SettleJobs& request);
     /// Why a worker's action no longer counts; empty: it counts, or is a harmless repeat.
     Result<std::string> objection(const Decision& decision, const std::optional<Job>& job,
                                   const JobResult& result, bool sends);

@@ -53,12 +53,12 @@ Result<Reply> Takes::serve(const TakeJobs& request, std::uint64_t parts)
     const auto prepared = batch_.prepare(decision);
     if (!prepared)
         return prepared.error();
-    if (!*prepared || !batch_.hasRoom())
+    if (!*prepared)
         return Reply{When::NextBatch};
     const std::uint64_t take = request.takeId.empty() ? 0 : messaging::hashOf(request.takeId);
     if (TakenJobs given = takenBefore(decision, take); !given.messages.empty())
         return decision.previous != nullptr ? Reply{When::NextBatch} : Reply{When::Now, std::move(given)};
-    if (decision.takes.contains(take) ||
+    if (!batch_.hasRoom() || decision.takes.contains(take) ||
         (decision.previous != nullptr && decision.previous->takes.contains(take)))
         return Reply{When::NextBatch};
 

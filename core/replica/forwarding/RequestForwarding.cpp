@@ -39,6 +39,16 @@ bool mayRetry(const LeaderRequest& request, const Error& error)
             codeOfAnswer(statusOf(Code::NotServing), nameOf(error.code), error.text) == Code::NotServing);
 }
 
+/// The take that the request is or carries; null: it has none.
+queues::TakeJobs* takeWithin(LeaderRequest& request)
+{
+    auto* settle = std::get_if<queues::SettleJobs>(&request);
+    if (settle == nullptr)
+        return std::get_if<queues::TakeJobs>(&request);
+    std::optional<queues::TakeJobs>& take = settle->take;
+    return take ? &*take : nullptr;
+}
+
 bool isCancelledTake(const LeaderRequest& request)
 {
     const auto* take = std::get_if<queues::TakeJobs>(&request);
@@ -71,16 +81,16 @@ void RequestForwarding::handle(const ToLeader& call, AnswerTo<ToLeader> answer)
 {
     if (!call.forward || engine_.stopped())
         return serving_.serve(call.request, call.requester, std::move(answer));
-    const auto* take = std::get_if<queues::TakeJobs>(&call.request);
     const Instant now = engine_.now();
     const auto open = std::make_shared<Open>(
         Open{nextId_++, call.request, call.requester, std::move(answer), now, now + retryTime});
     if (const Milliseconds* wait = waitIn(open->request))
         open->waitEnds += *wait;
     // With an id, a repeated take gets the leases of the first attempt instead of further jobs.
+    queues::TakeJobs* take = takeWithin(open->request);
     open->hasOwnTakeId = take != nullptr && take->takeId.empty();
     if (open->hasOwnTakeId)
-        std::get<queues::TakeJobs>(open->request).takeId = "forwarded " + std::to_string(open->id);
+        take->takeId = "forwarded " + std::to_string(open->id);
     open_.emplace(open->id, open);
     engine_.wake();
     attempt(open);
