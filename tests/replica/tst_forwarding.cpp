@@ -165,6 +165,21 @@ private Q_SLOTS:
         QCOMPARE(fateOf(node.outcomes.at(4)), Fate::Unknown);
     }
 
+    void aLinkThatStaysBrokenGivesNoRedirect()
+    {
+        Follower node;
+        node.hear(2, 1);
+        node.submit(1);
+        node.linked = false;
+        node.submit(2);
+        node.wait(6s);
+        QCOMPARE(node.outcomes.size(), std::size_t(2));
+        for (const Outcome& outcome : node.outcomes) {
+            QVERIFY(std::holds_alternative<Unavailable>(outcome.result));
+            QCOMPARE(fateOf(outcome), outcome.token == 1 ? Fate::Unknown : Fate::Rejected);
+        }
+    }
+
     void aBrokenLinkIsWaitedFor()
     {
         Follower node;

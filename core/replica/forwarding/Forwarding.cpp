@@ -218,15 +218,16 @@ void Forwarding::stop(const std::string& why)
     deliver();
 }
 
-/// The result for a submission that no leader has answered in time.
+/// The result for a submission that no leader has answered in time. It is never a redirect, which could not
+/// say that an earlier attempt may be stored.
 SendResult Forwarding::whatIsKnown(const Open& open) const
 {
-    if (!open.holder) {
-        if (const auto why = leadership_.cannotTakeMessages())
-            return Leadership::asResult(*why);
-    }
+    const auto why = open.holder ? std::nullopt : leadership_.cannotTakeMessages();
+    if (why && std::holds_alternative<Unavailable>(*why))
+        return Leadership::asResult(*why);
     Unavailable result;
-    result.reason = "no leader has said in time what became of the message";
+    result.reason = why ? "this node could not pass the message on to the leader in time; send it again"
+                        : "no leader has said in time what became of the message";
     return result;
 }
 
