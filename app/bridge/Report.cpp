@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/bridge/Report.h"
 
+#include <numeric>
+
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QLoggingCategory>
@@ -27,8 +29,24 @@ Report::Report(const BridgeSettings& settings, client::Client& client)
 {
     sinceTold_.start();
     sinceTaken_.start();
-    connect(&timer_, &QTimer::timeout, this, &Report::tell);
+    connect(&timer_, &QTimer::timeout, this, &Report::endInterval);
     timer_.start(interval);
+}
+
+void Report::moved(qsizetype messages)
+{
+    moved_ += quint64(messages);
+    recent_.back() += quint64(messages);
+}
+
+void Report::endInterval()
+{
+    constexpr std::size_t intervalsPerMinute = std::chrono::minutes(1) / interval;
+    perMinute_ = std::reduce(recent_.begin(), recent_.end()) * intervalsPerMinute / recent_.size();
+    if (recent_.size() == intervalsPerMinute)
+        recent_.pop_front();
+    recent_.push_back(0);
+    tell();
 }
 
 void Report::confirm(quint64 seq)
@@ -101,9 +119,10 @@ void Report::finish()
 void Report::tell()
 {
     isDue_ = isInFlight_;
-    const Milliseconds elapsed{std::max<qint64>(sinceTold_.elapsed(), 1)};
-    const QByteArray text = textWith(moved_ * 60'000 / quint64(elapsed.count()));
-    if (state_ == State::Silent || isInFlight_ || (text == told_ && elapsed < unchangedInterval))
+    const QByteArray text = json();
+    const bool isKnown =
+        text == told_ && moved_ == 0 && Milliseconds(sinceTold_.elapsed()) < unchangedInterval;
+    if (state_ == State::Silent || isInFlight_ || isKnown)
         return;
     told_ = text;
     moved_ = failures_ = 0;
@@ -146,13 +165,13 @@ void Report::notTaken(const Error& why)
               effect, why.text.c_str());
 }
 
-QByteArray Report::textWith(quint64 perMinute) const
+QByteArray Report::json() const
 {
     QJsonObject report{
         {QStringLiteral("engine"), settings_.engine},
         {QStringLiteral("direction"), settings_.outgoing ? QStringLiteral("out") : QStringLiteral("in")},
         {QStringLiteral("needed"), settings_.needed},
-        {QStringLiteral("per_minute"), qint64(perMinute)},
+        {QStringLiteral("per_minute"), qint64(perMinute_)},
         {QStringLiteral("moved"), qint64(moved_)},
         {QStringLiteral("failures"), qint64(failures_)},
         {QStringLiteral("trouble"), trouble_}};

@@ -5,6 +5,7 @@
 // sides.
 #pragma once
 
+#include <deque>
 #include <functional>
 
 #include <QDeadlineTimer>
@@ -26,7 +27,7 @@ public:
     /// The settings and the client must outlive the report.
     Report(const BridgeSettings& settings, client::Client& client);
 
-    void moved(qsizetype messages) { moved_ += quint64(messages); }
+    void moved(qsizetype messages);
     /// Sets the progress. For an outgoing bridge it is the seq, or 0 if that is unknown. For an incoming
     /// bridge, and one that works on a queue, it is the number of waiting messages.
     void stands(quint64 count) { count_ = count; }
@@ -59,10 +60,12 @@ private:
     };
 
     void become(const QString& trouble);
+    /// Renews the rate, and reports.
+    void endInterval();
     void tell();
     void notTaken(const Error& why);
     quint64 lostToTell() const { return withoutLoss_.hasExpired() ? lost_ : 0; }
-    QByteArray textWith(quint64 perMinute) const;
+    QByteArray json() const;
 
     const BridgeSettings& settings_;
     client::Client& client_;
@@ -74,6 +77,9 @@ private:
     quint64 moved_ = 0;    ///< since the last report
     quint64 failures_ = 0; ///< since the last report
     quint64 lost_ = 0;     ///< since the last report that the cluster has taken
+    /// The messages moved in each interval of the last minute. The last interval is still running.
+    std::deque<quint64> recent_{0};
+    quint64 perMinute_ = 0;
     QString loss_;
     std::function<void()> afterLoss_;
     QDeadlineTimer withoutLoss_; ///< until it expires, reports omit losses: earlier nodes refuse them

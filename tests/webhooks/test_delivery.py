@@ -35,6 +35,14 @@ class DeliveryTest(TeamsTest):
         self.addCleanup(gate.set)
         return gate
 
+    def test_the_rate_outlasts_a_pause_between_events(self):
+        self.bridge("bursts", Receiver(self).url).start()
+        self.root.send_many("bursts", 5)
+        await_that(lambda: self.report("bursts").get("moved") == 5)
+        reported = self.report("bursts")["reported"]
+        await_that(lambda: self.report("bursts")["reported"] > reported)
+        self.assertGreaterEqual(self.report("bursts")["per_minute"], 5)
+
     def test_a_request_is_signed_and_has_only_what_the_file_allows(self):
         receiver = Receiver(self)
         url = receiver.url.replace("//", "//ann:p%40ss@") + "?code=1"
