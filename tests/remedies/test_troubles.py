@@ -213,6 +213,21 @@ class SeamsTest(ConcernsTest):
         self.finish_jobs("videos")
         await_that(lambda: "failing_jobs" not in self.concerns())
 
+    def test_the_advice_shows_why_jobs_fail_that_are_ready_again(self):
+        self.root.ok("PUT", "/queue/clips", {"backoff": [0.1], "attempts": 0})
+        self.root.send("clips", "intro")
+
+        def fail_again():
+            self.root.settle("clips", self.root.take("clips"), "retry", reason="no space")
+            await_that(lambda: self.root.ok("GET", "/queue/clips")["ready"] == 1)
+            return self.concerns().get("failing_jobs")
+
+        advice = await_that(fail_again)["advice"]
+        _, *words = advice.partition(" shows")[0].replace("NAME", "clips").split()
+        self.assertIn("no space", self.root.dsmsg(*words).stdout)
+        self.finish_jobs("clips")
+        await_that(lambda: "failing_jobs" not in self.concerns())
+
     def test_a_new_secret_ends_the_refusals_of_a_hook(self):
         create_hook(self.root, "shop", "github")
         for event in "abc":

@@ -86,6 +86,11 @@ class Customers(PoolTest):
         self.root.ok("DELETE", "/tokens/" + self.name)
         self.send("x")
         self.assertIn("revoked", self.await_disabled())
+        concern, = await_that(lambda: [
+            one for one in self.root.at(self.cluster.leading).ok("GET", "/concerns")["concerns"]
+            if (one["kind"], one["name"]) == ("disabled_endpoint", self.name)])
+        self.assertIn("with a token that may read its events", concern["reason"])
+        self.assertNotIn("receiver", concern["advice"])
         self.assertIsNone(self.ask("PUT", "", {"paused": False})["owner"])
         self.assertEqual(self.deliver(1), ["x"])
 
