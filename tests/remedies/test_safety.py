@@ -63,6 +63,17 @@ class Safety(unittest.TestCase):
         dead.start()
         await_that(lambda: len(Client(dead.url).request("GET", "/cluster/members")["members"]) == 2)
 
+    def test_status_does_not_count_a_voter_that_has_no_leader(self):
+        cluster = self.enterContext(Cluster("--fault-injection", *SLOW_ELECTIONS))
+        deaf = cluster.nodes[cluster.leader()]
+        await_that(lambda: (status(deaf)["redundancy"] or {}).get("working") == 3)
+        fault = {"kind": "partition", "direction": "in", "for_s": 100}
+        Client(deaf.url).request("POST", "/faults", fault)
+        await_that(lambda: status(deaf)["consensus"]["leader_id"] is None)
+        shown = dsmsg(cluster.folder, "status", "--node", cluster.addresses).stdout
+        self.assertIn("No leader", shown)
+        self.assertNotIn("3 of 3 voters work", shown)
+
     def test_a_voter_that_has_just_frozen_does_not_count(self):
         cluster = self.enterContext(Cluster(*SLOW_ELECTIONS))
         leader = cluster.nodes[cluster.leader()]

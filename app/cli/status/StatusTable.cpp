@@ -88,7 +88,13 @@ QString redundancyOf(const std::deque<Row>& rows)
             !seen.isEmpty() && (!least || spare(seen) < spare(*least)))
             least = seen;
     }
-    if (!least || spare(*least) < 0)
+    // The others count a member as working for some seconds after it has lost its leader.
+    const auto leaderless = std::ranges::count_if(rows, [](const Row& row) {
+        return row.answered && row.status.leaderId.isEmpty() &&
+               textAt(row.report, "membership") == "member"_L1;
+    });
+    if (!least || spare(*least) < 0 ||
+        integerAt(*least, "working") + leaderless > integerAt(*least, "voters"))
         return {};
     if (integerAt(*least, "voters") == 1)
         return u"the cluster has one voter, and stops with it"_s;
