@@ -12,6 +12,18 @@ namespace {
 
 constexpr std::size_t resultBytesUsual = 256; ///< what to reserve for a result
 
+/// The code and the reason of a batch whose messages were all denied with that HTTP status.
+std::pair<Code, const char*> denialOfBatch(int status)
+{
+    if (status == 401 || status == 403)
+        return {codeOfAnswer(status), "no message may be sent with this token"};
+    if (status == 409)
+        return {Code::Conflict, "other messages have these ids"};
+    if (status == 507)
+        return {Code::NoRoom, "there is no room for these messages"};
+    return {Code::Invalid, "no message was understood"};
+}
+
 } // namespace
 
 void BatchWrites::submit(const Request& request, const Caller& caller)
@@ -119,15 +131,11 @@ Response BatchWrites::answerTo(const Group& group)
     } else if (group.accepted != 0) {
         json.field("status", "partial");
     } else {
-        const auto [code, reason] =
-            unavailable != 0 ? std::pair(group.diskFull == unavailable ? Code::DiskFull
-                                         : group.undecided != 0        ? Code::NoQuorum
-                                                                       : Code::Unavailable,
-                                         "no message was acknowledged")
-            : group.denial == 401 || group.denial == 403
-                ? std::pair(codeOfAnswer(group.denial), "no message may be sent with this token")
-            : group.denial == 409 ? std::pair(Code::Conflict, "other messages have these ids")
-                                  : std::pair(Code::Invalid, "no message was understood");
+        const Code obstacle = group.diskFull == unavailable ? Code::DiskFull
+                              : group.undecided != 0        ? Code::NoQuorum
+                                                            : Code::Unavailable;
+        const auto [code, reason] = unavailable != 0 ? std::pair(obstacle, "no message was acknowledged")
+                                                     : denialOfBatch(group.denial);
         response.status = statusOf(code);
         if (unavailable != 0)
             response.retryAfter = http::retryAfterSeconds;

@@ -22,7 +22,7 @@ struct Draft : Properties
     std::optional<timesync::StatedClock> clock{}; ///< what the client knows of its clock; checked
     std::optional<Duration> delay{};              ///< like `at`, but counted from the arrival
     /// A worker sends it inside a job, so it passes a full room and may use a part of the disk's reserve.
-    /// It is not stored.
+    /// The audit sets it, too. It is not stored.
     bool fromJob = false;
 };
 

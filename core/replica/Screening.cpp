@@ -70,10 +70,22 @@ std::optional<SendResult> Screening::refusal(const Submission& submission, UnixT
 {
     if (auto denied = denial(submission))
         return std::move(*denied);
-    auto why = objection(submission.draft, now);
-    if (!why)
+    if (auto why = objection(submission.draft, now))
+        return Denied{Denied::Cause::Invalid, std::move(why->text)};
+    std::string why = whyNoRoom(submission.draft.recipient);
+    if (why.empty() || submission.draft.fromJob)
         return std::nullopt;
-    return Denied{Denied::Cause::Invalid, std::move(why->text)};
+    // Only the state knows the ids, so the repeat of a stored message is refused as well.
+    why += ". Keep the msg_id when you repeat it: an earlier attempt may be stored";
+    return Denied{Denied::Cause::NoRoom, std::move(why)};
+}
+
+bool Screening::isWorker(const messaging::Credential& credential) const
+{
+    if (access_->open() || credential.kind == messaging::Credential::Kind::Vouched)
+        return true;
+    const auto token = access_->authenticate(credential, engine_.wall());
+    return token && (*token)->maySome(messaging::Act::Consume);
 }
 
 messaging::TokenPtr Screening::principalOf(const messaging::Credential& credential) const

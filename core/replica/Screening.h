@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a leader checks of each message before it accepts it: the rights of its client, and its times. The
-// front that received the message has checked both as well, but that node may be behind or run an earlier
-// version.
+// What a leader checks of each message before it accepts it: the rights of its client, its times, and the
+// room. The front that received the message has checked the first two as well, but that node may be behind or
+// run an earlier version.
 #pragma once
 
 #include <span>
@@ -30,9 +30,11 @@ public:
         return roomGate_ ? roomGate_->refusal(recipient) : std::string();
     }
     bool hasTokens() const { return !access_->open(); }
+    /// Whether Draft::fromJob counts for this client.
+    bool isWorker(const messaging::Credential& credential) const;
     /// The answer to a submission that arrives at `now` and is not taken; none: it is taken.
     std::optional<SendResult> refusal(const Submission& submission, UnixTime now) const;
-    /// As refusal(), without checking rights. Invalid: the draft has a flaw.
+    /// As refusal(), without checking rights and room. Invalid: the draft has a flaw.
     static std::optional<Error> objection(const Draft& draft, UnixTime now);
     /// Why the client may not make a request that sends these messages; none: it may.
     std::optional<Error> denial(const Requester& requester, std::span<const Draft> sent) const;

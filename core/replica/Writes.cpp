@@ -41,6 +41,8 @@ void Writes::submit(std::vector<Submission> submissions)
     const messaging::Correction ofOwnTime = correctionOf({}, time_); // shared by all, like receiveTs
     std::vector<Outcome> refused;
     for (Submission& submission : submissions) {
+        if (submission.draft.fromJob && !screening_.isWorker(submission.credential))
+            submission.draft.fromJob = false;
         if (auto refusal = screening_.refusal(submission, receiveTs)) {
             refused.push_back({submission.token, std::move(*refusal)});
             continue;

@@ -29,7 +29,7 @@ def sending(s: Session) -> None:
     }
     s.ask("POST /send?ack=all", rich)
     s.ask("POST /send?ack=quorum", rich | {"payload": "other"})
-    s.ask("POST /send", {"headers": [["a", 1], ["a", True]], "delay": 0})
+    s.ask("POST /send", {"headers": [["a", 1], ["a", True]], "delay": 0, "from_job": True})
     s.ask("POST /send?ack=leader", {"ts": 1, "clock": {"offset": 0, "error": 0.1}})
     s.ask("POST /send?ack=some", {}, 400)
     s.ask("POST /send", {"recipent": "bob"}, 400)

@@ -72,6 +72,16 @@ private Q_SLOTS:
         QCOMPARE(arrived.at(0).draft.ttl, std::optional<Duration>(1h));
     }
 
+    void theMarkOfAJobArrivesWithItsMessage()
+    {
+        Forwarded forwarded = std::get<Forwarded>(messages());
+        forwarded.submissions[1].draft.fromJob = true;
+        const auto arrived = std::get<Forwarded>(decode(encode(forwarded)).value()).submissions;
+        QVERIFY(!arrived.at(0).draft.fromJob);
+        QVERIFY(arrived.at(1).draft.fromJob);
+        QCOMPARE(arrived.at(0).draft.ttl, std::optional<Duration>(1h));
+    }
+
     /// The bytes are those of the first version with requests, which later ones must go on reading.
     void aStoredRequestStaysReadable()
     {

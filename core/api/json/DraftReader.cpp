@@ -34,7 +34,8 @@ constexpr std::size_t countMembers(const auto& counts)
     return count;
 }
 
-constexpr std::size_t memberCount = countMembers([](const messaging::Property&) { return true; });
+constexpr std::size_t fromJobMember = countMembers([](const messaging::Property&) { return true; });
+constexpr std::size_t memberCount = fromJobMember + 1;
 /// Only the untagged properties are checked for misspellings. Programs may have sent a member such as
 /// "header" before a property got a similar name, and must go on working.
 constexpr std::size_t watchedCount =
@@ -48,6 +49,7 @@ constexpr auto memberNames = [] {
         if (!property.name.empty())
             names[next++] = property.name;
     });
+    names[fromJobMember] = "from_job";
     return names;
 }();
 
@@ -223,6 +225,8 @@ std::optional<Refusal> readValues(const OtherMembers& others, std::span<const Js
         return refusal;
     if (auto refusal = readProperties(values, limits, draft))
         return refusal;
+    // Any other value is ignored: older programs may use that name for other data.
+    draft.fromJob = values[fromJobMember].raw == "true";
     setJsonPayload(draft, values[Payload].raw);
     return std::nullopt;
 }

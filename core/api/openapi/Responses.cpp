@@ -36,7 +36,7 @@ constexpr std::array statuses{
     Status{"429", "The token has reached a limit of its own", "OverLimit", "Refusal", "Retry-After"},
     Status{"500", "The node could not read its data", "Unreadable", "Refusal"},
     Status{"503", "Repeat it soon, here or at another node", "NotNow", "Unavailable", "Retry-After"},
-    Status{"507", "A disk is full, or a limit of the cluster is reached", "Full", "Unavailable"},
+    Status{"507", "A disk, the room or a quota is full, or a limit of the cluster is reached", "Full", "Unavailable"},
     Status{"default", "Refused before the request reached its route", "Refusal", "Refusal"},
 };
 // clang-format on

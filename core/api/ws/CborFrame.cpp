@@ -315,6 +315,8 @@ DraftOrRefusal readMessage(CborReader& cbor, const HttpLimits& limits)
             readClock(fields, draft);
         else if (name == "delay")
             readDelay(fields, draft);
+        else if (name == "from_job" && cbor.peek() == Kind::Boolean)
+            draft.fromJob = cbor.boolean();
         else if (!readProperty(fields, name, limits, draft))
             fields.pass();
     });

@@ -98,6 +98,7 @@ void Audit::record(const AuditEntry& entry)
     draft.msgId = "audit-" + QUuid::createUuid().toString(QUuid::WithoutBraces).toStdString();
     draft.sender = entry.principal;
     draft.recipient = messaging::auditRecipient;
+    draft.fromJob = true;
     JsonWriter json(draft.payload);
     json.beginObject()
         .field("did", entry.did)

@@ -142,7 +142,9 @@ void Forwarding::passOn(const raft::Member& leader, std::vector<CorrelationId> t
     for (const CorrelationId token : tokens) {
         const Open& open = *find(token);
         forwarded.again = forwarded.again || open.given.has_value();
-        forwarded.submissions.push_back(*open.kept);
+        Draft& draft = forwarded.submissions.emplace_back(*open.kept).draft;
+        if (draft.fromJob && whyNotYet({Release::V1_2, "from_job"}, engine_))
+            draft.fromJob = false; // a leader of 1.1 could not read it
         inMessage.push_back(token);
         bytes += messageBytes + messaging::carriedBytes(open.kept->draft);
         if (bytes >= forwardedBytesMax)
@@ -233,6 +235,10 @@ SendResult Forwarding::whatIsKnown(const Open& open) const
 
 void Forwarding::answer(Open& open, SendResult&& result)
 {
+    // The client knows of one attempt only, and would take no_room as proof that nothing is stored.
+    if (const auto* denied = std::get_if<Denied>(&result);
+        denied != nullptr && denied->cause == Denied::Cause::NoRoom && open.maybeStored)
+        result = Unavailable{Unavailable::Fate::Unknown, denied->reason, false, {}, {}};
     auto* unavailable = std::get_if<Unavailable>(&result);
     if (unavailable != nullptr && unavailable->fate == Unavailable::Fate::Rejected && open.maybeStored)
         unavailable->fate = Unavailable::Fate::Unknown;

@@ -84,7 +84,8 @@ void parts(auto& io, A<ForQueue> auto& one)
     items(io, one.message, one.key, one.at, one.delay);
 }
 
-/// After the submissions come their keys and times, their credentials, and their properties if any is tagged.
+/// After the submissions come their keys and times, and their credentials. Their properties follow if any is
+/// tagged or from a job, and Draft::fromJob of each if any is from a job.
 void parts(Out& out, const Forwarded& forwarded)
 {
     items(out, forwarded.again, forwarded.submissions);
@@ -98,10 +99,16 @@ void parts(Out& out, const Forwarded& forwarded)
     for (const Submission& submission : forwarded.submissions)
         out.item(submission.credential);
     const auto isTagged = [](const Submission& one) { return messaging::hasTagged(one.draft); };
-    if (std::ranges::none_of(forwarded.submissions, isTagged))
+    const bool anyFromJob =
+        std::ranges::any_of(forwarded.submissions, [](const Submission& one) { return one.draft.fromJob; });
+    if (!anyFromJob && std::ranges::none_of(forwarded.submissions, isTagged))
         return;
     for (const Submission& submission : forwarded.submissions)
         out.item(static_cast<const messaging::Properties&>(submission.draft));
+    if (!anyFromJob)
+        return;
+    for (const Submission& submission : forwarded.submissions)
+        out.item(submission.draft.fromJob);
 }
 
 void parts(In& in, Forwarded& forwarded)
@@ -123,6 +130,10 @@ void parts(In& in, Forwarded& forwarded)
         return;
     for (Submission& submission : forwarded.submissions)
         in.item(static_cast<messaging::Properties&>(submission.draft));
+    if (in.finished())
+        return;
+    for (Submission& submission : forwarded.submissions)
+        in.item(submission.draft.fromJob);
 }
 
 void parts(auto& io, A<Returned> auto& returned)

@@ -13,6 +13,8 @@ inline constexpr std::string_view send = R"rules(
   larger quorum that was asked for.
 - With tokens, an id that belongs to a message for another recipient gets 409, also after that message was
   removed.
+- 507 `no_room`: the recipient's needed messages fill the room or a quota. This attempt stored nothing. The
+  repeat of a stored message is refused, too, so send it again later with the same `msg_id`.
 - A `ttl` that ends before the message is due gets 400. So does a misspelt member such as `recepient`, if the
   right one is missing.
 - Numbers are accepted as `sender`, `recipient` and `msg_id`, and a number in quotes as `ts`. A `priority` is
@@ -27,6 +29,7 @@ inline constexpr std::string_view send = R"rules(
 inline constexpr std::string_view batch = R"rules(
 Takes up to `--max-batch` messages. Some may be stored and others not; the answer is 200 if at least one is
 acknowledged. A malformed body stores nothing. A malformed line of NDJSON affects only itself.
+A message without room has the `reason_code` `no_room`; if all have it, the answer is 507.
 )rules";
 
 inline constexpr std::string_view read = R"rules(

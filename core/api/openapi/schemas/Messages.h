@@ -17,7 +17,9 @@ Draft = {payload?: any "any JSON value, stored digit for digit", sender?: text "
     msg_id?: text "1 to 256 bytes; default: a new UUID. A repeat stores nothing, and gets the first seq",
     ts?: num "when it was sent, by the sender's clock; default: now. Milliseconds are refused",
     clock?: {offset: num "cluster time minus the sender's clock", error: num "the greatest error of that"},
-    delay?: num "seconds until a queue may hand it out, at most 2e12", ...GivenProperties}
+    delay?: num "seconds until a queue may hand it out, at most 2e12",
+    from_job?: bool "a worker sends it inside a job, so a full room, quota or disk lets it pass. Not stored; ignored unless the token may consume",
+    ...GivenProperties}
 Batch = {messages: Draft[]}
 Replica = {msg: {...Draft, original_ts?: num "counts instead of ts"}}
 Ack = {ack?: 'leader'|'quorum'|'all' "whose disks must have the message before the answer; default: by the replication mode"}
