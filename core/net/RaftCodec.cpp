@@ -76,10 +76,12 @@ void write(CborWriter& out, const raft::Heartbeat& heartbeat)
 
 void write(CborWriter& out, const raft::HeartbeatReply& reply)
 {
-    begin(out, Tag::HeartbeatReply, 3);
+    begin(out, Tag::HeartbeatReply, reply.drains ? 4U : 3U);
     put(out, reply.term);
     out.unsignedInteger(reply.round);
     out.boolean(reply.noSpace);
+    if (reply.drains) // release 1.1 reads no fourth field
+        out.boolean(true);
 }
 
 void write(CborWriter& out, const raft::TimeoutNow& order)
@@ -217,6 +219,7 @@ raft::Message readHeartbeatReply(CborReader& in)
     reply.term = get<Term>(in);
     reply.round = in.unsignedInteger();
     reply.noSpace = in.boolean();
+    reply.drains = !in.finished() && in.boolean();
     return reply;
 }
 

@@ -104,7 +104,7 @@ struct Raft::Impl
 
     // --- DiskRoom.cpp ---
     bool mayWrite(Cost cost) const;
-    bool majorityHasRoom() const;
+    bool majorityHasRoom(Cost cost) const;
     bool mayFill(const Progress& peer) const;
     bool hasRoomFor(const std::vector<EntryPtr>& entries) const;
     void yieldToRoom();

@@ -5,6 +5,9 @@
 // ones that removals need (rules, cursors, the watermark, members). The last reserve is for what a cluster
 // needs to have a leader that serves reads: votes, and the empty entry that begins a term.
 //
+// A backlog shrinks only if workers can store their results and the messages that their jobs send. These are
+// accepted while a majority is in the upper part of its reserve, so that removals still fit afterwards.
+//
 // A log has no gaps. A follower below its reserve gets a removal only with all that is before it, so it is
 // sent entries when nothing commits without it, or up to the last entry that frees space, and else waits.
 #include "core/raft/Core.h"
@@ -21,22 +24,23 @@ void Raft::Impl::on(const DiskSpace& told)
 
 bool Raft::Impl::mayWrite(Cost cost) const
 {
-    if (cost != Cost::Grows)
-        return space.sufficient || space.scarce;
+    if (cost == Cost::Nothing || cost == Cost::Frees)
+        return space.takes(cost);
     // If no disk is full, space is not the problem: messages wait for the voters that are away.
     const bool someAreFull =
         std::ranges::any_of(progress, [](const auto& peer) { return peer.second.noSpace; });
-    return space.sufficient && (!someAreFull || majorityHasRoom());
+    return space.takes(cost) && (!someAreFull || majorityHasRoom(cost));
 }
 
-/// Whether a majority of the voters has disk space. A voter that is away counts as having none.
-bool Raft::Impl::majorityHasRoom() const
+/// Whether a majority of the voters has space for that cost. A voter that is away counts as having none.
+bool Raft::Impl::majorityHasRoom(Cost cost) const
 {
-    const auto hasRoom = [this](ServerId server) {
+    const auto hasRoom = [this, cost](ServerId server) {
         if (server == identity.server)
-            return int{space.sufficient};
+            return int{space.takes(cost)};
         const auto peer = progress.find(server);
-        return int{peer != progress.end() && !peer->second.noSpace &&
+        return int{peer != progress.end() &&
+                   (!peer->second.noSpace || (cost == Cost::Drains && peer->second.drains)) &&
                    now - peer->second.lastContact() < settings.electionTimeoutMax};
     };
     return reachedByQuorum<int>(config(), hasRoom) > 0;
@@ -45,7 +49,7 @@ bool Raft::Impl::majorityHasRoom() const
 /// On the leader: whether this follower gets the entry `next` now.
 bool Raft::Impl::mayFill(const Progress& peer) const
 {
-    return !peer.noSpace || peer.next() <= lastThatFrees || !majorityHasRoom();
+    return !peer.noSpace || peer.next() <= lastThatFrees || !majorityHasRoom(Cost::Grows);
 }
 
 /// On a follower: whether its disk takes these entries.

@@ -138,8 +138,9 @@ void Raft::Impl::onHeartbeat(ServerId from, const Heartbeat& heartbeat)
         return;
     followLeader(from);
     followCommit(heartbeat.commit);
+    const bool drains = space.drains && config().level >= levelOf(Release::V1_2);
     if (heartbeat.round != 0)
-        reply(from, HeartbeatReply{term(), heartbeat.round, !space.sufficient});
+        reply(from, HeartbeatReply{term(), heartbeat.round, !space.sufficient, drains});
 }
 
 void Raft::Impl::followCommit(LogIndex leaderCommit)

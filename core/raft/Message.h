@@ -92,6 +92,7 @@ struct HeartbeatReply
     Term term;
     std::uint64_t round = 0;
     bool noSpace = false;
+    bool drains = false; ///< DiskSpace::drains; never set below the level of 1.2
     bool operator==(const HeartbeatReply&) const = default;
 };
 

@@ -97,6 +97,7 @@ public:
 
     bool hasAnswered = false;         ///< in this term, and since its link last broke
     bool noSpace = false;             ///< the follower's disk is below its reserve
+    bool drains = false;              ///< with noSpace: its disk still takes Cost::Drains
     bool refusesForSpace = false;     ///< it refused an entry for space; until it has room, or the next check
     bool logReadPending = false;      ///< the host is reading entries for it
     bool snapshotReadPending = false; ///< the host is reading a piece of the state for it

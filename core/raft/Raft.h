@@ -56,6 +56,7 @@ struct Received
 enum class Cost : std::uint8_t
 {
     Grows,   ///< messages: refused below the reserve
+    Drains,  ///< the messages and results of workers: accepted in the upper part of the reserve, too
     Nothing, ///< tiny entries: accepted down to the last reserve
     Frees,   ///< removals: accepted like Nothing, and sent even to followers that are below their reserve
 };
@@ -119,6 +120,12 @@ struct DiskSpace
     /// Below the reserve, but above the last one: accepts entries that free space or cost none, and those
     /// that a leader sends. Below the last reserve every entry is refused.
     bool scarce = false;
+    bool drains = false; ///< scarce, and still in the part of the reserve that Cost::Drains may use
+
+    bool takes(Cost cost) const
+    {
+        return sufficient || (cost == Cost::Drains ? drains : scarce && cost != Cost::Grows);
+    }
 };
 
 /// Ask this node, if it leads, to change the members in one step. Answered in Ready::administered.

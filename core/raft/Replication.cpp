@@ -160,6 +160,7 @@ void Raft::Impl::onAppendEntriesReply(ServerId from, const AppendEntriesReply& a
     if (answer.noSpace) {
         peer.restart();
         peer.noSpace = true;
+        peer.drains = false;
         peer.refusesForSpace = true;
         return;
     }
@@ -209,6 +210,7 @@ void Raft::Impl::onHeartbeatReply(ServerId from, const HeartbeatReply& answer)
     if (peer.caughtUp(log.last(), now, settings.electionTimeoutMin))
         promoteReady();
     peer.noSpace = answer.noSpace;
+    peer.drains = answer.drains;
     peer.refusesForSpace = peer.refusesForSpace && answer.noSpace;
     yieldToRoom();
     // Rate-limit the check for losses: reads start heartbeat rounds far faster than a follower stores data.

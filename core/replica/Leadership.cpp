@@ -74,8 +74,7 @@ std::optional<Leadership::Elsewhere> Leadership::cannotServe(raft::Cost cost) co
 {
     if (auto elsewhere = notLeading())
         return elsewhere;
-    const raft::DiskSpace& space = engine_.space();
-    if (space.sufficient || (space.scarce && cost != raft::Cost::Grows))
+    if (engine_.space().takes(cost))
         return std::nullopt;
     return rejected(
         "the leader's disk is full: less than its reserve of " + std::to_string(settings_.diskReserveBytes) +
@@ -83,17 +82,17 @@ std::optional<Leadership::Elsewhere> Leadership::cannotServe(raft::Cost cost) co
         true);
 }
 
-std::optional<Unavailable> Leadership::lackOfRoom() const
+std::optional<Unavailable> Leadership::lackOfRoom(raft::Cost cost) const
 {
-    if (!leads() || engine_.core().mayWrite(raft::Cost::Grows))
+    if (!leads() || engine_.core().mayWrite(cost))
         return std::nullopt;
-    const auto own = cannotServe(raft::Cost::Grows);
+    const auto own = cannotServe(cost);
     return own ? std::get<Unavailable>(*own) : inWords(raft::Refusal::DiskFull);
 }
 
 std::optional<Leadership::Elsewhere> Leadership::cannotTakeMessages() const
 {
-    if (auto elsewhere = cannotServe(raft::Cost::Grows))
+    if (auto elsewhere = cannotServe(raft::Cost::Drains))
         return elsewhere;
     // Before it serves, what earlier leaders stamped is not known here, and a message may be stamped before
     // it.
@@ -150,10 +149,11 @@ std::string Leadership::encode(std::span<const messaging::Message> messages, Uni
 }
 
 void Leadership::propose(const std::vector<messaging::Message>& messages,
-                         std::span<const messaging::Order> orders, raft::Awaits awaits, const Taken& taken)
+                         std::span<const messaging::Order> orders, raft::Cost cost, raft::Awaits awaits,
+                         const Taken& taken)
 {
     const UnixTime watermark = pacer_.next(stamp());
-    append({encode(messages, watermark, orders), raft::Cost::Grows, awaits}, watermark, taken);
+    append({encode(messages, watermark, orders), cost, awaits}, watermark, taken);
 }
 
 std::optional<raft::Proposed> Leadership::propose(const std::vector<messaging::Order>& orders,
@@ -171,7 +171,7 @@ std::optional<raft::Proposed> Leadership::propose(const std::vector<messaging::M
     if (messages.empty())
         return propose(orders);
     const UnixTime watermark = pacer_.next(stamp());
-    return append(encode(messages, watermark, orders), watermark, raft::Cost::Grows);
+    return append(encode(messages, watermark, orders), watermark, raft::Cost::Drains);
 }
 
 std::variant<raft::Proposed, Unavailable> Leadership::offer(const std::vector<messaging::Message>& messages,

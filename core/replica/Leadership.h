@@ -43,9 +43,10 @@ public:
     std::optional<Elsewhere> notLeading() const;
     /// As notLeading(), and also refuses if the disk has no room for an entry of that cost.
     std::optional<Elsewhere> cannotServe(raft::Cost cost) const;
-    /// Why the disks of this leader or of a majority take no messages; none: they do, or it does not lead.
-    std::optional<Unavailable> lackOfRoom() const;
-    /// As cannotServe(), and also refuses while this leader does not serve yet or may not stamp messages.
+    /// Why the disks of this leader or of a majority take no such entry; none: they do, or it does not lead.
+    std::optional<Unavailable> lackOfRoom(raft::Cost cost) const;
+    /// As cannotServe() for the messages of workers, and also refuses while this leader does not serve yet or
+    /// may not stamp messages.
     std::optional<Elsewhere> cannotTakeMessages() const;
     /// Why this node cannot propose a command (messaging::Order); none: it can.
     std::optional<std::variant<Redirected, Error>> cannotOrder() const;
@@ -67,11 +68,11 @@ public:
     /// Receives the new entry or the refusal. It is called before any effect of the proposal.
     using Taken = std::function<void(const std::variant<raft::Proposed, Unavailable>&)>;
     void propose(const std::vector<messaging::Message>& messages, std::span<const messaging::Order> orders,
-                 raft::Awaits awaits, const Taken& taken);
+                 raft::Cost cost, raft::Awaits awaits, const Taken& taken);
     /// Proposes an entry without messages, which moves the watermark at least to `watermark`. None: refused.
     std::optional<raft::Proposed> propose(const std::vector<messaging::Order>& orders,
                                           UnixTime watermark = UnixTime::min());
-    /// Proposes messages and commands in one entry.
+    /// Proposes the messages and commands of queues in one entry, which may use the reserve (Cost::Drains).
     std::optional<raft::Proposed> propose(const std::vector<messaging::Message>& messages,
                                           const std::vector<messaging::Order>& orders);
     /// Proposes messages and commands in one entry, and returns the reason if that is refused.

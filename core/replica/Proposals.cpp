@@ -55,8 +55,9 @@ Unavailable fateUnknown()
 void Proposals::add(Submission submission, AckLevel level, Instant now, UnixTime receiveTs,
                     const messaging::Correction& correction)
 {
+    const bool fromJob = submission.draft.fromJob;
     queue_.push_back({messageOf(std::move(submission.draft), receiveTs, correction),
-                      {submission.token, level, now, false}});
+                      {submission.token, level, now, false, fromJob}});
     ++open_;
 }
 
@@ -106,6 +107,8 @@ Proposals::Batch Proposals::takeBatch()
         Queued& queued = queue_.front();
         entry.waiters.push_back(queued.waiter);
         batch.highest = std::max(batch.highest, queued.waiter.level);
+        if (!queued.waiter.fromJob)
+            batch.cost = raft::Cost::Grows;
         batch.isForeseeable = batch.isForeseeable && !(queued.message.job && queued.message.job->yields());
         entry.messages.push_back(Echo::of(queued.message));
         batch.messages.push_back(std::move(queued.message));

@@ -79,6 +79,7 @@ public:
         std::vector<messaging::IdHash> ids; ///< filled only for an admission
         Instant since;                      ///< when the first of them was submitted
         AckLevel highest = AckLevel::Leader; ///< the highest that a submission waits for
+        raft::Cost cost = raft::Cost::Drains; ///< Grows, unless all its messages are from jobs
         bool isForeseeable = true; ///< false: only applying it shows which of its messages are stored
     };
     /// True when messages wait and the pipeline has room.
@@ -125,6 +126,7 @@ private:
         AckLevel level = AckLevel::Quorum;
         Instant since;
         bool answered = false;
+        bool fromJob = false;
     };
     struct Queued
     {

@@ -19,6 +19,7 @@ const raft::DiskSpace& SpaceGauge::judge(const Free& free, Instant now)
     const std::uint64_t wanted = wantsMargin ? reserve_ + margin() : reserve_;
     space_.sufficient = journalsHaveRoom && usable >= wanted;
     space_.scarce = !space_.sufficient && journalsHaveRoom;
+    space_.drains = space_.scarce && usable >= reserve_ / 5 * 2;
     return space_;
 }
 

@@ -3,7 +3,7 @@
 // Whether there is room to write. SQLite keeps the pages of what was deleted for a while, and
 // fills them first. A message goes into the log and into the state, so it finds room in the fewer free pages
 // of the two, and on the file system. The journals (WAL) always grow on the file system; a quarter of the
-// reserve is kept for them.
+// reserve is kept for them. Workers may use the reserve until two fifths are left; the rest is for removals.
 #pragma once
 
 #include <algorithm>

@@ -39,12 +39,17 @@ void Writes::submit(std::vector<Submission> submissions)
     const Instant now = engine_.now();
     const UnixTime receiveTs = leadership_.stamp();
     const messaging::Correction ofOwnTime = correctionOf({}, time_); // shared by all, like receiveTs
+    const std::optional<Unavailable> diskFull = leadership_.lackOfRoom(raft::Cost::Grows);
     std::vector<Outcome> refused;
     for (Submission& submission : submissions) {
         if (submission.draft.fromJob && !screening_.isWorker(submission.credential))
             submission.draft.fromJob = false;
         if (auto refusal = screening_.refusal(submission, receiveTs)) {
             refused.push_back({submission.token, std::move(*refusal)});
+            continue;
+        }
+        if (diskFull && !submission.draft.fromJob) {
+            refused.push_back({submission.token, *diskFull});
             continue;
         }
         screening_.placeId(submission.draft, submission.credential);
@@ -94,7 +99,7 @@ void Writes::goOnAfter(Holder holder, LogIndex index)
 void Writes::endTurn()
 {
     while (mayPropose()) {
-        if (const auto refusal = leadership_.cannotServe(raft::Cost::Grows)) {
+        if (const auto refusal = leadership_.cannotServe(raft::Cost::Drains)) {
             const auto* unavailable = std::get_if<Unavailable>(&*refusal);
             proposals_.leadershipLost(unavailable != nullptr ? unavailable->reason
                                                              : "another node leads; send the message again",
@@ -141,7 +146,7 @@ void Writes::propose(const Proposals::Batch& batch)
     const bool wideQuorum = settings_.quorum > raft::majorityOf(engine_.core().configuration().voterSlots());
     const bool more = batch.highest == AckLevel::All || (batch.highest == AckLevel::Quorum && wideQuorum);
     const raft::Awaits awaits = more ? raft::Awaits::More : raft::Awaits::Majority;
-    leadership_.propose(batch.messages, offering_.offer(batch.messages), awaits,
+    leadership_.propose(batch.messages, offering_.offer(batch.messages), batch.cost, awaits,
                         [&](const std::variant<raft::Proposed, Unavailable>& answer) {
                             offering_.proposed(std::get_if<raft::Proposed>(&answer));
                             if (const auto* at = std::get_if<raft::Proposed>(&answer)) {

@@ -178,7 +178,8 @@ void TestDisk::aResultWithMessagesIsRefusedAndHoldsUpNobody()
         return cluster().client(leader).http().post(path, body, Milliseconds(patienceMs));
     };
     QCOMPARE(post("/send", R"({"recipient":"q","payload":1})").status, 200);
-    const QString reserve = QString::number(2 * freeBytes(cluster().folder()));
+    // A third of the reserve is free, which is too little for the messages of workers.
+    const QString reserve = QString::number(3 * freeBytes(cluster().folder()));
     for (const int full : nodes == 1 ? std::vector{leader} : cluster().othersThan(leader))
         QVERIFY(cluster().change(full, {QStringLiteral("--disk-reserve-bytes"), reserve}));
     QVERIFY(await([&] { return post("/send", R"({"recipient":"other","payload":1})").status == 507; }));

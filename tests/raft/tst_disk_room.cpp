@@ -60,6 +60,22 @@ private Q_SLOTS:
         QVERIFY(takes(leader, Cost::Grows));
     }
 
+    void workersWriteWhileAMajorityIsInTheirPartOfTheReserve()
+    {
+        Subject leader;
+        leader.lead();
+        heartbeatAnswered(leader, second, true);
+        heartbeatAnswered(leader, third, true);
+        leader.step(DiskSpace{false, true, true});
+        QVERIFY(!takes(leader, Cost::Drains));
+        leader.receive(third, HeartbeatReply{leader.raft.term(), 1, true, true});
+        QVERIFY(takes(leader, Cost::Drains));
+        QVERIFY(!takes(leader, Cost::Grows));
+        leader.step(scarce);
+        QVERIFY(!takes(leader, Cost::Drains));
+        QVERIFY(takes(leader, Cost::Frees));
+    }
+
     void whoIsAwayDoesNotStandInForWhoIsFull()
     {
         Subject leader;

@@ -92,7 +92,7 @@ private Q_SLOTS:
                               [&](const SettleJobs::Answer& answer) { settled = answer; });
         node.replica().endTurn();
         // The disk fills while the dispatcher decides.
-        node.replica().spaceIs({.disk = Settings().diskReserveBytes - 1});
+        node.replica().spaceIs({.disk = Settings().diskReserveBytes / 3});
         node.work();
         QVERIFY(settled && std::holds_alternative<Error>(*settled));
         QCOMPARE(std::get<Error>(*settled).kind, Error::Kind::Busy);

@@ -22,6 +22,15 @@ private Q_SLOTS:
         QVERIFY(!gauge.space().sufficient);
     }
 
+    void workersLeaveAPartOfTheReserveForRemovals()
+    {
+        SpaceGauge gauge(800);
+        QVERIFY(gauge.judge({.disk = 320}, {}).takes(raft::Cost::Drains));
+        QVERIFY(!gauge.space().takes(raft::Cost::Grows));
+        QVERIFY(!gauge.judge({.disk = 319}, {}).takes(raft::Cost::Drains));
+        QVERIFY(gauge.space().takes(raft::Cost::Frees));
+    }
+
     void aLittleMoreIsWantedBeforeMessagesAreTakenAgain()
     {
         SpaceGauge gauge(800);

@@ -307,7 +307,7 @@ MUTATIONS: list[tuple[str, str | list[str], str | list[str], str | list[str]]] =
     # Full disks
     ("full disk: the log keeps its room", "replica/Compaction.cpp", "        compactForSpace();", "        compactToState();"),
     ("full disk: no rule is taken", "replica/Leadership.cpp",
-     "space.sufficient || (space.scarce && cost != raft::Cost::Grows)", "space.sufficient || cost == raft::Cost::Frees"),
+     "engine_.space().takes(cost)", "engine_.space().sufficient || cost == raft::Cost::Frees"),
     # Snapshots
     ("snapshot forgets the removals that its list has dropped", "state/snapshots/SnapshotSource.cpp",
      "    addUnchecked(place.unchecked, changes.unknown);\n", ""),

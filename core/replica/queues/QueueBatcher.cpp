@@ -65,7 +65,8 @@ bool QueueBatcher::hasTickToSend()
 {
     if (!nextTick_ || *nextTick_ > leadership_.stamp())
         return false;
-    if (engine_.now() >= ticksWaitUntil_ && (leadership_.cannotTakeMessages() || leadership_.lackOfRoom()))
+    if (engine_.now() >= ticksWaitUntil_ &&
+        (leadership_.cannotTakeMessages() || leadership_.lackOfRoom(raft::Cost::Grows)))
         ticksWaitUntil_ = engine_.now() + ticksPause;
     if (engine_.now() >= ticksWaitUntil_)
         return true;
@@ -98,8 +99,8 @@ void QueueBatcher::endTurn()
     if (const std::uint64_t steps = time_.stepsBack(); std::exchange(stepsBack_, steps) != steps)
         isBatchDue_ = true;
     // A full log would refuse the whole batch, with other workers' results, and every lease would restart.
-    if (const auto refusal = leadership_.lackOfRoom())
-        requests_.refuseSenders({Error::Kind::DiskFull, refusal->reason});
+    if (const auto refusal = leadership_.lackOfRoom(raft::Cost::Drains))
+        requests_.refuseOutputs({Error::Kind::DiskFull, refusal->reason});
     const bool ticks = hasTickToSend();
     const bool sends = ticks || std::ranges::any_of(requests_.ready(), [](const PendingRequest& pending) {
                            return pending.sentBytes > 0;

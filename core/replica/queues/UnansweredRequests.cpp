@@ -77,10 +77,12 @@ void UnansweredRequests::continueWith(PendingRequest pending, queues::QueueReque
     askAgain(std::move(pending));
 }
 
-void UnansweredRequests::refuseSenders(const Error& why)
+void UnansweredRequests::refuseOutputs(const Error& why)
 {
+    const auto hasResult = [](const queues::JobResult& one) { return !one.result.empty(); };
     for (PendingRequest& pending : std::exchange(ready_, {})) {
-        if (pending.sentBytes > 0)
+        const auto* settle = std::get_if<queues::SettleJobs>(&pending.request);
+        if (pending.sentBytes > 0 || (settle != nullptr && std::ranges::any_of(settle->results, hasResult)))
             answer(pending, why);
         else
             ready_.push_back(std::move(pending));

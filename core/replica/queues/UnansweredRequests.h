@@ -58,8 +58,8 @@ public:
     void askAgain(PendingRequest pending);
     /// As askAgain(), for the `rest` of a request that takes several batches.
     void continueWith(PendingRequest pending, queues::QueueRequest rest);
-    /// Fails the ready requests that send messages.
-    void refuseSenders(const Error& why);
+    /// Fails the ready requests that send messages or store the result of a job.
+    void refuseOutputs(const Error& why);
     /// Fails the ready requests whose deadline has passed.
     void expireReady(Instant now);
 
