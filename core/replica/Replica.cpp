@@ -70,7 +70,7 @@ Replica::Replica(Settings settings, raft::Identity identity, const Found& found,
     , reads_(engine_, settings_)
     , retention_(
           engine_, leadership_, orders_, settings_, [this] { return whyRemovalIsLate(); },
-          [this] { writes_.forgetsNothing(); })
+          [this] { writes_.forgetsNothing(); }, [this](const RoomLook& look) { roomWatch_.seen(look); })
     , tokens_(engine_, leadership_, orders_)
     , tokenWatch_(engine_, identity_.server, found.log)
     , bridges_(engine_, leadership_, orders_)
@@ -224,7 +224,7 @@ Instant Replica::deadline() const
         return Instant::max();
     return std::min({core_.deadline(), engine_.deadline(), expiry_, clocks_.deadline(), retention_.deadline(),
                      deliveries_.deadline(), divergence_.deadline(), queues_.deadline(), sessions_.deadline(),
-                     tokenWatch_.deadline(), catchUp_.deadline()});
+                     tokenWatch_.deadline(), catchUp_.deadline(), roomWatch_.deadline()});
 }
 
 void Replica::timePassed()

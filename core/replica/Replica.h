@@ -21,6 +21,7 @@
 #include "core/replica/Members.h"
 #include "core/replica/Reads.h"
 #include "core/replica/Retention.h"
+#include "core/replica/RoomWatch.h"
 #include "core/replica/TokenWatch.h"
 #include "core/replica/Tokens.h"
 #include "core/replica/Writes.h"
@@ -116,6 +117,7 @@ public:
     TokenKnowledge tokenKnowledge() const { return tokenWatch_.knowledge(); }
     const Bridges& bridges() const { return bridges_; }
     const Sessions& sessions() const { return sessions_; }
+    const std::shared_ptr<const messaging::RoomReport>& room() const { return roomWatch_.report(); }
     Timekeeper& time() { return time_; }
     const Timekeeper& time() const { return time_; }
     bool stopped() const { return engine_.stopped(); }
@@ -124,9 +126,9 @@ public:
 private:
     auto parts()
     {
-        return std::tie(leadership_, orders_, screening_, clocks_, members_, forwarding_, writes_, inboxes_,
-                        reads_, retention_, deliveries_, compaction_, divergence_, tokens_, tokenWatch_,
-                        bridges_, queues_, sessions_, serving_, requestForwarding_, catchUp_);
+        return std::tie(leadership_, orders_, screening_, roomWatch_, clocks_, members_, forwarding_, writes_,
+                        inboxes_, reads_, retention_, deliveries_, compaction_, divergence_, tokens_,
+                        tokenWatch_, bridges_, queues_, sessions_, serving_, requestForwarding_, catchUp_);
     }
     template <class Call>
     void each(const Call& call)
@@ -145,6 +147,7 @@ private:
     Leadership leadership_;
     Orders orders_;
     Screening screening_;
+    RoomWatch roomWatch_{engine_, leadership_, screening_};
     Clocks clocks_;
     Members members_;
     Forwarding forwarding_;

@@ -124,6 +124,13 @@ void Retention::stop(const std::string& why)
         answer(Error{Error::Kind::Busy, why});
 }
 
+void Retention::applied(const StateReport& report)
+{
+    pacer_.applied(report.state.index, engine_.now());
+    if (report.isRoomUrgent)
+        pacer_.hurry(engine_.now());
+}
+
 void Retention::timePassed()
 {
     const Instant now = engine_.now();
@@ -143,6 +150,8 @@ void Retention::found(RetentionPacer::Ticket ticket, const State::Removals& remo
 {
     if (engine_.stopped() || !pacer_.isCurrent(ticket))
         return;
+    if (removals.room)
+        roomSeen_(*removals.room);
     const bool proposed =
         pacer_.found(ticket, removals.found, removals.seen, engine_.now()) && propose(removals.found);
     if (!proposed && !removals.found.forgotten.empty())

@@ -16,12 +16,14 @@ class Retention final : public Part
 public:
     /// `forgetsNothing` is called when the state has chosen ids to forget, but no entry is proposed for them.
     Retention(Engine& engine, Leadership& leadership, Orders& orders, const Settings& settings,
-              std::function<std::string()> whyLate, std::function<void()> forgetsNothing)
+              std::function<std::string()> whyLate, std::function<void()> forgetsNothing,
+              std::function<void(const RoomLook&)> roomSeen)
         : engine_(engine)
         , leadership_(leadership)
         , orders_(orders)
         , whyLate_(std::move(whyLate))
         , forgetsNothing_(std::move(forgetsNothing))
+        , roomSeen_(std::move(roomSeen))
         , mqttKeep_(settings.mqttKeep)
         , pacer_(settings.retentionInterval)
     {
@@ -33,7 +35,7 @@ public:
     void handle(const RemoveMessage& remove, AnswerTo<RemoveMessage> answer);
 
     void leadershipChanged() override { pacer_.restart(engine_.now()); }
-    void applied(const StateReport& report) override { pacer_.applied(report.state.index, engine_.now()); }
+    void applied(const StateReport& report) override;
     Instant deadline() const override
     {
         return leadership_.leads() ? pacer_.due().value_or(Instant::max()) : Instant::max();
@@ -53,6 +55,7 @@ private:
     Orders& orders_;
     const std::function<std::string()> whyLate_; ///< Replica::whyRemovalIsLate()
     const std::function<void()> forgetsNothing_;
+    const std::function<void(const RoomLook&)> roomSeen_;
     const Duration mqttKeep_;
     RetentionPacer pacer_;
     AnswerTo<PreviewRetention> previewing_;                    ///< empty: no preview is running

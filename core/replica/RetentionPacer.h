@@ -33,6 +33,9 @@ public:
     /// An entry of this leader that changes a rule.
     void ruleProposed(LogIndex at) { lastRule_ = at; }
 
+    /// Ends the pause before the next search.
+    void hurry(Instant now) { next_ = std::min(next_, now); }
+
     /// From when on the state may be searched; none while a search or a removal is under way.
     std::optional<Instant> due() const { return busy_ ? std::nullopt : std::optional(next_); }
     /// The search begins; its result comes with this ticket.

@@ -36,7 +36,8 @@ Result<bool> State::upkeep(std::size_t budget)
     const std::optional<queues::QueueTime> time = dispatcher_.time();
     if (auto counted = machine_.accounts().upkeep(reader_, budget); !counted)
         return counted.error();
-    auto more = machine_.queues().upkeep(reader_, time ? time->stamp : machine_.applied().newestReceive, budget);
+    auto more =
+        machine_.queues().upkeep(reader_, time ? time->stamp : machine_.applied().newestReceive, budget);
     return more && !machine_.accounts().isCounted() ? Result<bool>(true) : more;
 }
 
@@ -77,6 +78,7 @@ StateReport State::report() const
     report.hasQueues = !machine_.queues().ledger().all().empty();
     report.sessions = machine_.sessions().outlook();
     report.room = machine_.room();
+    report.isRoomUrgent = room_.isUrgent();
     report.isRoomDecided = machine_.isRoomDecided();
     report.access = machine_.access();
     report.bridges = machine_.bridges().all();
@@ -89,15 +91,29 @@ Result<std::vector<Foreseen>> State::admit(const std::vector<messaging::IdHash>&
     return admission_.admit(ids);
 }
 
-/// Checks done jobs, aged messages and rules in turn, so that no cause counts messages that another removes.
-Result<messaging::RetentionScan::Found> State::findRemovals(UnixTime now, Duration mqttKeep, UnixTime stamp)
+/// Checks done jobs, aged messages, rules and the room in turn, so that none counts what another removes.
+Result<messaging::RetentionScan::Found> State::findRemovals(messaging::Holders& holders, UnixTime now,
+                                                            Duration mqttKeep, UnixTime stamp)
 {
     const auto quota =
         messaging::RemovalQuota::after(std::exchange(arrivedMessages_, 0), std::exchange(arrivedBytes_, 0));
-    const std::size_t causesBeforeRules = machine_.sessions().outlook().wasUsed ? 2 : 1;
-    while (nextCause_ < causesBeforeRules) {
-        auto found = nextCause_++ == 0 ? done_.find(now, machine_.order().oldest(), quota)
-                                       : aged_.find(now - mqttKeep, quota, stamp);
+    const auto search = [&](std::size_t cause) -> Result<messaging::RetentionScan::Found> {
+        switch (cause) {
+        case 0:
+            return done_.find(now, machine_.order().oldest(), quota);
+        case 1:
+            if (!machine_.sessions().outlook().wasUsed)
+                return messaging::RetentionScan::Found();
+            return aged_.find(now - mqttKeep, quota, stamp);
+        case 2:
+            return scan_.find(now, quota, stamp);
+        default:
+            return room_.find(holders, now, quota);
+        }
+    };
+    const std::size_t lastCause = machine_.room().isSet() ? 3 : 2;
+    while (nextCause_ < lastCause) {
+        auto found = search(nextCause_++);
         if (!found)
             return found;
         moreIsLeft_ = std::exchange(found->more, true) || moreIsLeft_;
@@ -105,7 +121,7 @@ Result<messaging::RetentionScan::Found> State::findRemovals(UnixTime now, Durati
             return found;
     }
     nextCause_ = 0;
-    auto found = scan_.find(now, quota, stamp);
+    auto found = search(lastCause);
     if (std::exchange(moreIsLeft_, false) && found)
         found->more = true;
     return found;
@@ -120,20 +136,43 @@ Result<State::Removals> State::removals(UnixTime now, Duration mqttKeep, UnixTim
     if (auto committed = !rules->empty() || machine_.tail().hasExpiries() ? tryToCommit() : Result<void>();
         !committed)
         return committed.error();
-    auto found = findRemovals(now, mqttKeep, stamp);
+    if (auto counted = machine_.accounts().upkeep(reader_, machine_.queues().limits().slice); !counted)
+        return counted.error();
+    messaging::Holders holders(machine_, reader_, *rules, now);
+    auto found = findRemovals(holders, now, mqttKeep, stamp);
     if (!found)
         return found.error();
-    if (auto health = machine_.queues().health(); !health)
+    std::optional<RoomLook> look;
+    if (nextCause_ == 0 && machine_.room().isSet()) {
+        if (auto sampled = survey_.sampleNext(holders, now); !sampled)
+            return sampled.error();
+        look = {room_.gate(),
+                std::make_shared<const messaging::RoomReport>(survey_.report(room_.gate().get()))};
+    }
+    if (auto health = holders.health() ? machine_.queues().health() : holders.health(); !health)
         return health.error();
     if (!dispatcher_.announceRemoval(found->ranges))
         *found = {{}, true};
-    auto forgotten = forgetting_.find(now);
+    auto forgotten = forgetting_.find(now, machine_.room(), *machine_.access());
     if (!forgotten)
         return forgotten.error();
     admission_.forgets(forgotten->ranges);
     found->forgotten = std::move(forgotten->ranges);
     found->more = found->more || forgotten->more;
-    return Removals{std::move(*found), machine_.applied().index};
+    return Removals{std::move(*found), machine_.applied().index, std::move(look)};
+}
+
+Result<messaging::RoomReport> State::showRoom(const messaging::Room& previewed, UnixTime now)
+{
+    const auto rules = store_.rules();
+    if (!rules)
+        return rules.error();
+    messaging::Holders holders(machine_, reader_, *rules, now);
+    if (auto sampled = survey_.sampleAll(holders, now); !sampled)
+        return sampled.error();
+    if (previewed.isSet())
+        return survey_.preview(previewed);
+    return survey_.report(machine_.room().isSet() ? room_.gate().get() : nullptr);
 }
 
 void State::beginPreview(const messaging::RetentionRule& rule, UnixTime now)

@@ -18,6 +18,8 @@
 #include "core/state/retention/ForgettingScan.h"
 #include "core/state/retention/RetentionPreview.h"
 #include "core/state/retention/RetentionScan.h"
+#include "core/state/room/RoomScan.h"
+#include "core/state/room/RoomSurvey.h"
 #include "core/state/snapshots/SnapshotSource.h"
 
 namespace dsmsg::replica {
@@ -35,6 +37,7 @@ struct StateReport
 
     messaging::SessionOutlook sessions{};
     messaging::Room room{};
+    bool isRoomUrgent = false;  ///< see messaging::RoomScan::isUrgent()
     bool isRoomDecided = false; ///< a room was ever set or taken away
     bool hasQueues = false;
     std::vector<std::string> queueNews{}; ///< queues that may have a message for a waiting taker
@@ -42,6 +45,13 @@ struct StateReport
     std::shared_ptr<const messaging::Access> access = std::make_shared<const messaging::Access>();
     std::shared_ptr<const messaging::BridgeRegistry::Bridges> bridges =
         std::make_shared<const messaging::BridgeRegistry::Bridges>();
+};
+
+/// What a search for history has found out.
+struct RoomLook
+{
+    std::shared_ptr<const messaging::RoomGate> gate;
+    std::shared_ptr<const messaging::RoomReport> report;
 };
 
 class State
@@ -73,12 +83,15 @@ public:
     {
         messaging::RetentionScan::Found found;
         LogIndex seen; ///< the last entry that this takes into account
+        std::optional<RoomLook> room{}; ///< none: it was not the room's turn
     };
     /// The messages that retention, ttl and queues remove at `now`, in the cluster's time, and the ids that
     /// are forgotten. admit() treats those ids as forgotten at once.
     /// `mqttKeep`: see Settings. `stamp`: see messaging::RetentionScan.
     Result<Removals> removals(UnixTime now, Duration mqttKeep = Settings().mqttKeep,
                               UnixTime stamp = UnixTime::max());
+    /// What takes the room, or what `previewed` would do if it is set.
+    Result<messaging::RoomReport> showRoom(const messaging::Room& previewed, UnixTime now);
     /// Begins to work out what `rule` would remove. It replaces the previous preview.
     void beginPreview(const messaging::RetentionRule& rule, UnixTime now);
     /// Reads one more page; the effect is complete after the last. Busy: no preview was begun on this state.
@@ -105,7 +118,8 @@ private:
     /// As commit(), but ignores a full disk. For work that reads the store and can do with an earlier state.
     Result<void> tryToCommit();
     Result<bool> upkeep(std::size_t budget);
-    Result<messaging::RetentionScan::Found> findRemovals(UnixTime now, Duration mqttKeep, UnixTime stamp);
+    Result<messaging::RetentionScan::Found> findRemovals(messaging::Holders& holders, UnixTime now,
+                                                         Duration mqttKeep, UnixTime stamp);
 
     messaging::Store& store_;
     messaging::MessageReader& reader_;
@@ -114,6 +128,8 @@ private:
     messaging::RetentionScan scan_;
     messaging::DoneScan done_;
     messaging::AgeScan aged_;
+    messaging::RoomScan room_{machine_, reader_};
+    messaging::RoomSurvey survey_{machine_, reader_};
     messaging::ForgettingScan forgetting_;
     queues::QueueDispatcher dispatcher_;
     messaging::SnapshotSource snapshots_;

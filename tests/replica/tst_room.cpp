@@ -32,7 +32,7 @@ struct Cluster : Office
     {
         for (int searches = 0; searches < 1000; ++searches) {
             const State::Removals removals = state().removals(stamp()).value();
-            gate = removals.roomGate;
+            gate = removals.room ? removals.room->gate : gate;
             std::vector<messaging::Order> orders = messaging::removalsOf(removals.found.ranges);
             orders.emplace_back(messaging::Forgetting{removals.found.forgotten});
             commit({}, orders);
@@ -45,7 +45,7 @@ struct Cluster : Office
     {
         for (const LeasedMessage& job : take(queue, jobs)) {
             SettleJobs request{queue, {{job.lease, SettleAction::Done, {}, {}}}, {}, {}};
-            request.settlements.front().result.assign(9900, '1');
+            request.results.front().result.assign(9900, '1');
             QVERIFY(ask<SettledJobs>(request));
         }
     }
@@ -59,7 +59,10 @@ struct Cluster : Office
         return 0;
     }
     bool refuses(const std::string& recipient) const { return gate && !gate->refusal(recipient).empty(); }
-    messaging::RoomReport report(std::uint64_t previewed = 0) { return state().showRoom({previewed}, stamp()).value(); }
+    messaging::RoomReport report(std::uint64_t previewed = 0)
+    {
+        return state().showRoom(messaging::Room{previewed}, stamp()).value();
+    }
 
     std::shared_ptr<const messaging::RoomGate> gate;
 };
@@ -187,7 +190,8 @@ private Q_SLOTS:
         for (const bool hasFilter : {false, true}) {
             Cluster cluster;
             const std::string queue = hasFilter ? "audit" : "q";
-            cluster.set(queue, {.filter = hasFilter ? std::optional(messaging::TopicFilter::all()) : std::nullopt});
+            cluster.set(queue,
+                        {.filter = hasFilter ? std::optional(messaging::TopicFilter::all()) : std::nullopt});
             cluster.sendMany("q", 100);
             cluster.finishWithResults(queue, 100);
             cluster.pass(messaging::resultTime - 1s);

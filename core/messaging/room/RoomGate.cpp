@@ -35,7 +35,8 @@ std::string_view causeAndRemedy(Holder::Kind holder)
 std::string levelAccountOf(std::string_view recipient)
 {
     const std::size_t slash = recipient.find('/');
-    return slash == std::string_view::npos ? std::string() : std::string(recipient.substr(0, slash + 1)) + '#';
+    return slash == std::string_view::npos ? std::string()
+                                           : std::string(recipient.substr(0, slash + 1)) + '#';
 }
 
 std::string RoomGate::refusal(std::string_view recipient) const
@@ -47,9 +48,10 @@ std::string RoomGate::refusal(std::string_view recipient) const
     if (account == accounts.end() && recipient.find('/') != std::string_view::npos)
         account = accounts.find(levelAccountOf(recipient));
     if (account == accounts.end())
-        return refusesUnlisted ? "the room of the cluster is full of needed messages to very many recipients, "
-                                 "and takes no further recipient. dsmsg room shows who holds them"
-                               : "";
+        return refusesUnlisted
+                   ? "the room of the cluster is full of needed messages to very many recipients, "
+                     "and takes no further recipient. dsmsg room shows who holds them"
+                   : "";
     if (!account->second)
         return {};
     return "the room of the cluster is full, and the messages to \"" + account->first + "\" " +

@@ -77,7 +77,9 @@ std::uint64_t JobHistories::bytesOf(Seq seq) const
 
 void JobHistories::replace(const std::string& key, std::string_view value)
 {
-    const auto sizeWith = [&](std::string_view one) { return one.empty() ? 0 : std::ssize(key) + std::ssize(one); };
+    const auto sizeWith = [&](std::string_view one) {
+        return one.empty() ? 0 : std::ssize(key) + std::ssize(one);
+    };
     growth_.back().bytes += sizeWith(value) - sizeWith(rows_.find(key).value_or(""));
     value.empty() ? rows_.erase(key) : rows_.put(key, value);
 }

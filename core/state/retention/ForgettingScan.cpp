@@ -29,7 +29,8 @@ std::optional<Duration> ForgettingScan::Delays::of(std::optional<std::uint32_t> 
 }
 
 /// Where several rules could apply to a tombstone, the longest delay counts.
-ForgettingScan::Delays ForgettingScan::delaysOf(std::span<const RetentionRule> rules, const Room& room, const Access& access)
+ForgettingScan::Delays ForgettingScan::delaysOf(std::span<const RetentionRule> rules, const Room& room,
+                                                const Access& access)
 {
     Delays delays;
     Duration longest{};

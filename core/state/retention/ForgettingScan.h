@@ -30,7 +30,8 @@ public:
     }
 
     /// Finds the tombstones that are due at the cluster time `now`. Do not call it again before the last
-    /// result is applied or its proposal is lost. With a `room`, ids that no rule speaks of are forgotten, too.
+    /// result is applied or its proposal is lost. With a `room`, ids that no rule speaks of are forgotten,
+    /// too.
     Result<Found> find(UnixTime now, const Room& room = {}, const Access& access = {});
     /// Puts new tombstones on the agenda. Must be called for every removal.
     void removed(std::span<const RemovedMessage> messages, UnixTime at);

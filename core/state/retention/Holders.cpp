@@ -35,10 +35,12 @@ Hold Holders::of(const StoredMessage& stored, const Respect& respect)
     const Claim jobs = ofQueues(stored, respect);
     if (jobs.hold || !respect.consumers)
         return jobs.hold;
-    if (message.idSpace == mqttIdSpace && retainedOf(machine_.queues().rows(), message.recipient) == stored.seq)
+    if (message.idSpace == mqttIdSpace &&
+        retainedOf(machine_.queues().rows(), message.recipient) == stored.seq)
         return {{Holder::Kind::Retained}};
     if (message.at > respect.dueAfter) {
-        if (const queues::QueueHead* own = ledger_.find(message.recipient); own == nullptr || own->rule.filter)
+        if (const queues::QueueHead* own = ledger_.find(message.recipient);
+            own == nullptr || own->rule.filter)
             return {{Holder::Kind::Unclaimed, message.recipient}};
     }
     const bool isHookEvent = respect.hooks && isKeptHookEvent(message);
@@ -98,7 +100,8 @@ Hold Holders::ofOpenJob(const queues::QueueHead& queue, const StoredMessage& sto
     const bool mayGo = !respect.consumers || (isHalted && hasWaitedItsWeek(stored.message, now_));
     if (mayGo && state != JobState::Leased)
         return {};
-    const bool beginsBacklog = queue.number != 0 && stored.seq > queue.reach && !(isHalted && stored.message.at);
+    const bool beginsBacklog =
+        queue.number != 0 && stored.seq > queue.reach && !(isHalted && stored.message.at);
     return {{state == JobState::Dead ? Holder::Kind::DeadJob : Holder::Kind::Queue, queue.name},
             beginsBacklog ? Hold::Later::OfRecipient : Hold::Later::Unknown};
 }
@@ -108,10 +111,12 @@ Hold Holders::ofSettledJob(const queues::QueueHead& queue, const StoredMessage& 
 {
     const Message& message = stored.message;
     UnixTime until = UnixTime::min();
-    if (const auto resultAt = respect.room ? ledger_.histories().resultAt(queue.name, stored.seq) : std::nullopt)
+    if (const auto resultAt =
+            respect.room ? ledger_.histories().resultAt(queue.name, stored.seq) : std::nullopt)
         until = *resultAt + resultTime;
     if (respect.keepDone && queue.rule.keepDone && stored.seq > queue.beganAfter) {
-        const UnixTime doneAt = ledger_.doneTimes().find(queue.number, stored.seq).value_or(message.receiveTs);
+        const UnixTime doneAt =
+            ledger_.doneTimes().find(queue.number, stored.seq).value_or(message.receiveTs);
         until = std::max(until, doneAt + *queue.rule.keepDone);
     }
     // A test event stays for a minute, so that the client that asked for it can see its attempt.
@@ -158,7 +163,8 @@ bool Holders::isKeptHookEvent(const Message& message) const
 {
     if (!message.idSpace.starts_with(hookPrefix) || hasWaitedItsWeek(message, now_))
         return false;
-    const TokenPtr token = machine_.access()->hookNamed(std::string_view(message.idSpace).substr(hookPrefix.size()));
+    const TokenPtr token =
+        machine_.access()->hookNamed(std::string_view(message.idSpace).substr(hookPrefix.size()));
     return machine_.room().isSet() || (token && token->hook->keepsEvents);
 }
 

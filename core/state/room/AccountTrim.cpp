@@ -41,7 +41,8 @@ Result<AccountTrim::Step> AccountTrim::step(Seq& position, Seq end)
     const auto page = search_.reader.page(query);
     if (!page)
         return page.error();
-    search_.workLeft = excessOf(search_.workLeft, workOfQuery + (page->more ? query.limit : page->messages.size()));
+    search_.workLeft =
+        excessOf(search_.workLeft, workOfQuery + (page->more ? query.limit : page->messages.size()));
     const auto skipTo = [&](Seq seq) {
         walk_.head = walk_.head == position ? seq : walk_.head;
         position = seq;

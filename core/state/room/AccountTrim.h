@@ -3,8 +3,8 @@
 // One visit of an account by the RoomScan: puts its oldest history into a removal.
 //
 // The messages that earlier visits have passed as needed may have become history since. Most do so in their
-// order, so each visit asks the oldest again. It asks the others in laps, a few pages a visit, and goes on for
-// as long as it finds something. So a visit without a find costs the same behind any backlog.
+// order, so each visit asks the oldest again. It asks the others in laps, a few pages a visit, and goes on
+// for as long as it finds something. So a visit without a find costs the same behind any backlog.
 #pragma once
 
 #include "core/state/retention/Holders.h"

@@ -91,7 +91,8 @@ void RoomAccounts::write(const AppliedState& state)
         Account& account = found != accounts_.end() ? found->second : closed;
         account.isWritten = true;
         writer.bytes(name);
-        for (const std::uint64_t number : {account.from.value, account.last.value, account.messages, account.bytes})
+        for (const std::uint64_t number :
+             {account.from.value, account.last.value, account.messages, account.bytes})
             writer.unsignedInteger(number);
         ++storedItems_;
         if (writer.buffer().size() >= journalRowBytes || &name == &unwritten_.back()) {

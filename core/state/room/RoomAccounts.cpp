@@ -62,7 +62,8 @@ Account& RoomAccounts::accountForNew(std::string_view recipient, Seq seq, std::u
     const std::string level = levelAccountOf(recipient);
     if ((hasNames && level.empty()) || (maySplit && queues_.ledger().find(recipient) != nullptr))
         return open(recipient, seq);
-    Account& wide = open(!level.empty() && (hasNames || accounts_.contains(level)) ? level : sharedAccount, seq);
+    Account& wide =
+        open(!level.empty() && (hasNames || accounts_.contains(level)) ? level : sharedAccount, seq);
     return wide.heavy.add(recipient, bytes) && maySplit ? open(recipient, seq) : wide;
 }
 
@@ -104,7 +105,8 @@ void RoomAccounts::followHistories()
             continue;
         hasChanged_ = true;
         const queues::QueueHead* queue = queues_.ledger().find(growth.queue);
-        if (Account* account = queue != nullptr && !queue->rule.filter ? find(queue->name, growth.seq) : nullptr)
+        if (Account* account =
+                queue != nullptr && !queue->rule.filter ? find(queue->name, growth.seq) : nullptr)
             change(*account, growth.seq, growth.bytes);
         else
             unplaced_[growth.seq] += growth.bytes;

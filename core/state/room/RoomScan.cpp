@@ -22,7 +22,8 @@ std::uint64_t RoomScan::used() const
 bool RoomScan::isUrgent() const
 {
     const Room& room = machine_.room();
-    return room.isSet() && used() > std::max(room.percent(fullPercent), usedAfter_ + room.percent(urgentPercent));
+    const std::uint64_t limit = std::max(room.percent(fullPercent), usedAfter_ + room.percent(urgentPercent));
+    return room.isSet() && (room != searched_ || used() > limit);
 }
 
 Result<bool> RoomScan::trim(RoomSearch& search, std::span<AccountNeed> needs)
@@ -67,9 +68,11 @@ Result<RetentionScan::Found> RoomScan::find(Holders& holders, UnixTime now, Remo
     constexpr std::uint64_t bytesPerWork = 4096;
     const Room& room = machine_.room();
     const RoomAccounts& accounts = machine_.accounts();
+    searched_ = room;
     usedAfter_ = used();
-    const std::uint64_t limit = room.percent(std::exchange(isTrimming_, false) ? trimmedPercent : fullPercent);
-    if (!room.isSet() || !accounts.isCounted() || usedAfter_ <= limit) {
+    const std::uint64_t limit =
+        room.percent(std::exchange(isTrimming_, false) ? trimmedPercent : fullPercent);
+    if (!accounts.isCounted() || usedAfter_ <= limit) {
         gate_.reset();
         return RetentionScan::Found();
     }
@@ -77,7 +80,11 @@ Result<RetentionScan::Found> RoomScan::find(Holders& holders, UnixTime now, Remo
     std::vector<AccountNeed> needs;
     for (const Account* account : accounts.largest())
         needs.push_back({account, account->walk.pinned, account->walk.holder.kind});
-    RoomSearch search{accounts, reader_, holders, respectOfRoom(now), RemovalDraft(quota),
+    RoomSearch search{accounts,
+                      reader_,
+                      holders,
+                      respectOfRoom(now),
+                      RemovalDraft(quota),
                       4 * quota.messages + quota.bytes / bytesPerWork};
     const auto more = trim(search, needs);
     if (!more)

@@ -27,11 +27,11 @@ public:
     {
     }
 
-    /// As RetentionScan::find().
+    /// As RetentionScan::find(), for a cluster with a room.
     Result<RetentionScan::Found> find(Holders& holders, UnixTime now, RemovalQuota quota);
     /// As of the last find(). Null: nobody is refused.
     const std::shared_ptr<const RoomGate>& gate() const { return gate_; }
-    /// Whether the room is full, and has grown so much since the last find() that the next must not wait.
+    /// Whether the next find() must not wait: the room has changed, or it is full and has grown much.
     bool isUrgent() const;
 
 private:
@@ -42,6 +42,7 @@ private:
     const StateMachine& machine_;
     MessageReader& reader_;
     std::shared_ptr<const RoomGate> gate_;
+    Room searched_;               ///< at the last find()
     bool isTrimming_ = false;     ///< the room has passed fullPercent, and is not down to trimmedPercent yet
     std::uint64_t searches_ = 0;  ///< decides whose turn it is among many pinned accounts
     std::uint64_t usedAfter_ = 0; ///< used() after the removal that the last find() has drafted

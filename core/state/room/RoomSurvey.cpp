@@ -60,7 +60,8 @@ Result<void> RoomSurvey::sample(const Account& account, Holders& holders, UnixTi
     if (auto found = findOldest(account, holders, now, sample); !found)
         return found;
     const std::uint64_t meanBytes = account.bytes / account.messages + 1;
-    const std::uint64_t stretches = std::clamp<std::uint64_t>(stretchesMax * bytesPerStretch / meanBytes, 2, stretchesMax);
+    const std::uint64_t stretches =
+        std::clamp<std::uint64_t>(stretchesMax * bytesPerStretch / meanBytes, 2, stretchesMax);
     const std::uint64_t length = (account.last - account.walk.head) / stretches + 1;
     HeldBytes held;
     double all = 0;
@@ -72,8 +73,9 @@ Result<void> RoomSurvey::sample(const Account& account, Holders& holders, UnixTi
         if (!page)
             return page.error();
         // The page stands for its whole stretch.
-        const double weight = static_cast<double>(length) /
-                              static_cast<double>(std::clamp<std::uint64_t>(page->more ? page->scannedThrough - begin : length, 1, length));
+        const double weight =
+            static_cast<double>(length) / static_cast<double>(std::clamp<std::uint64_t>(
+                                              page->more ? page->scannedThrough - begin : length, 1, length));
         for (const StoredMessage& stored : page->messages) {
             if (stored.seq > begin + length || !machine_.accounts().isIn(account, stored))
                 continue;
@@ -107,7 +109,9 @@ Result<void> RoomSurvey::sampleNext(Holders& holders, UnixTime now)
     sampledAt_ = now;
     const bool isHalfFull = machine_.accounts().bytes() >= machine_.room().bytes / 2;
     const auto largest = machine_.accounts().largest(isHalfFull ? RoomReport::accountsMax : 0);
-    std::erase_if(samples_, [&](const auto& named) { return std::ranges::count(largest, named.first, &Account::name) == 0; });
+    std::erase_if(samples_, [&](const auto& named) {
+        return std::ranges::count(largest, named.first, &Account::name) == 0;
+    });
     return largest.empty() ? Result<void>() : sample(*largest[turn_++ % largest.size()], holders, now);
 }
 
@@ -115,7 +119,8 @@ RoomReport RoomSurvey::report(const RoomGate* gate) const
 {
     const RoomAccounts& accounts = machine_.accounts();
     const std::uint64_t ids = idBytesOf(machine_.applied());
-    RoomReport report{machine_.room().bytes, accounts.bytes() + ids, ids, accounts.size(), accounts.isCounted()};
+    RoomReport report{machine_.room().bytes, accounts.bytes() + ids, ids, accounts.size(),
+                      accounts.isCounted()};
     HeldBytes held;
     // While senders are refused, the scan knows the holders of the smaller accounts.
     for (const Account* account : accounts.largest(gate != nullptr ? SIZE_MAX : RoomReport::accountsMax)) {
@@ -126,7 +131,8 @@ RoomReport RoomSurvey::report(const RoomGate* gate) const
         Sample sample = found != samples_.end() ? found->second : Sample();
         if (isRefused && !sample.mainHolder) {
             sample.mainHolder = account->walk.holder;
-            sample.needed = sample.mainHeld = static_cast<double>(account->walk.pinned) / std::max(bytes, 1.0);
+            sample.needed = sample.mainHeld =
+                static_cast<double>(account->walk.pinned) / std::max(bytes, 1.0);
         }
         held[sample.mainHolder] += sample.mainHeld * bytes;
         if (report.largest.size() < RoomReport::accountsMax)
@@ -147,7 +153,8 @@ RoomReport RoomSurvey::preview(const Room& room) const
     const RoomReport today = report(nullptr);
     std::vector<AccountNeed> needs;
     for (const Account* account : machine_.accounts().largest())
-        needs.push_back({account, needs.size() < today.largest.size() ? today.largest[needs.size()].needed : 0});
+        needs.push_back(
+            {account, needs.size() < today.largest.size() ? today.largest[needs.size()].needed : 0});
     const auto lossOfAllAt = [&](std::uint64_t level) {
         std::uint64_t loss = 0;
         for (const AccountNeed& need : needs)
