@@ -58,7 +58,7 @@ inline constexpr std::array<Formats, 5> releases{{
     {Release::V0_2, "0.2", 8,      5,       2,  5},
     {Release::V1_0, "1.0", 17,     11,      3,  12},
     {Release::V1_1, "1.1", 18,     12,      3,  13},
-    {Release::V1_2, "1.2", 19,     12,      4,  13},
+    {Release::V1_2, "1.2", 19,     13,      4,  14},
 }};
 // clang-format on
 

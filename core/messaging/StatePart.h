@@ -17,5 +17,7 @@ struct StatePart
 /// The key of a marker part, which a state gets when it stores a field that release 1.0 does not know. Its
 /// snapshots and backups then have a version that 1.0 refuses with a clear error.
 inline constexpr std::string_view laterFieldsMark = "#1.1";
+/// The same for a field that release 1.1 does not know. Such a state has both marks.
+inline constexpr std::string_view release12Mark = "#1.2";
 
 } // namespace dsmsg::messaging

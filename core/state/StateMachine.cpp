@@ -45,6 +45,17 @@ Bits128 nextHash(const AppliedState& state, const raft::Entry& entry, const Appl
     return blake2s128({state.hash.view(), writer.buffer()});
 }
 
+/// Notes that the state has a field of `release`, so that earlier ones refuse it as too new.
+Result<void> markFieldsOf(Release release, Store& store)
+{
+    Result<void> marked;
+    if (release > Release::V1_0)
+        marked = store.setPart({std::string(laterFieldsMark), "1"});
+    if (marked && release > Release::V1_1)
+        marked = store.setPart({std::string(release12Mark), "1"});
+    return marked;
+}
+
 struct ReadMessages
 {
     std::vector<MessageView> messages;
@@ -378,10 +389,8 @@ Result<void> StateMachine::applyOrders(std::vector<Order> orders, AppliedState& 
             state.forgetting.begin(out.stamp);
         if (auto marked = needsTopics(order) ? markTopics() : Result<void>(); !marked)
             return marked;
-        if (needOfRecord(order).release > Release::V1_0) {
-            if (auto marked = store_.setPart({std::string(laterFieldsMark), "1"}); !marked)
-                return marked;
-        }
+        if (auto marked = markFieldsOf(needOfRecord(order).release, store_); !marked)
+            return marked;
         auto outcome = std::visit([&](auto& one) { return carryOut(one, state, out); }, order);
         if (!outcome)
             return outcome.error();

@@ -89,6 +89,22 @@ private Q_SLOTS:
         QCOMPARE(decodeChunk(encodeChunk(*chunk))->parts, chunk->parts);
     }
 
+    void onlyAChunkWithFieldsOf12HasVersion13()
+    {
+        const std::string stored =
+            QByteArray::fromHex(
+                "830d1aa8d9126a58479301808e000001500000000000000000000000000000000000000000000000"
+                "01000080808080844423312e3241314523726f6f6d47a1011a00200000f4000080000000008080f5")
+                .toStdString();
+        StateChunk chunk = decodeChunk(stored).value();
+        CborReader room(chunk.parts.at(1).value);
+        QCOMPARE(readRecord<Room>(room).bytes, std::uint64_t{2} << 20);
+        QCOMPARE(encodeChunk(chunk), stored);
+        chunk.parts = {{std::string(laterFieldsMark), "1"}};
+        QCOMPARE(encodeChunk(chunk).at(1), char{12});
+        QCOMPARE(decodeChunk(encodeChunk(chunk)).value(), chunk);
+    }
+
     void aNewerVersionIsRefusedInWords()
     {
         CborWriter writer;

@@ -23,7 +23,7 @@ MAY_COMPARE = {
     "replica/compat/RecordPlaces.h state/StateMachine.cpp api/hooks/Delivery.cpp "
     "state/snapshots/Snapshot.cpp storage/directory/DirectoryIdentity.cpp "
     "storage/log/LogRecovery.cpp storage/log/LogStore.cpp storage/repair/Salvage.cpp "
-    "storage/snapshots/Backup.cpp "
+    "storage/snapshots/Backup.cpp storage/tables/PartTable.cpp "
     "storage/snapshots/SnapshotInstall.cpp storage/sqlite/Migrations.cpp",
     "the reader of a snapshot": "state/snapshots/Snapshot.h state/snapshots/SnapshotSource.h "
     "state/snapshots/SnapshotSource.cpp",

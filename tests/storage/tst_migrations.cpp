@@ -7,6 +7,7 @@
 #include "core/base/Hash.h"
 #include "core/base/Releases.h"
 #include "core/queues/state/QueueState.h"
+#include "core/state/StateMachine.h"
 #include "core/storage/log/LogStore.h"
 #include "core/storage/sqlite/Bytes.h"
 #include "core/storage/sqlite/Migrations.h"
@@ -82,7 +83,7 @@ private Q_SLOTS:
 
     void release10OpensAStateUntilItHasLaterFields()
     {
-        const auto known = stateMigrations().first(stateMigrations().size() - 1);
+        const auto known = stateMigrations().first(stateMigrations().size() - 2);
         QCOMPARE(known.back().version, formatsOf(Release::V1_0).state);
         QVERIFY(migrate(*database_, stateMigrations()).ok());
         PartTable parts(*database_);
@@ -92,7 +93,39 @@ private Q_SLOTS:
             QVERIFY(parts.set({std::string(messaging::laterFieldsMark), "1"}).ok());
         QCOMPARE(checkedVersion(*database_, known).error().kind, Error::Kind::Refused);
         QVERIFY(migrate(*database_, stateMigrations()).ok());
-        QCOMPARE(value("PRAGMA user_version"), formatsOf(thisRelease).state);
+        QCOMPARE(value("PRAGMA user_version"), formatsOf(Release::V1_1).state);
+    }
+
+    void release11OpensAStateUntilItHasFieldsOf12()
+    {
+        const auto known = stateMigrations().first(stateMigrations().size() - 1);
+        QCOMPARE(known.back().version, formatsOf(Release::V1_1).state);
+        QVERIFY(migrate(*database_, stateMigrations()).ok());
+        PartTable parts(*database_);
+        for (const std::string_view mark : {messaging::laterFieldsMark, messaging::release12Mark}) {
+            QVERIFY(checkedVersion(*database_, known).ok());
+            QVERIFY(parts.set({std::string(mark), "1"}).ok());
+        }
+        QVERIFY(parts.set({std::string(messaging::laterFieldsMark), "1"}).ok());
+        QCOMPARE(checkedVersion(*database_, known).error().kind, Error::Kind::Refused);
+        QCOMPARE(checkedVersion(*database_, stateMigrations()).value(), formatsOf(Release::V1_2).state);
+    }
+
+    /// state.db in layout 14.
+    void aStoredRoomIsFound()
+    {
+        auto file = Database::open(place_->file("state.db"), {}).value();
+        QVERIFY(migrate(*file, stateMigrations()).ok());
+        for (const char* sql : {"CREATE TABLE later_fields (id INTEGER PRIMARY KEY)",
+                                "CREATE TABLE fields_of_1_2 (id INTEGER PRIMARY KEY)",
+                                "INSERT INTO part VALUES (x'23726f6f6d', x'a1011a00200000', 1651589643)",
+                                "PRAGMA user_version=14"})
+            QVERIFY(file->execute(QLatin1String(sql)).ok());
+        file.reset();
+        const auto store = StateStore::open(place_->directory()).value();
+        messaging::StateMachine machine(*store);
+        QVERIFY(machine.load().ok());
+        QCOMPARE(machine.room().bytes, std::uint64_t{2} << 20);
     }
 
     void release11OpensALogUntilItsClusterIsUpgraded()

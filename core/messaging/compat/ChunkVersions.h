@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What the versions of snapshot pieces up to release 1.0's have added. Backups hold all of them, so these
+// What the versions of snapshot pieces up to release 1.1's have added. Backups hold all of them, so these
 // numbers are frozen.
 #pragma once
 
@@ -19,5 +19,7 @@ inline constexpr std::uint64_t forgettingChunkVersion = 9;
 inline constexpr std::uint64_t hookChunkVersion = 10;
 /// The fields of version 9, from a state that indexes topics.
 inline constexpr std::uint64_t topicsChunkVersion = 11;
+/// Adds whether the state indexes topics. Records may be maps of tags, and any piece may name removals.
+inline constexpr std::uint64_t taggedChunkVersion = 12;
 
 } // namespace dsmsg::messaging

@@ -29,7 +29,7 @@ constexpr Seq seqMax(std::uint64_t{1} << 62);
 std::uint64_t bodyFields(std::uint64_t version)
 {
     return 3 + std::min(version, partChunkVersion) + (version >= leafChunkVersion ? 4 : 0) +
-           (version >= forgettingChunkVersion ? 6 : 0) + (version >= chunkVersion ? 1 : 0);
+           (version >= forgettingChunkVersion ? 6 : 0) + (version >= taggedChunkVersion ? 1 : 0);
 }
 
 void write(CborWriter& writer, const StateSegment& segment)
@@ -257,15 +257,20 @@ bool hasOrderedLeaves(const StateChunk& chunk)
 /// A backup by 1.0 decodes only tokens and rules, and copies the rest unread, so only their fields count.
 std::uint64_t versionOf(const StateChunk& chunk, Release reader)
 {
-    const auto isLater = [](const auto& record) {
-        return needOf(RecordView(record)).release > Release::V1_0;
+    Need need;
+    for (const Token& token : chunk.tokens)
+        need.add(needOf(RecordView(token)));
+    for (const RetentionRule& rule : chunk.rules)
+        need.add(needOf(RecordView(rule)));
+    const auto isMarked = [&](std::string_view mark) {
+        return reader >= Release::V1_1 && std::ranges::count(chunk.parts, mark, &StatePart::key) > 0;
     };
-    const bool hasLaterFields =
-        reader < Release::V1_1
-            ? std::ranges::any_of(chunk.tokens, isLater) || std::ranges::any_of(chunk.rules, isLater)
-            : std::ranges::count(chunk.parts, laterFieldsMark, &StatePart::key) > 0;
-    if (hasLaterFields || (!chunk.finished && chunk.namesRemovals()))
-        return chunkVersion;
+    if (isMarked(release12Mark))
+        need.add({Release::V1_2});
+    if (isMarked(laterFieldsMark) || (!chunk.finished && chunk.namesRemovals()))
+        need.add({Release::V1_1});
+    if (need.release > Release::V1_0)
+        return formatsOf(need.release).snapshot;
     return chunk.withTopics || std::ranges::any_of(chunk.parts, isAboutTopics) ? topicsChunkVersion
                                                                                : hookChunkVersion;
 }
@@ -348,7 +353,7 @@ std::string encodeChunk(const StateChunk& chunk, Release reader)
     }
     writeLeaves(body, chunk);
     writeForgetting(body, chunk);
-    if (version >= chunkVersion)
+    if (version >= taggedChunkVersion)
         body.boolean(chunk.withTopics);
     CborWriter writer(body.buffer().size() + 32);
     writer.array(3);
@@ -394,10 +399,10 @@ Result<StateChunk> decodeChunk(std::string_view encoded)
         readLeaves(reader, chunk);
     if (version >= forgettingChunkVersion)
         readForgetting(reader, version, chunk);
-    chunk.withTopics = version >= chunkVersion ? reader.boolean() : version == topicsChunkVersion;
+    chunk.withTopics = version >= taggedChunkVersion ? reader.boolean() : version == topicsChunkVersion;
     if (!reader.finished())
         return invalidPiece("is damaged");
-    if (!isOrdered(chunk) || (version < chunkVersion && !chunk.finished && chunk.namesRemovals()))
+    if (!isOrdered(chunk) || (version < taggedChunkVersion && !chunk.finished && chunk.namesRemovals()))
         return invalidPiece("is not in order");
     return chunk;
 }

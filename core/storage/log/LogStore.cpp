@@ -253,7 +253,7 @@ Result<void> SqliteLogStore::transact(std::span<const raft::Write> writes, LogPo
     for (const raft::Write& write : writes) {
         Result<void> done = changes_.perform(write, position);
         if (done && hasLaterMembers(write))
-            done = takeDeferredStep(*database_, raftMigrations());
+            done = takeDeferredSteps(*database_, raftMigrations(), formatsOf(Release::V1_2).log);
         if (!done)
             return done;
     }

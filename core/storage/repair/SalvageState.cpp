@@ -97,7 +97,7 @@ void SalvageState::readTables()
     take(RetentionTable(damaged_).all(), last_.rules,
          "The rules of retention cannot be read. Set them again.");
     take(PartTable(damaged_).all(), last_.parts,
-         "The filters of inboxes and the reports of bridges cannot be read.");
+         "The room, the filters of inboxes and the reports of bridges cannot be read.");
     const auto cursors = CursorTable(damaged_).forEach({}, [this](const messaging::InboxCursor& cursor) {
         last_.cursors.push_back({cursor.recipient, std::min(cursor.seq, lastSeq_)});
         return true;

@@ -85,7 +85,7 @@ Result<void> migrate(Database& database, std::span<const Migration> migrations)
     const auto version = checkedVersion(database, migrations);
     if (!version)
         return version.error();
-    if (migrations.back().isDeferred)
+    while (migrations.back().isDeferred)
         migrations = migrations.first(migrations.size() - 1);
     if (*version >= migrations.back().version)
         return {};
@@ -103,13 +103,17 @@ Result<void> migrate(Database& database, std::span<const Migration> migrations)
     return done;
 }
 
-Result<void> takeDeferredStep(Database& database, std::span<const Migration> migrations)
+Result<void> takeDeferredSteps(Database& database, std::span<const Migration> migrations, int through)
 {
     const auto version = database.integer(QStringLiteral("PRAGMA user_version"));
     if (!version)
         return version.error();
-    return *version >= migrations.back().version ? Result<void>()
-                                                 : runStatements(database, migrations.back());
+    Result<void> done;
+    for (const Migration& migration : migrations) {
+        if (done && migration.version > *version && migration.version <= through)
+            done = runStatements(database, migration);
+    }
+    return done;
 }
 
 // A row in marked_remnants means that tombstones are not marked yet.
@@ -201,6 +205,7 @@ std::span<const Migration> stateMigrations()
         Migration{12, QLatin1String(
                           "CREATE TABLE topics_from (first_seq INTEGER PRIMARY KEY, crc INTEGER NOT NULL);")},
         Migration{13, QLatin1String("CREATE TABLE later_fields (id INTEGER PRIMARY KEY);"), true},
+        Migration{14, QLatin1String("CREATE TABLE fields_of_1_2 (id INTEGER PRIMARY KEY);"), true},
     };
     static_assert(steps.back().version == formatsOf(thisRelease).state);
     return steps;

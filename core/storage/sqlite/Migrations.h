@@ -18,7 +18,7 @@ struct Migration
 {
     int version = 0;   ///< ascending in the list, the first is 1
     QLatin1String sql; ///< statements, each ended by a semicolon; they must change the tables
-    /// Only for the last step: it waits for takeDeferredStep(), so that the previous release can open the
+    /// Only for the last steps: they wait for takeDeferredSteps(), so that earlier releases can open the
     /// file.
     bool isDeferred = false;
 };
@@ -30,9 +30,9 @@ Result<std::int64_t> checkedVersion(Database& database, std::span<const Migratio
 /// Applies every step after checkedVersion(), in one transaction.
 Result<void> migrate(Database& database, std::span<const Migration> migrations);
 
-/// Applies the deferred step, in the caller's transaction. From then on the previous release refuses the file
-/// as too new, instead of mistaking unknown fields for damage.
-Result<void> takeDeferredStep(Database& database, std::span<const Migration> migrations);
+/// Applies the deferred steps up to the version `through`, in the caller's transaction. From then on earlier
+/// releases refuse the file as too new, instead of mistaking unknown fields for damage.
+Result<void> takeDeferredSteps(Database& database, std::span<const Migration> migrations, int through);
 
 /// From markTombstones() on, a state gives its tombstones the Marks of their messages.
 Result<void> markTombstones(Database& database);

@@ -2,6 +2,7 @@
 #include "core/storage/tables/PartTable.h"
 
 #include "core/base/Hash.h"
+#include "core/base/Releases.h"
 #include "core/storage/sqlite/Bytes.h"
 #include "core/storage/sqlite/Migrations.h"
 
@@ -29,8 +30,9 @@ Result<void> PartTable::set(const messaging::StatePart& part)
 {
     if (part.value.empty())
         return remove_.run(rawBlob(part.key));
-    if (part.key == messaging::laterFieldsMark) {
-        if (auto marked = takeDeferredStep(database_, stateMigrations()); !marked)
+    if (part.key == messaging::laterFieldsMark || part.key == messaging::release12Mark) {
+        const Release needed = part.key == messaging::release12Mark ? Release::V1_2 : Release::V1_1;
+        if (auto marked = takeDeferredSteps(database_, stateMigrations(), formatsOf(needed).state); !marked)
             return marked;
     }
     return replace_.run(rawBlob(part.key), rawBlob(part.value), qint64(crc32(part.value, crc32(part.key))));
