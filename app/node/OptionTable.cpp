@@ -189,6 +189,10 @@ void addLimits(std::vector<OptionSpec>& all)
     addOption(all, "retention-interval", "MS", "1000",
               "time between two removals of messages by retention or ttl",
               milliseconds(1, [](NodeSettings& s, Milliseconds v) { s.server.node.retentionInterval = v; }));
+    addOption(all, "room", "SIZE", "none",
+              "the room of a new cluster: a size such as 20G, auto (a quarter of the free disk space), "
+              "auto/N if N nodes share the disk, or none; dsmsg room changes it later",
+              storeRoom, "auto");
     addOption(all, "disk-reserve-bytes", "N", "67108864",
               "free disk space below which the node takes no messages",
               whole(0, std::numeric_limits<std::int64_t>::max(),

@@ -7,6 +7,8 @@
 
 #include <QUrl>
 
+#include "app/program/Sizes.h"
+
 namespace dsmsg::app::values {
 
 namespace {
@@ -54,6 +56,24 @@ Result<void> storeId(const std::string& value, NodeSettings& settings)
     if (value.empty() || value.size() > 64 || !plain)
         return invalid("\"" + value + "\" is not a node id: use 1 to 64 letters, digits, '-', '_' or '.'");
     settings.server.node.id = value;
+    return {};
+}
+
+Result<void> storeRoom(const std::string& value, NodeSettings& settings)
+{
+    constexpr std::string_view shared = "auto/";
+    const auto nodes = number(value.starts_with(shared) ? value.substr(shared.size()) : "", 1, 1000);
+    const double bytes = bytesIn(QString::fromStdString(value)).value_or(0);
+    replica::RoomOption& room = settings.server.node.firstRoom;
+    if (value == "none")
+        room = {};
+    else if (value == "auto" || nodes)
+        room = {.nodesOnDisk = nodes ? *nodes : 1};
+    else if (bytes >= double{messaging::roomBytesMin} && bytes <= 0x1p60)
+        room = {.bytes = static_cast<std::uint64_t>(bytes)};
+    else
+        return invalid("\"" + value +
+                       "\" is not a room: use auto, auto/N, none, or a size of at least 1M, such as 20G");
     return {};
 }
 

@@ -50,6 +50,7 @@ inline Store list(Store store)
 
 Result<void> storeId(const std::string& value, NodeSettings& settings);
 Result<void> storeMode(const std::string& value, NodeSettings& settings);
+Result<void> storeRoom(const std::string& value, NodeSettings& settings);
 Result<void> storeOnFollower(const std::string& value, NodeSettings& settings);
 Result<void> storeCorrection(const std::string& value, NodeSettings& settings);
 Result<void> storeLevel(const std::string& value, NodeSettings& settings);

@@ -5,7 +5,12 @@ namespace dsmsg::replica {
 
 bool allKnow(Release release, const Engine& engine)
 {
-    return release <= oldestMember || levelOf(release) <= engine.core().configuration().level;
+    return isMetBy({release}, engine.core().configuration());
+}
+
+bool isMetBy(const Need& need, const raft::Configuration& members)
+{
+    return need.release <= oldestMember || levelOf(need.release) <= members.level;
 }
 
 const Formats& formatsIn(const Engine& engine)

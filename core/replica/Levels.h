@@ -18,6 +18,8 @@ namespace dsmsg::replica {
 
 /// Whether every member knows what `release` has added. A member that is down counts, too.
 bool allKnow(Release release, const Engine& engine);
+/// Whether a cluster of these members could carry out what has this need.
+bool isMetBy(const Need& need, const raft::Configuration& members);
 /// The formats that the cluster writes now.
 const Formats& formatsIn(const Engine& engine);
 

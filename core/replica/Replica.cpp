@@ -50,6 +50,7 @@ Replica::Replica(Settings settings, raft::Identity identity, const Found& found,
     , engine_(core_, found.state.state, clock, ports_, settings_.applying,
               [this](const raft::Ready& ready) { stepped(ready); })
     , leadership_(engine_, time_, identity_, settings_)
+    , firstRoom_(engine_, leadership_, settings_, found.log)
     , orders_(
           engine_, leadership_, settings_,
           [this](const messaging::AppliedEntry& entry, Duration took) { writes_.countStored(entry, took); })
@@ -89,6 +90,7 @@ Replica::Replica(Settings settings, raft::Identity identity, const Found& found,
         time_.resume({std::min(state.newestReceive, clock.wall()), clock.now()},
                      false); // the stamp or the clock may be wrong
     leadership_.applied(found.state);
+    firstRoom_.applied(found.state);
     screening_.applied(found.state);
     tokens_.applied(found.state);
     tokenWatch_.applied(found.state);
@@ -107,6 +109,7 @@ void Replica::submit(std::vector<Submission> submissions)
 
 void Replica::execute(const LeaderRequest& request, AnswerTo<ToLeader> answer)
 {
+    firstRoom_.proposeIfDue(); // or it would replace a room that this request sets
     std::visit(
         [&]<class Request>(const Request& typed) {
             handle(typed, AnswerTo<Request>([answer = std::move(answer)](typename Request::Answer&& told) {
@@ -195,6 +198,7 @@ void Replica::applied(const StateReport& report)
 
 void Replica::spaceIs(const SpaceGauge::Free& free)
 {
+    firstRoom_.freeSpaceIs(free.disk);
     compaction_.spaceIs(free);
     if (!engine_.stopped())
         catchUp_.spaceChecked();

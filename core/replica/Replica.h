@@ -17,6 +17,7 @@
 #include "core/replica/Compaction.h"
 #include "core/replica/Deliveries.h"
 #include "core/replica/Divergence.h"
+#include "core/replica/FirstRoom.h"
 #include "core/replica/Inboxes.h"
 #include "core/replica/Members.h"
 #include "core/replica/Reads.h"
@@ -126,9 +127,10 @@ public:
 private:
     auto parts()
     {
-        return std::tie(leadership_, orders_, screening_, roomWatch_, clocks_, members_, forwarding_, writes_,
-                        inboxes_, reads_, retention_, deliveries_, compaction_, divergence_, tokens_,
-                        tokenWatch_, bridges_, queues_, sessions_, serving_, requestForwarding_, catchUp_);
+        return std::tie(leadership_, firstRoom_, orders_, screening_, roomWatch_, clocks_, members_,
+                        forwarding_, writes_, inboxes_, reads_, retention_, deliveries_, compaction_,
+                        divergence_, tokens_, tokenWatch_, bridges_, queues_, sessions_, serving_,
+                        requestForwarding_, catchUp_);
     }
     template <class Call>
     void each(const Call& call)
@@ -145,6 +147,7 @@ private:
     Timekeeper time_;
     Engine engine_;
     Leadership leadership_;
+    FirstRoom firstRoom_;
     Orders orders_;
     Screening screening_;
     RoomWatch roomWatch_{engine_, leadership_, screening_};

@@ -29,6 +29,13 @@ constexpr ReplicationMode modeOf(bool syncs)
     return syncs ? ReplicationMode::SyncQuorum : ReplicationMode::Async;
 }
 
+/// The room of a new cluster (FirstRoom.h). All zero: it gets none.
+struct RoomOption
+{
+    std::uint64_t bytes = 0;
+    std::uint64_t nodesOnDisk = 0; ///< not 0: the size follows from the free space, which so many nodes share
+};
+
 /// The configuration of a replica, which is fixed at start.
 struct Settings
 {
@@ -37,6 +44,7 @@ struct Settings
     raft::Settings raft;
     TimeOptions time;
     ApplyPacer::Times applying;
+    RoomOption firstRoom{};
     Milliseconds writeTimeout{5000};
     std::uint64_t diskReserveBytes = 64u << 20;
     LogGauge::Keep logKept;                            ///< how much of the log a compaction keeps

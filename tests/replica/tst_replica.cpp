@@ -19,8 +19,9 @@ namespace {
 class Voter final : private testing::QuietPorts
 {
 public:
-    explicit Voter(const raft::Restored& log = {})
-        : replica_({}, {ServerId(1), "n1", "http://n1", {"http://n1"}}, {log, {}, 0, {}}, clock_, 7, ports())
+    explicit Voter(const raft::Restored& log = {}, const Settings& settings = {})
+        : replica_(settings, {ServerId(1), "n1", "http://n1", {"http://n1"}}, {log, {}, 0, {}}, clock_, 7,
+                   ports())
     {
     }
     void wait(Duration time) { runFor(replica_, time); }
@@ -59,6 +60,18 @@ public:
         replica_.handle(RemoveMessage{Seq(seq)}, std::move(answer));
     }
     void stop(const std::string& why) { replica_.stop(why); }
+    void freeSpaceIs(std::uint64_t bytes) { replica_.spaceIs({bytes}); }
+    /// The sizes of the rooms in `log`.
+    std::vector<std::uint64_t> rooms() const
+    {
+        std::vector<std::uint64_t> sizes;
+        for (const raft::EntryPtr& entry : log) {
+            const auto batch = messaging::readBatch(entry->data);
+            if (batch && !batch->orders.empty())
+                sizes.push_back(std::get<messaging::Room>(batch->orders.front()).bytes);
+        }
+        return sizes;
+    }
     void publish()
     {
         replica_.submit({{1, {{}, "id", "a", "b", "{}", {}}}});
@@ -100,6 +113,31 @@ class TestReplica : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    /// The node has crashed right after it formed the cluster, as this release or as the one before.
+    void theRoomOptionActsOnceAndNotAfterAnUpgrade()
+    {
+        Settings settings;
+        settings.firstRoom.nodesOnDisk = 2;
+        for (const Release former : {Release::V1_1, Release::V1_2}) {
+            raft::Restored log = testing::threeMembers();
+            raft::Entry form = *log.tail.front();
+            raft::Configuration members = raft::decodeConfiguration(form.data).value();
+            members.members.resize(1);
+            members.level = levelOf(former);
+            form.data = raft::encodeConfiguration(members);
+            log.configurationEntries = log.tail = {std::make_shared<const raft::Entry>(form)};
+            log.applied = {};
+            Voter node(log, settings);
+            node.freeSpaceIs(8'000'000'000);
+            node.wait(10s);
+            node.report(node.toBeApplied.back());
+            node.wait(10s);
+            QCOMPARE(node.replica().core().configuration().level, raft::nodeLevel);
+            QCOMPARE(node.rooms(),
+                     std::vector<std::uint64_t>(former == Release::V1_2 ? 1 : 0, 1'000'000'000));
+        }
+    }
+
     /// Among the entries that a new leader has not applied may be one that keeps what is to be removed.
     void nothingIsRemovedByRulesOfTheDayBefore()
     {

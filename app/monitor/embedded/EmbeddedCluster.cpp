@@ -84,6 +84,7 @@ server::ServerOptions EmbeddedCluster::optionsOf(int node) const
     options.node.mode = replica::ReplicationMode::SyncQuorum;
     options.node.quorum = static_cast<std::uint32_t>(plan_.ports.size() / 2 + 1);
     options.node.dataDirectory = plan_.directoryOf(node);
+    options.node.firstRoom.nodesOnDisk = static_cast<std::uint64_t>(plan_.ports.size());
     options.node.faultInjection = true;
     options.forwards = true;
     // A lab is watched: what is cut off is to look cut off soon, and a message is delivered while one looks.
