@@ -8,6 +8,7 @@ namespace dsmsg::replica {
 
 void Compaction::applied(const StateReport& report)
 {
+    room_ = report.room;
     if (report.replaced) {
         gauge_.reset(report.state.index);
         durable_ = report.durable;
@@ -50,6 +51,7 @@ void Compaction::spaceIs(const SpaceGauge::Free& free)
         compactForSpace();
     else
         compactToState();
+    compactToRoom();
     engine_.run(space);
 }
 
@@ -80,6 +82,23 @@ void Compaction::compactToState()
     const auto target = gauge_.target({std::max(stateBytes, bytesLeast), settings_.logKept.messages});
     if (target && aged_ > gauge_.base())
         compactWhenDurable(std::min(*target, aged_));
+}
+
+/// Shrinks the log to half of the room, however recent its entries are: the disk may have little more space
+/// than the room needs. A busy node checks its space every few megabytes, so the log cannot run far ahead.
+void Compaction::compactToRoom()
+{
+    constexpr std::uint64_t bytesLeast = 1U << 20;
+    constexpr std::uint64_t anyMessages = UINT64_MAX / 2;
+    if (!room_.isSet())
+        return;
+    // The gauge lets the log grow by an eighth between two compactions.
+    const auto target = gauge_.target({std::max(room_.percent(44), bytesLeast), anyMessages});
+    if (!target)
+        return;
+    if (durable_ < *target && durable_ > gauge_.base())
+        compact(durable_);
+    compactWhenDurable(*target);
 }
 
 void Compaction::compactWhenDurable(LogIndex through)

@@ -2,7 +2,7 @@
 //
 // How much of the log is kept: it is compacted when it has grown long behind a state that is on disk, and
 // further when the disk is nearly full, or when a state that removes messages has become smaller than the
-// log.
+// log. With a room, it keeps at most about half of that.
 #pragma once
 
 #include "core/replica/Engine.h"
@@ -17,12 +17,13 @@ namespace dsmsg::replica {
 class Compaction final : public Part
 {
 public:
-    Compaction(Engine& engine, const Settings& settings, LogGauge gauge, LogIndex durable)
+    Compaction(Engine& engine, const Settings& settings, LogGauge gauge, const StateReport& found)
         : engine_(engine)
         , settings_(settings)
         , gauge_(std::move(gauge))
         , space_(settings.diskReserveBytes)
-        , durable_(durable)
+        , room_(found.room)
+        , durable_(found.durable)
     {
     }
 
@@ -36,6 +37,7 @@ private:
     void compact(LogIndex through);
     void compactForSpace();
     void compactToState();
+    void compactToRoom();
     void compactWhenDurable(LogIndex through);
     void syncState(std::function<void(const Result<LogIndex>&)> then);
 
@@ -43,6 +45,7 @@ private:
     const Settings& settings_;
     LogGauge gauge_;
     SpaceGauge space_;
+    messaging::Room room_;
     LogIndex durable_;     ///< the applied state is on disk up to here
     bool syncing_ = false; ///< the state is being synced to free space
     LogIndex marked_;      ///< applied at `markedAt_`

@@ -77,7 +77,7 @@ Replica::Replica(Settings settings, raft::Identity identity, const Found& found,
     , bridges_(engine_, leadership_, orders_)
     , sessions_(engine_, leadership_, orders_, writes_, queues_.offers(), time_, settings_)
     , deliveries_(engine_, leadership_, orders_, settings_)
-    , compaction_(engine_, settings_, gaugeOf(settings_, found), found.state.durable)
+    , compaction_(engine_, settings_, gaugeOf(settings_, found), found.state)
     , divergence_(engine_, identity_.server)
     , serving_(engine_, screening_, std::bind_front(&Replica::execute, this))
     , requestForwarding_(engine_, leadership_, serving_, identity_.server, Random(seed ^ 6).next() / 2)
