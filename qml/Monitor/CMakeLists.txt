@@ -149,9 +149,11 @@ dsmsg_qml_module(dsmsg_pages URI Dsmsg.Monitor
     access/TokenRotation.qml
     access/TokenTerms.qml
     # storage
+    storage/AccountLine.qml
     storage/BackupPanel.qml
     storage/DisksPanel.qml
     storage/KeptPanel.qml
+    storage/RoomPanel.qml
     storage/RuleForm.qml
     storage/RuleLimit.qml
     storage/RuleLine.qml

@@ -170,6 +170,53 @@
     </message>
 </context>
 <context>
+    <name>AccountLine</name>
+    <message>
+        <source>needed by nobody</source>
+        <translation>von niemandem gebraucht</translation>
+    </message>
+    <message>
+        <source>in the ordering window</source>
+        <translation>im Ordnungsfenster</translation>
+    </message>
+    <message>
+        <source>held by the bridge %1</source>
+        <translation>von der Brücke %1 gehalten</translation>
+    </message>
+    <message>
+        <source>an open job of %1</source>
+        <translation>ein offener Auftrag von %1</translation>
+    </message>
+    <message>
+        <source>a dead job of %1</source>
+        <translation>ein toter Auftrag von %1</translation>
+    </message>
+    <message>
+        <source>held by the inbox %1</source>
+        <translation>vom Posteingang %1 gehalten</translation>
+    </message>
+    <message>
+        <source>a retained value</source>
+        <translation>ein gehaltener Wert</translation>
+    </message>
+    <message>
+        <source>a job with a fresh result</source>
+        <translation>ein Auftrag mit frischem Ergebnis</translation>
+    </message>
+    <message>
+        <source>waiting for a first consumer</source>
+        <translation>wartet auf den ersten Abnehmer</translation>
+    </message>
+    <message>
+        <source>refused</source>
+        <translation>abgewiesen</translation>
+    </message>
+    <message>
+        <source>Oldest: %1, %2</source>
+        <translation>Älteste: %1, %2</translation>
+    </message>
+</context>
+<context>
     <name>ActiveFaultRow</name>
     <message>
         <source>%1: %2, heals in %3</source>
@@ -8623,6 +8670,41 @@
     </message>
 </context>
 <context>
+    <name>RoomPanel</name>
+    <message>
+        <source>The room needs release 1.2 on every node.</source>
+        <translation>Der Raum braucht Version 1.2 auf jedem Knoten.</translation>
+    </message>
+    <message>
+        <source>The leader is still counting, so these figures are too low.</source>
+        <translation>Der Leader zählt noch, daher sind diese Zahlen zu niedrig.</translation>
+    </message>
+    <message>
+        <source>This cluster has no room. To set one: dsmsg room SIZE</source>
+        <translation>Für diesen Cluster ist kein Raum festgelegt. Festlegen mit: dsmsg room SIZE</translation>
+    </message>
+    <message>
+        <source>Room</source>
+        <translation>Raum</translation>
+    </message>
+    <message>
+        <source>Used</source>
+        <translation>Belegt</translation>
+    </message>
+    <message>
+        <source>When the room fills, the largest account loses its oldest messages that nobody needs.</source>
+        <translation>Wenn der Raum voll wird, verliert das größte Konto seine ältesten Nachrichten, die niemand braucht.</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 von %2</translation>
+    </message>
+    <message>
+        <source>Refused accounts</source>
+        <translation>Abgewiesene Konten</translation>
+    </message>
+</context>
+<context>
     <name>RotationForm</name>
     <message>
         <source>Rotate the secret</source>
@@ -8871,6 +8953,14 @@
 </context>
 <context>
     <name>RulesPanel</name>
+    <message>
+        <source>No rule: old messages go when the room fills</source>
+        <translation>Keine Regel: Alte Nachrichten werden entfernt, wenn der Raum voll wird</translation>
+    </message>
+    <message>
+        <source>A rule removes messages sooner, by age, count or size.</source>
+        <translation>Eine Regel entfernt Nachrichten früher, nach Alter, Anzahl oder Größe.</translation>
+    </message>
     <message>
         <source>Remove the rule for %1?</source>
         <translation>Die Regel für %1 entfernen?</translation>

@@ -17,7 +17,7 @@ Page {
     readonly property bool allowed: root.cluster.identity.administerRefusal === ""
     readonly property var answer: retention.answer
     /// For screenshots: the first answer has arrived.
-    readonly property bool settled: retention.status !== 0 || retention.error !== ""
+    readonly property bool settled: (retention.status !== 0 || retention.error !== "") && (room.status !== 0 || room.error !== "")
 
     curl: retention.curl
     subtitle: qsTr("What the cluster keeps, for how long, and a backup of it.")
@@ -28,6 +28,13 @@ Page {
 
         cluster: root.cluster
         route: "showRetention"
+        repeatMs: root.visible ? 3000 : 0
+    }
+    ApiCall {
+        id: room
+
+        cluster: root.cluster
+        route: "showRoom"
         repeatMs: root.visible ? 3000 : 0
     }
     MissingRight {
@@ -50,6 +57,7 @@ Page {
                 Layout.fillHeight: true
                 Layout.fillWidth: true
                 allowed: root.allowed
+                hasRoom: room.answer.room > 0
                 retention: retention
                 shell: root.shell
 
@@ -70,6 +78,10 @@ Page {
         ScrollColumn {
             Layout.preferredWidth: 44
 
+            RoomPanel {
+                Layout.fillWidth: true
+                call: room
+            }
             KeptPanel {
                 Layout.fillWidth: true
                 answer: root.answer

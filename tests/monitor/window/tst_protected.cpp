@@ -105,6 +105,18 @@ private Q_SLOTS:
         QVERIFY(storage::verifyBackup(path.toLocalFile()).ok());
     }
 
+    void theRoomAndItsAccountsAreShown()
+    {
+        QVERIFY(shows(QStringLiteral("This cluster has no room")));
+        QVERIFY(post(QStringLiteral("/send"), R"({"recipient":"invoices","payload":1})"));
+        QVERIFY(post(QStringLiteral("/ordering/force_delivery"), "{}"));
+        QVERIFY(post(QStringLiteral("/cluster/room"), R"({"bytes":1073741824})"));
+        QVERIFY(shows(QStringLiteral("old messages go when the room fills")));
+        QVERIFY(shows(QStringLiteral("invoices")));
+        QVERIFY(shows(QStringLiteral("waiting for a first consumer")));
+        keep(QStringLiteral("room"));
+    }
+
     void aNodeIsAddedByItsHttpsAddress()
     {
         const QString second = freeAddress();
