@@ -230,6 +230,13 @@ std::vector<SeqRange> readRanges(CborReader& reader, std::uint64_t messagesMax)
     return ranges;
 }
 
+bool RetentionRule::covers(std::string_view name) const
+{
+    if (!recipient)
+        return name != auditRecipient;
+    return isFilter ? filterMatches(*recipient, name) : name == *recipient;
+}
+
 bool setsForgetting(const Order& order)
 {
     if (const auto* room = std::get_if<Room>(&order))

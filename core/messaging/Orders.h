@@ -66,6 +66,8 @@ struct RetentionLimits
     bool lastValue = false; ///< of each recipient only the newest message is kept
     bool unstored = false;  ///< MQTT messages of QoS 0 without retain bypass the log
 
+    /// Whether one of the limits removes messages.
+    bool removes() const { return age > Duration{} || lastValue || messages > 0 || bytes > 0; }
     bool none() const { return *this == RetentionLimits(); }
     bool operator==(const RetentionLimits&) const = default;
 };
@@ -83,6 +85,8 @@ struct RetentionRule
     {
         return recipient ? (isFilter ? '\2' : '\1') + *recipient : std::string(1, '\0');
     }
+    /// Whether the rule is about the messages to `name`. Only a rule with its name covers the audit.
+    bool covers(std::string_view name) const;
     /// Restricts a query to the messages of this rule.
     void select(auto& query) const
     {

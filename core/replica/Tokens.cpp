@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/replica/Tokens.h"
 
+#include "core/replica/Levels.h"
+
 namespace dsmsg::replica {
 
 namespace {
@@ -102,7 +104,10 @@ void Tokens::handle(const ChangeHook& change, AnswerTo<ChangeHook> answer)
 {
     if (const auto why = leadership_.cannotOrder())
         return answer(Leadership::refused<messaging::SetToken>(*why));
-    carryOut(change.resolved(*access_, engine_.wall()), std::move(answer));
+    ChangeHook keeping = change;
+    keeping.settings.set(&messaging::Hook::keepsEvents, true);
+    const bool keeps = !change.credential.empty() && !whyNotYet(keeping.need(), engine_);
+    carryOut((keeps ? keeping : change).resolved(*access_, engine_.wall()), std::move(answer));
 }
 
 void Tokens::handle(const ChangeUsers& change, AnswerTo<ChangeUsers> answer)
