@@ -7,7 +7,7 @@ dsmsg_layer(state WITHOUT_MOC
           retention/RetentionPreview.cpp retention/RetentionPreview.h retention/RetentionScan.cpp retention/RetentionScan.h
           retention/Holders.cpp retention/Holders.h
           room/Account.cpp room/Account.h room/AccountTrim.cpp room/AccountTrim.h room/RoomAccountRows.cpp room/RoomAccounts.cpp
-          room/RoomAccounts.h room/RoomPolicy.cpp room/RoomPolicy.h room/RoomScan.cpp room/RoomScan.h room/RoomSurvey.cpp room/RoomSurvey.h
+          room/RoomAccounts.h room/RoomPolicy.cpp room/RoomPolicy.h room/RoomPart.h room/RoomScan.cpp room/RoomScan.h room/RoomSurvey.cpp room/RoomSurvey.h
           sessions/Retained.cpp sessions/Retained.h sessions/SessionRows.cpp sessions/SessionRows.h sessions/SessionState.cpp
           sessions/SessionState.h
           snapshots/RecentRemovals.cpp snapshots/RecentRemovals.h snapshots/Snapshot.cpp snapshots/Snapshot.h snapshots/SnapshotBuilder.cpp

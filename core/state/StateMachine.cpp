@@ -7,6 +7,7 @@
 
 #include "core/base/Cbor.h"
 #include "core/messaging/Command.h"
+#include "core/state/room/RoomPart.h"
 
 namespace dsmsg::messaging {
 
@@ -155,8 +156,11 @@ Result<void> StateMachine::load()
         return queues;
     if (auto bridges = bridges_.load(*parts); !bridges)
         return bridges;
-    if (auto room = loadRoom(*parts); !room)
-        return room;
+    const auto room = roomIn(*parts);
+    if (!room)
+        return room.error();
+    room_ = room->value_or(Room());
+    isRoomDecided_ = room->has_value();
     loadTopics(*parts);
     accounts_.load(store_.applied());
     if (auto health = queues_.health(); !health)
@@ -164,20 +168,6 @@ Result<void> StateMachine::load()
     order_.load(std::move(*held));
     access_ = std::make_shared<const Access>(*tokens);
     loaded_ = true;
-    return {};
-}
-
-Result<void> StateMachine::loadRoom(const std::vector<StatePart>& parts)
-{
-    const auto part = std::ranges::find(parts, roomPartKey, &StatePart::key);
-    room_ = {};
-    isRoomDecided_ = part != parts.end();
-    if (!isRoomDecided_)
-        return {};
-    CborReader value(part->value);
-    readRecord(value, room_);
-    if (!value.finished())
-        return Error{Error::Kind::Corrupt, "What the state keeps of the room is damaged"};
     return {};
 }
 
@@ -469,9 +459,7 @@ Result<OrderOutcome> StateMachine::carryOut(const RetentionRule& order, AppliedS
 
 Result<OrderOutcome> StateMachine::carryOut(const Room& order, AppliedState&, AppliedEntry&)
 {
-    CborWriter value;
-    writeRecord(value, order);
-    if (auto set = store_.setPart({std::string(roomPartKey), value.take()}); !set)
+    if (auto set = store_.setPart(partOfRoom(order)); !set)
         return set.error();
     room_ = order;
     isRoomDecided_ = true;

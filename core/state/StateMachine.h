@@ -82,7 +82,6 @@ public:
     Result<void> load();
 
 private:
-    Result<void> loadRoom(const std::vector<StatePart>& parts);
     Result<void> applyTogether(std::span<const raft::EntryPtr> entries, std::vector<AppliedEntry>& outcomes);
     Result<void> beginCommand(const Batch& batch);
     Result<AppliedEntry> applyOne(const raft::EntryPtr& entry, AppliedState& state);
