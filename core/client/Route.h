@@ -126,6 +126,10 @@ private:
         Row{"setRetention", Post, "/cluster/retention"},
         Row{"clearRetention", Delete, "/cluster/retention"},
         Row{"previewRetention", Post, "/cluster/retention/preview"},
+        Row{"showRoom", Get, "/cluster/room"},
+        Row{"setRoom", Post, "/cluster/room"},
+        Row{"clearRoom", Delete, "/cluster/room"},
+        Row{"previewRoom", Post, "/cluster/room/preview"},
         Row{"listFaults", Get, "/faults"},
         Row{"injectFault", Post, "/faults"},
     };

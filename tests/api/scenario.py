@@ -300,6 +300,11 @@ def retention(s: Session) -> None:
     s.ask("GET /cluster/retention/preview")
     s.ask("DELETE /cluster/retention?recipient=hooks")
     s.ask("DELETE /cluster/retention?recipent=hooks", None, 400)
+    s.ask("POST /cluster/room/preview", {"bytes": 2**20})
+    s.ask("POST /cluster/room", {"bytes": 2**28})
+    s.ask("POST /cluster/room", {"bytes": 1}, 400)
+    s.ask("GET /cluster/room")
+    s.ask("DELETE /cluster/room")
 
 
 def the_node(s: Session) -> None:

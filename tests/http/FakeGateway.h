@@ -176,6 +176,8 @@ private:
         answer(std::get<std::variant_alternative_t<0, typename Request::Answer>>(told));
     }
     void handle(const replica::PreviewRetention& preview, To<replica::PreviewRetention> answer);
+    void handle(const replica::SetRoom& set, To<replica::SetRoom> answer) { answer(set.room); }
+    void handle(const replica::ShowRoom&, To<replica::ShowRoom> answer) { answer(messaging::RoomReport()); }
     void handle(const node::GetRetention&, To<node::GetRetention> answer) { answer(retention); }
     void handle(const node::ReadState& piece, To<node::ReadState> answer);
     void handle(const node::FindId& id, To<node::FindId> answer);

@@ -80,6 +80,7 @@ _OBSERVING = (
     "GET /clock", "GET /time/stats", "POST /time/sync", "POST /time/correct", "GET /bridges",
     "GET /ordering/status", "GET /cluster/retention", "GET /cluster/retention/preview",
     "POST /cluster/retention/preview", "GET /cluster/hooks",
+    "GET /cluster/room", "POST /cluster/room/preview",
 )
 _READING = (
     "GET /messages", "GET /messages/{seq}/body", "GET /events", "POST /sync", "GET /retained",

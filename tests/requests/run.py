@@ -154,6 +154,8 @@ class Run:
                 must("DELETE", f"{target}?name={in_url(schedule['name'])}")
         elif path == "/cluster/retention":
             self.remove_rules()
+        elif path == "/cluster/room":
+            must("DELETE", path)
         elif path == "/cluster/members":
             own = [node.name for node in self.cluster.nodes]
             for member in must("GET", "/cluster/members")["members"]:
@@ -167,7 +169,7 @@ class Run:
                     must("DELETE", f"/tokens/{in_url(token['name'])}", accept=(404,))
         elif path == "/cluster/transfer":
             self.cluster.await_health()
-        if path.startswith(("/messages", "/cluster/retention")):
+        if path.startswith(("/messages", "/cluster/retention", "/cluster/room")):
             self.samples.forget_messages()
 
     def remove_rules(self):

@@ -178,6 +178,8 @@ class Samples:
             "DELETE /cluster/members": lambda: {"query": {
                 "id": self._existing("/cluster/members", self._spare_member(), "spare")}},
             "POST /cluster/transfer": lambda: {"body": {"to": self._cluster.followers()[0].name}},
+            "POST /cluster/room": lambda: {"body": {"bytes": 2**30}},
+            "POST /cluster/room/preview": lambda: {"body": {"bytes": 2**20}},
             "POST /cluster/retention": lambda: {"body": rule},
             "POST /cluster/retention/preview": lambda: {"body": rule},
             "DELETE /cluster/retention": lambda: {"query": {

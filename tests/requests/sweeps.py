@@ -81,6 +81,7 @@ def state_of(run):
     lists = ("/tokens", "/cluster/retention", "/bridges", "/inboxes", "/queues")
     members = ("tokens", "rules", "bridges", "inboxes", "queues")
     state = {member: cluster.must("GET", target)[member] for target, member in zip(lists, members)}
+    state["room"] = cluster.must("GET", "/cluster/room")["room"]
     state["members"] = [one["id"] for one in cluster.must("GET", "/cluster/members")["members"]]
     # The queue of the audit grows with the test's own requests.
     state["queues"] = [queue for queue in state["queues"] if queue["queue"] != AUDIT]

@@ -16,6 +16,7 @@ QUEUE, INBOX, BRIDGE, LOG = "zebra.jobs", "zebra.inbox", "zebra.bridge", "zebra.
 NAMED_FOR_OBSERVERS = ("GET /concerns",
                        "GET /metrics", "GET /bridges", "GET /status", "GET /cluster/retention",
                        "GET /cluster/retention/preview", "POST /cluster/retention/preview",
+                       "GET /cluster/room", "POST /cluster/room/preview",
                        "GET /queues", "GET /inboxes")
 MOVES_BY_ITSELF = ("oldest_age", "lag", "works", "expires", "expires_in", "delivery_seq", "late",
                    "idle")

@@ -91,6 +91,8 @@ def _samples(to: Target) -> dict[str, list[Any]]:
         "GET /endpoints/{name}/attempts": ["", by_id, by_seq],
         "PUT /bridges/{name}": [{"engine": "test", "direction": "out", "needed": True}],
         "POST /time/correct": [{"timestamp": time.time()}],
+        "POST /cluster/room": [{"bytes": 2**30}],
+        "POST /cluster/room/preview": [{"bytes": 2**20}],
         "POST /cluster/retention": [rule],
         "POST /cluster/retention/preview": [rule, {"max_messages": 1}],
         "DELETE /cluster/retention": [f"recipient={to.name}"],

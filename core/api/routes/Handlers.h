@@ -155,6 +155,12 @@ void setRetention(const Request& request, const Caller& caller);
 void previewRetention(const Request& request, const Caller& caller);
 void clearRetention(const Request& request, const Caller& caller);
 
+// Room.cpp
+void showRoom(const Request& request, const Caller& caller);
+void setRoom(const Request& request, const Caller& caller);
+void previewRoom(const Request& request, const Caller& caller);
+void clearRoom(const Request& request, const Caller& caller);
+
 // Faults.cpp
 void listFaults(const Request& request, const Caller& caller);
 void injectFault(const Request& request, const Caller& caller);

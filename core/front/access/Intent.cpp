@@ -24,6 +24,8 @@ Intent intentOf(const replica::ChangeToken& request) { return {request.order.tok
 Intent intentOf(const replica::NoteBridge& request) { return {request.order.bridge && !request.order.bridge->acceptsLoss ? operations::consume : operations::manage, request.order.name, Subject::Other, Code::Unavailable}; }
 Intent intentOf(const replica::SetRetention&) { return {.operation = operations::administerCluster, .refused = Code::Unavailable}; }
 Intent intentOf(const replica::PreviewRetention&) { return {.operation = operations::previewRetention, .refused = Code::Unavailable}; }
+Intent intentOf(const replica::SetRoom&) { return {.operation = operations::administerCluster, .refused = Code::Unavailable}; }
+Intent intentOf(const replica::ShowRoom&) { return {.operation = operations::showRoom, .refused = Code::Unavailable}; }
 Intent intentOf(const replica::ForceDelivery&) { return {.operation = operations::administerCluster, .refused = Code::Unavailable}; }
 Intent intentOf(const replica::TransferLeadership&) { return {.operation = operations::administerCluster, .refused = Code::Unavailable}; }
 // clang-format on

@@ -75,6 +75,7 @@ inline constexpr Operation observeNode{.right = Right::Observe, .effect = Effect
 inline constexpr Operation observeCluster{.right = Right::Observe, .effect = Effect::Reads};
 inline constexpr Operation showRetention{.right = Right::Observe, .effect = Effect::Reads, .readsSettings = true};
 inline constexpr Operation previewRetention{.right = Right::Observe, .effect = Effect::Reads, .byLeader = true};
+inline constexpr Operation showRoom{.right = Right::Observe, .effect = Effect::Reads, .byLeader = true};
 inline constexpr Operation publish{.right = Right::Send, .effect = Effect::Flows};
 inline constexpr Operation clearRetained{.right = Right::Send};
 inline constexpr Operation publishSigned{.right = Right::Signature, .effect = Effect::Flows};

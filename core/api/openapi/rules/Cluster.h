@@ -116,6 +116,12 @@ A name has up to 100 letters, digits, `-`, `_` and dots, and a secret up to 512 
 repeated. 409: the name is in use with other settings. 507: there are 1000 hooks.
 )rules";
 
+inline constexpr std::string_view room = R"rules(
+The leader answers, also on a cluster without a room. Sizes are in bytes; `needed` and `removes` are estimated
+from samples. A token gets the name of an account if it may read that recipient, or if a queue or inbox of that
+name holds it. During an upgrade from 1.1, the answer is `needs_upgrade`.
+)rules";
+
 inline constexpr std::string_view retention = R"rules(
 Replaces the rule of the cluster, of a recipient or of a filter. There are at most 1000 rules.
 

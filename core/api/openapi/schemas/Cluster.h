@@ -50,6 +50,18 @@ Retention = {...Ok, rules: Rule[], filter_rules?: Rule[], first_seq last_seq: in
 RetentionPreview = {...Ok, preview: bool, ...Rule, waits: text|null,
     removes: {...Amount, oldest newest: num|null, recipients: map<int>, of_others: int, complete: bool}}
 
+RoomRequest = exactly{bytes: int "the size of the room; at least 1 MiB"}
+RoomSet = {...Ok, room: int|null "in bytes; null: the cluster has none"}
+Holder = {kind: 'ordering'|'bridge'|'queue'|'dead_job'|'inbox'|'retained'|'result'|'unclaimed', name: text|null}
+RoomAccount = {name: text|null "null: the token may not know it", ...Amount,
+    oldest: num|null "the arrival of its oldest message", held_by: Holder|null "who needs that message",
+    needed: int "the bytes that are no history", needed_by: Holder|null "who needs most of them",
+    refused: bool "its senders get no_room", removes?: int "in a preview: the bytes that it would lose"}
+RoomReport = {...RoomSet, used: int "by all accounts and ids", ids: int "bytes of the ids of removed messages",
+    accounts refused_accounts: int, refuses_new: bool "recipients without an account get no_room",
+    counted: bool "false: the leader still counts, and the figures are too low",
+    largest: RoomAccount[] "at most 10", removes?: int "in a preview: the bytes that all accounts would lose"}
+
 FaultKind = 'partition'|'delay'|'loss'|'pause'|'clock_offset'|'clock_drift'|'disk_full'|'disk_slow'
     |'fsync_fail'|'read_fail'
 FaultRequest = exactly{kind: FaultKind, peers?: text[] "ids or URLs of nodes; without it: all",
