@@ -15,7 +15,7 @@ add_library(dsmsg_cli STATIC
   # What all commands share.
   Commands.cpp Commands.h
   arguments/CommandLine.cpp arguments/CommandLine.h arguments/Destination.cpp arguments/Destination.h arguments/ListOptions.cpp
-  arguments/ListOptions.h arguments/Profiles.cpp arguments/Profiles.h arguments/When.cpp arguments/When.h
+  arguments/ListOptions.h arguments/Profiles.cpp arguments/Profiles.h arguments/Size.cpp arguments/Size.h arguments/When.cpp arguments/When.h
   calls/EachNode.cpp calls/EachNode.h calls/Follow.cpp calls/Follow.h calls/Members.cpp calls/Members.h calls/NodePoller.cpp
   calls/NodePoller.h calls/OneRequest.cpp calls/OneRequest.h
   output/Confirm.cpp output/Confirm.h output/Console.cpp output/Console.h output/JsonTable.cpp output/JsonTable.h output/MessageText.cpp
@@ -46,6 +46,7 @@ add_library(dsmsg_cli STATIC
   queue/Schedule.cpp queue/SettingOptions.cpp queue/SettingOptions.h
   request/Replies.cpp request/Replies.h request/Request.cpp
   retention/Retention.cpp retention/RetentionPreview.cpp retention/RetentionPreview.h
+  room/Room.cpp room/RoomText.cpp room/RoomText.h
   send/Drafts.cpp send/Drafts.h send/HeaderOption.cpp send/HeaderOption.h send/ImportDrafts.cpp send/ImportDrafts.h send/LineReader.cpp
   send/LineReader.h send/QueueOptions.cpp send/QueueOptions.h send/Receipt.cpp send/Receipt.h send/Send.cpp send/SendRun.cpp send/SendRun.h
   send/Source.cpp send/Source.h send/TemplateDrafts.cpp send/TemplateDrafts.h send/TextInput.cpp send/TextInput.h

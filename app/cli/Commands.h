@@ -53,6 +53,7 @@ extern const Command doctorCommand;
 extern const Command soakCommand;
 extern const Command benchCommand;
 extern const Command clusterCommand;
+extern const Command roomCommand;
 extern const Command retentionCommand;
 extern const Command timeCommand;
 extern const Command orderingCommand;

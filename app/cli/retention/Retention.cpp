@@ -2,8 +2,6 @@
 //
 // `dsmsg retention`: shows, sets or clears the rules of retention. Before it sets a rule, it shows a person
 // what the rule would remove, and asks for confirmation.
-#include <array>
-#include <cmath>
 #include <optional>
 
 #include <QJsonArray>
@@ -12,6 +10,7 @@
 
 #include "app/cli/Commands.h"
 #include "app/cli/arguments/CommandLine.h"
+#include "app/cli/arguments/Size.h"
 #include "app/cli/arguments/When.h"
 #include "app/cli/calls/Members.h"
 #include "app/cli/calls/OneRequest.h"
@@ -37,29 +36,6 @@ constexpr QLatin1String forgetName("forget_ids_after");
 /// Stands for "never": the longest duration that a node accepts. Without a duration, a recipient would
 /// inherit that of the cluster.
 constexpr double neverSeconds = 5e11;
-
-struct Unit
-{
-    char letter;
-    double factor;
-};
-constexpr std::array byteUnits{Unit{'K', 0x1p10}, Unit{'M', 0x1p20}, Unit{'G', 0x1p30}, Unit{'T', 0x1p40}};
-
-/// A positive number of bytes with or without one of the units; none: it is something else.
-std::optional<double> bytesIn(QString text)
-{
-    double factor = 1;
-    for (const Unit& unit : byteUnits) {
-        if (text.endsWith(QLatin1Char(unit.letter))) {
-            factor = unit.factor;
-            text.chop(1);
-            break;
-        }
-    }
-    bool number = false;
-    const double value = text.toDouble(&number) * factor;
-    return number && std::isfinite(value) && value > 0 ? std::optional(value) : std::nullopt;
-}
 
 CommandLine commandLine()
 {
@@ -115,10 +91,10 @@ QString readLimits(const CommandLine& line, QJsonObject& body)
         put(body, "max_messages", count);
     }
     if (line.isSet("max-bytes")) {
-        const auto bytes = bytesIn(line.text("max-bytes"));
-        if (!bytes || *bytes < 1 || *bytes >= 0x1p62)
+        const auto bytes = readSize(line.text("max-bytes"));
+        if (!bytes)
             return u"--max-bytes must be a size, such as 500M or 10G"_s;
-        put(body, "max_bytes", static_cast<qint64>(*bytes));
+        put(body, "max_bytes", *bytes);
     }
     if (line.isSet("forget-ids-after")) {
         const QString text = line.text("forget-ids-after");
@@ -224,7 +200,7 @@ QString rulesInWords(const QJsonObject& status)
     for (const auto& rule : arrayAt(status, "filter_rules"))
         rules.append(rule);
     if (rules.isEmpty())
-        return u"no rules: everything is kept but messages with a ttl, and old ones of MQTT"_s;
+        return u"no rules: everything is kept but messages with a ttl, old ones of MQTT, and what a full room removes"_s;
     double general = neverSeconds, longest = 0;
     for (const auto& listed : std::as_const(rules)) {
         const QJsonObject rule = listed.toObject();

@@ -37,8 +37,8 @@ CommandLine commandLine()
         "it hears. Members that --node does not name are asked too, at the addresses that the other members have for\n"
         "them. --json, --urls and the exit code are only about the nodes of --node. The exit code is 0 when a\n"
         "majority of them names one leader, 1 when all refuse to answer, else 3.\n\n"
-        "Below the nodes it says how many of them may still fail, and lists what is wrong with members, limits,\n"
-        "queues, webhooks, MQTT clients and bridges, and what to do. That does not change the exit code.",
+        "Below the nodes it says how many of them may still fail, and what takes the room. It lists what is wrong with\n"
+        "members, limits, queues, webhooks, MQTT clients and bridges, and what to do. That does not change the exit code.",
         "  dsmsg status\n"
         "  dsmsg status --wait 10 --quiet && echo ready\n"
         "  curl --noproxy '*' \"$(dsmsg status --role leader --urls)/metrics\""};
@@ -103,6 +103,8 @@ QByteArray jsonOf(const Row& row)
         line += ",\"answered\":false,\"reason\":" + client::jsonString(row.problem);
     if (row.work.answered)
         line += ",\"work\":" + row.work.body.trimmed();
+    if (!row.room.isEmpty())
+        line += ",\"room\":" + compact(row.room);
     return line + '}';
 }
 
@@ -222,6 +224,8 @@ private:
         for (Row& row : rows_) {
             if (!row.hasConcerns())
                 continue;
+            if (row.status.role == u"Leader" && row.report.contains(u"redundancy")) // from release 1.2 on
+                askAboutRoom(row, done);
             client_.requestFrom(row.url, client::Route("listConcerns").request(),
                                 [this, &row, done](const Result<QByteArray>& answer) {
                                     row.work = {row.url, answer.ok(), answer ? *answer : QByteArray()};
@@ -233,6 +237,19 @@ private:
                                         done();
                                 });
         }
+    }
+
+    /// A failure, as during an upgrade, only leaves the room out: its troubles are among the concerns.
+    void askAboutRoom(Row& row, const std::function<void()>& done)
+    {
+        ++missing_;
+        client_.requestFrom(row.url, client::Route("showRoom").request(),
+                            [this, &row, done](const Result<QByteArray>& answer) {
+                                if (answer)
+                                    row.room = QJsonDocument::fromJson(*answer).object();
+                                if (--missing_ == 0)
+                                    done();
+                            });
     }
 
     void show()

@@ -8,6 +8,7 @@
 #include "app/cli/bridges/BridgeText.h"
 #include "app/cli/calls/Members.h"
 #include "app/cli/output/Texts.h"
+#include "app/cli/room/RoomText.h"
 #include "app/cli/status/ConcernText.h"
 
 namespace dsmsg::cli {
@@ -111,6 +112,25 @@ QJsonArray bridgesOf(const std::deque<Row>& rows)
     return newest == rows.end() ? QJsonArray() : newest->report[u"bridges"].toArray();
 }
 
+/// The room, with its accounts once they are worth a look. Without a room, the size that a filling disk
+/// suggests.
+QStringList roomOf(const std::deque<Row>& rows)
+{
+    constexpr qint64 notableBytes = 1 << 20;
+    const auto leader = std::ranges::find_if(rows, [](const Row& row) { return !row.room.isEmpty(); });
+    if (leader == rows.end())
+        return {};
+    const bool isSet = integerAt(leader->room, "room") > 0;
+    if (integerAt(leader->room, "used") < notableBytes)
+        return isSet ? QStringList{roomInShort(leader->room)} : QStringList();
+    QStringList lines{QString(), roomInWords(leader->room)};
+    if (const QString command = textAt(objectAt(leader->report, "disk"), "command");
+        !isSet && command.startsWith(u"dsmsg room "))
+        lines << filled("the messages keep growing; a room that fits the leader's disk: %1",
+                        printable(command));
+    return lines;
+}
+
 } // namespace statusTableParts
 
 QString statusTable(const std::deque<StatusRow>& rows)
@@ -181,6 +201,7 @@ QString statusTable(const std::deque<StatusRow>& rows)
         lines.append(
             filled("the nodes run different versions: %1. Use new features only when all are upgraded",
                    printable(versions)));
+    lines << roomOf(rows);
     if (const QStringList bridges = bridgesInWords(bridgesOf(rows)); !bridges.isEmpty())
         lines << QString() << bridges;
     QList<NodeAnswer> work;

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// `dsmsg room`: shows what takes the room of the cluster, sets its size, or takes it away.
+#include <QJsonDocument>
+
+#include "app/cli/Commands.h"
+#include "app/cli/arguments/Size.h"
+#include "app/cli/calls/Members.h"
+#include "app/cli/calls/OneRequest.h"
+#include "app/cli/output/Confirm.h"
+#include "app/cli/output/Texts.h"
+#include "app/cli/room/RoomText.h"
+#include "core/client/Route.h"
+
+namespace dsmsg::cli {
+
+namespace roomParts {
+
+constexpr qint64 leastBytes = 1 << 20;
+
+CommandLine commandLine()
+{
+    static constexpr CommandLine::Page page{
+        "room", "[SIZE|none] [OPTIONS]",
+        "Shows or sets the room: the bytes that messages, results and ids may take on each node. When it fills,\n"
+        "the largest account loses its oldest history. Needed messages stay; if they fill the room, their senders\n"
+        "are refused. With a room, the id of a removed message is forgotten after a day, unless a rule of\n"
+        "dsmsg retention says otherwise.\n\n"
+        "SIZE is at least 1M. Take a quarter of the smallest disk. On a terminal dsmsg first shows what that room\n"
+        "removes now, and asks you to confirm it; without a terminal it sets the room at once.\n\n"
+        "Exit codes: 0 done; 1 refused, or not confirmed; 2 wrong usage; 3 no answer in time.",
+        "  dsmsg room\n"
+        "  dsmsg room 20G --dry-run\n"
+        "  dsmsg room 20G\n"
+        "  dsmsg room none"};
+    static constexpr CommandLine::Option options[] = {
+        {"dry-run", "", "only show what a room of SIZE would remove and refuse now"},
+        {"yes", "", "set the room without asking"},
+    };
+    return CommandLine(page, {options});
+}
+
+QString changeInWords(const QJsonObject& answer)
+{
+    const double bytes = numberAt(answer, "room");
+    return bytes > 0 ? filled("the room is %1", sizeInShort(bytes))
+                     : u"the cluster has no room now, and may grow until its disks are full"_s;
+}
+
+int askAndPrint(const CommandLine& line, client::Client& client, const client::Call::Request& request,
+                QString (*words)(const QJsonObject&))
+{
+    return runOneRequest(client, request, client::Client::To::Leader, [&](const QByteArray& answer) {
+        line.isSet("json") ? print(answer) : print(words(QJsonDocument::fromJson(answer).object()));
+    });
+}
+
+int resize(const CommandLine& line, client::Client& client, qint64 bytes)
+{
+    auto preview = client::Route("previewRoom").request();
+    auto change = client::Route("setRoom").request();
+    preview.body = change.body = compact(objectWith({{"bytes", bytes}}));
+    if (line.isSet("dry-run"))
+        return askAndPrint(line, client, preview, roomInWords);
+    if (!line.isSet("yes") && canAsk()) {
+        QString effect;
+        const int asked =
+            runOneRequest(client, preview, client::Client::To::Leader, [&](const QByteArray& answer) {
+                effect = roomInWords(QJsonDocument::fromJson(answer).object());
+            });
+        if (asked != ExitCode::Ok)
+            return asked;
+        effect +=
+            "\nwith a room, the ids of removed messages are forgotten after a day, unless a rule keeps them"_L1;
+        if (!confirm(effect, u"set it?"_s))
+            return ExitCode::Refused;
+    }
+    return askAndPrint(line, client, change, changeInWords);
+}
+
+int run(const CommandLine& line)
+{
+    const QStringList words = line.positional();
+    const bool clears = words.value(0) == u"none";
+    const qint64 bytes = readSize(words.value(0)).value_or(0);
+    if (words.size() > 1 || (!words.isEmpty() && !clears && bytes < leastBytes))
+        return line.wrongUsage(u"give one size of at least 1M, such as 500M or 20G, or none"_s);
+    if (line.isSet("dry-run") && bytes == 0)
+        return line.wrongUsage(u"--dry-run shows what a room would remove: give its size, such as 20G"_s);
+    const auto options = line.clientOptions();
+    if (!options)
+        return ExitCode::Usage;
+    client::Client client(*options);
+    if (bytes > 0)
+        return resize(line, client, bytes);
+    return clears ? askAndPrint(line, client, client::Route("clearRoom").request(), changeInWords)
+                  : askAndPrint(line, client, client::Route("showRoom").request(), roomInWords);
+}
+
+} // namespace roomParts
+
+const Command roomCommand{"room", "show what takes the cluster's room, or set its size",
+                          roomParts::commandLine, roomParts::run};
+
+} // namespace dsmsg::cli

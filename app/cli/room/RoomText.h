@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Puts an answer of /cluster/room into words, for `dsmsg room` and `dsmsg status`.
+#pragma once
+
+#include <QJsonObject>
+#include <QString>
+
+namespace dsmsg::cli {
+
+/// One line: the size of the room, and how much is used.
+QString roomInShort(const QJsonObject& report);
+/// That line, the largest accounts, and the effect of a previewed room.
+QString roomInWords(const QJsonObject& report);
+
+} // namespace dsmsg::cli
