@@ -211,6 +211,7 @@ StateLook ApplyWorker::look()
                    .extras = extras_};
     if (!state_)
         return look;
+    look.keeping.room = state_->machine().room();
     const queues::QueueState& queues = state_->machine().queues();
     for (const auto& [name, queue] : queues.index().all()) {
         look.keeping.openJobs += queues.ledger().find(name) != nullptr ? queue.open() : 0;

@@ -20,7 +20,6 @@ constexpr minutes steadyFor{5};
 constexpr hours soonIfSteady{24};
 constexpr minutes soonAnyway{10};
 constexpr double noticeableBytes = 8 << 20;
-constexpr std::uint64_t bytesPerRemovedId = 90; ///< its tombstone, and its entry in the index
 
 std::string roundedSpan(Duration span)
 {
@@ -84,12 +83,55 @@ std::string adviseAboutExtras(const DiskLook& look)
     return fact + "The node does not use that. Move it to another disk.";
 }
 
-void advise(DiskOutlook& outlook, const messaging::KeptMessages& kept, const Keeping& keeping, double room)
+bool isMostlyLog(const DiskOutlook& outlook)
 {
-    if (outlook.log / 8 > outlook.messages + outlook.removedIds) {
+    return outlook.log / 8 > outlook.messages + outlook.removedIds;
+}
+
+/// A round size that this disk can keep. A message takes up to twice its size, and a snapshot as much again.
+std::uint64_t fittingBytes(const DiskOutlook& outlook, double spare)
+{
+    const std::uint64_t quarter = (outlook.messages + static_cast<std::uint64_t>(spare)) / 4;
+    const int bits = quarter >> 32 > 0 ? 30 : 20;
+    return std::max<std::uint64_t>(quarter >> bits, 1) << bits;
+}
+
+/// How much the state grows until the room is full. Needed messages can exceed the room, and pages have
+/// slack.
+double growthLeft(const DiskOutlook& outlook, const messaging::Room& room)
+{
+    return static_cast<double>(room.percent(125)) -
+           static_cast<double>(outlook.messages + outlook.removedIds);
+}
+
+void adviseAboutHistory(DiskOutlook& outlook, const Keeping& keeping, double spare)
+{
+    const std::uint64_t fitting = fittingBytes(outlook, spare);
+    const std::string setRoom = "dsmsg room " + bytesOption(fitting);
+    messaging::RetentionLimits rule = keeping.rule;
+    outlook.advice = "Messages take most of the space. ";
+    if (rule.bytes > 0 && rule.bytes <= fitting) {
+        outlook.advice += "The rule of retention will end their growth before the disk is full.";
+    } else if (keeping.room.isSet() && keeping.room.bytes <= fitting) {
+        outlook.advice += "To see who needs them: ";
+        outlook.command = "dsmsg room";
+    } else if (spare > 0) {
+        outlook.advice += "To keep what is needed, and the newest history that fits: ";
+        outlook.command = setRoom;
+    } else { // a room spares unread messages, so it may free nothing
+        rule.bytes = fitting;
+        outlook.advice +=
+            setRoom + " removes those that nobody needs. To keep only the newest that fit, read or not: ";
+        outlook.command = commandFor(rule);
+    }
+}
+
+void advise(DiskOutlook& outlook, const messaging::KeptMessages& kept, const Keeping& keeping, double spare)
+{
+    if (isMostlyLog(outlook)) {
         outlook.advice =
-            "The log takes most of the room. It stops growing at --log-keep-bytes, and shrinks when "
-            "the disk is full. Lower that option to keep the room free.";
+            "The log takes most of the space. It stops growing at --log-keep-bytes, and shrinks when "
+            "the disk is full. Lower that option to keep the space free.";
         return;
     }
     messaging::RetentionLimits rule = keeping.rule;
@@ -114,22 +156,11 @@ void advise(DiskOutlook& outlook, const messaging::KeptMessages& kept, const Kee
         outlook.command = "dsmsg queue";
     } else if (rule.bytes > 0 && kept.bytes / 2 > rule.bytes) {
         outlook.advice =
-            "Messages take most of the room, although the rule allows fewer: jobs that are not settled, "
+            "Messages take most of the space, although the rule allows fewer: jobs that are not settled, "
             "or a needed bridge, hold them. To see the queues: ";
         outlook.command = "dsmsg queue";
     } else {
-        // A message takes up to twice its size, and a snapshot as much again.
-        const std::uint64_t quarter = (outlook.messages + static_cast<std::uint64_t>(room)) / 4;
-        const int bits = quarter >> 32 > 0 ? 30 : 20;
-        const std::uint64_t fitting = std::max<std::uint64_t>(quarter >> bits, 1) << bits;
-        if (rule.bytes > 0 && rule.bytes <= fitting) {
-            outlook.advice =
-                "Messages take most of the room. The rule of retention will end their growth before the disk is full.";
-            return;
-        }
-        rule.bytes = fitting;
-        outlook.advice = "Messages take most of the room. To keep only the newest that fit: ";
-        outlook.command = commandFor(rule);
+        adviseAboutHistory(outlook, keeping, spare);
     }
     outlook.advice += outlook.command;
 }
@@ -157,11 +188,11 @@ std::string DiskTrend::adviseAboutFiles(const DiskOutlook& outlook, std::uint64_
     constexpr std::uint64_t share = 8;
     const Sample& first = samples_.front();
     const Sample& last = samples_.back();
-    const double lost = first.room - last.room;
+    const double lost = first.space - last.space;
     const bool fills = lost > noticeableBytes || !isFull;
     const bool ownGrows = fills && (last.used - first.used) * share >= lost;
     const std::uint64_t own = outlook.messages + outlook.removedIds + outlook.log;
-    const double missing = std::max(static_cast<double>(reserveBytes) - last.room, 0.0);
+    const double missing = std::max(static_cast<double>(reserveBytes) - last.space, 0.0);
 
     const bool extrasGrow = fills && (last.extras - first.extras) * 2 >= lost;
     if (static_cast<double>(outlook.extras) >= std::max(missing, noticeableBytes) &&
@@ -176,9 +207,18 @@ std::string DiskTrend::adviseAboutFiles(const DiskOutlook& outlook, std::uint64_
                ". Remove some of those files, or give the node a disk of its own.";
     if (ownIsTooLittle)
         return "Even without messages it would be below its reserve. Enlarge it, or lower --disk-reserve-bytes.";
-    if (isFull && last.room < static_cast<double>(reserveBytes) / 4)
+    if (isFull && last.space < static_cast<double>(reserveBytes) / 4)
         return "There is no room even to remove messages. Free space on the file system.";
     return {};
+}
+
+bool DiskTrend::roomEndsGrowth(const DiskOutlook& outlook, const messaging::Room& room, double spare) const
+{
+    const bool isWithin = (outlook.messages + outlook.removedIds) / 2 < room.bytes;
+    // Other files, such as those of other nodes, are taken to grow along at their present rate.
+    const double own = samples_.back().used - samples_.front().used;
+    const double all = samples_.front().space - samples_.back().space;
+    return isWithin && !isMostlyLog(outlook) && std::max(growthLeft(outlook, room), 0.0) * all < spare * own;
 }
 
 DiskOutlook DiskTrend::outlook(const messaging::AppliedState& state, const Keeping& keeping,
@@ -186,33 +226,39 @@ DiskOutlook DiskTrend::outlook(const messaging::AppliedState& state, const Keepi
 {
     DiskOutlook outlook;
     const std::uint64_t inState = last_.state - std::min(last_.state, last_.reusableInState);
-    outlook.removedIds = std::min(inState, state.tombstones() * bytesPerRemovedId);
+    outlook.removedIds = std::min(inState, state.tombstones() * messaging::bytesPerRemovedId);
     outlook.messages = inState - outlook.removedIds;
     outlook.log = last_.log - std::min(last_.log, last_.reusableInLog);
     outlook.reusable = last_.reusableInLog + last_.reusableInState;
     outlook.extras = last_.extras;
     outlook.others = last_.fileSystem - std::min(last_.fileSystem, last_.log + last_.state + last_.extras);
+    if (const double left =
+            static_cast<double>(last_.free + outlook.reusable) - static_cast<double>(reserveBytes);
+        !isFull && left > 0 && growthLeft(outlook, keeping.room) > left)
+        outlook.smallerRoom = "dsmsg room " + bytesOption(fittingBytes(outlook, left));
     const bool hasTrend = samples_.size() >= samplesLeast;
-    const double room =
-        isFull || !hasTrend ? 0 : std::max(samples_.back().room - static_cast<double>(reserveBytes), 0.0);
+    const double spare =
+        isFull || !hasTrend ? 0 : std::max(samples_.back().space - static_cast<double>(reserveBytes), 0.0);
     if (hasTrend) {
         const Sample& middle = samples_[samples_.size() / 2];
         const auto rate = [](const Sample& from, const Sample& to) {
-            return (from.room - to.room) / toSeconds(to.at - from.at);
+            return (from.space - to.space) / toSeconds(to.at - from.at);
         };
         outlook.growth = std::max(
             std::round(std::min(rate(samples_.front(), middle), rate(middle, samples_.back()))), 0.0);
     }
-    if (samples_.empty() || (!isFull && room >= outlook.growth * toSeconds(horizon)))
+    if (samples_.empty() || (!isFull && spare >= outlook.growth * toSeconds(horizon)))
         return outlook;
-    const std::chrono::seconds fullIn(isFull ? 0 : std::llround(room / outlook.growth));
+    outlook.advice = adviseAboutFiles(outlook, reserveBytes, isFull);
+    if (outlook.advice.empty() && spare > 0 && roomEndsGrowth(outlook, keeping.room, spare))
+        return outlook;
+    const std::chrono::seconds fullIn(isFull ? 0 : std::llround(spare / outlook.growth));
     outlook.fullIn = fullIn;
     const Sample& first = samples_.front();
     const Sample& last = samples_.back();
-    outlook.advice = adviseAboutFiles(outlook, reserveBytes, isFull);
     if (outlook.advice.empty())
-        advise(outlook, state.kept, keeping, room);
-    if (room == 0)
+        advise(outlook, state.kept, keeping, spare);
+    if (spare == 0)
         outlook.warning = "The disk is full. " + outlook.advice;
     else if (fullIn < (last.at - first.at >= steadyFor ? soonIfSteady : soonAnyway))
         outlook.warning =

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// When the disk will be full at the present rate, what takes its room, and what helps. The rate is the lower
+// When the disk will be full at the present rate, what takes its space, and what helps. The rate is the lower
 // one of the two halves of the last ten minutes, so that one large file that is copied makes no trend.
 #pragma once
 
@@ -10,6 +10,7 @@
 
 #include "core/base/Clock.h"
 #include "core/messaging/Store.h"
+#include "core/messaging/room/Room.h"
 
 namespace dsmsg::node {
 
@@ -31,11 +32,12 @@ struct Keeping
 {
     messaging::RetentionLimits rule; ///< of the cluster
     std::uint64_t openJobs = 0;      ///< which no rule removes
+    messaging::Room room{};
 };
 
 struct DiskOutlook
 {
-    // What takes the room, in bytes.
+    // What takes the space, in bytes.
     std::uint64_t messages = 0;
     std::uint64_t removedIds = 0; ///< an estimate
     std::uint64_t log = 0;
@@ -48,6 +50,8 @@ struct DiskOutlook
     std::string advice;             ///< with `fullIn`: what grows, and what helps
     std::string command;            ///< the command that `advice` suggests; empty: there is none
     std::string warning;            ///< `fullIn` and `advice` in words; empty unless it is soon
+    std::string
+        smallerRoom; ///< the command for a room that fits; empty unless the disk is too small for the room
 };
 
 class DiskTrend
@@ -63,13 +67,15 @@ private:
     struct Sample
     {
         Instant at;
-        double room = 0; ///< free or reusable
+        double space = 0; ///< free or reusable
         double used = 0; ///< by the log and the state
         double extras = 0;
     };
 
     /// Advice for a disk that removing messages would not free; otherwise empty.
     std::string adviseAboutFiles(const DiskOutlook& outlook, std::uint64_t reserveBytes, bool isFull) const;
+    /// Whether the room is full before `spare` more bytes of the file system are taken.
+    bool roomEndsGrowth(const DiskOutlook& outlook, const messaging::Room& room, double spare) const;
 
     DiskLook last_;
     std::deque<Sample> samples_;

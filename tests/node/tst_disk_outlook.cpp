@@ -16,6 +16,7 @@ struct Machine
     messaging::AppliedState state;
     Instant now{1h};
     std::uint64_t openJobs = 0;
+    messaging::Room room;
 
     /// Each second this node and others write so much.
     void run(std::chrono::seconds time, std::uint64_t own, std::uint64_t others = 0)
@@ -28,7 +29,7 @@ struct Machine
     }
     DiskOutlook outlook(const messaging::RetentionLimits& rule = {}) const
     {
-        return trend.outlook(state, {rule, openJobs}, 64 * megabyte);
+        return trend.outlook(state, {rule, openJobs, room}, 64 * megabyte);
     }
 };
 
@@ -48,8 +49,8 @@ private Q_SLOTS:
         machine.run(300s, megabyte);
         QCOMPARE(
             machine.outlook({.age = 24h * 30}).warning,
-            "At the present rate the disk is full in 2 hours. Messages take most of the room. To keep only the newest that fit: "
-            "dsmsg retention --max-age 30d --max-bytes 2734M");
+            "At the present rate the disk is full in 2 hours. Messages take most of the space. To keep what is needed, "
+            "and the newest history that fits: dsmsg room 2734M");
         machine.run(301s, 0);
         QVERIFY(!machine.outlook().fullIn && machine.outlook().warning.empty());
     }
@@ -104,6 +105,30 @@ private Q_SLOTS:
         QVERIFY(adviceFor(100, 0, 90, "staging.db").find("snapshot") != std::string::npos);
         // Three nodes share the disk.
         QVERIFY(adviceFor(100, 200, 1, "lock").find("dsmsg retention") != std::string::npos);
+    }
+
+    void growthThatTheRoomWillEndIsNoWarning()
+    {
+        Machine machine;
+        machine.run(361s, megabyte);
+        machine.room = {2000 * megabyte};
+        QVERIFY(!machine.outlook().fullIn && machine.outlook().warning.empty());
+        QCOMPARE(machine.outlook().smallerRoom, "");
+        machine.room = {20'000 * megabyte};
+        QVERIFY(machine.outlook().warning.ends_with("dsmsg room 2734M"));
+        QCOMPARE(machine.outlook().smallerRoom, "dsmsg room 2734M");
+        machine.room = {100 * megabyte}; // the state has outgrown it
+        QCOMPARE(machine.outlook().command, "dsmsg room");
+    }
+
+    void aRoomMustFitForAllNodesOnOneDisk()
+    {
+        Machine machine;
+        machine.run(361s, megabyte, 2 * megabyte);
+        machine.room = {2500 * megabyte};
+        QVERIFY(!machine.outlook().fullIn);
+        machine.room = {5000 * megabyte};
+        QVERIFY(!machine.outlook().warning.empty());
     }
 
     void oneLargeFileIsNoTrend()
