@@ -15,6 +15,7 @@ dsmsg_layer(api HEADERS dsmsg_precompiled_gateway
   COLD Expiries.cpp Expiries.h RoomNames.h
        concerns/Bounds.cpp concerns/Bounds.h concerns/ClusterJudgement.cpp concerns/ClusterJudgement.h concerns/ConcernOutput.cpp concerns/ConcernOutput.h
        concerns/Concern.cpp concerns/Concern.h concerns/Judgement.cpp concerns/Judgement.h routes/Concerns.cpp
+       concerns/RoomJudgement.cpp concerns/RoomJudgement.h
        json/BridgeJson.cpp json/BridgeJson.h json/MemberChanges.cpp json/MemberChanges.h json/ObserveJson.cpp json/ObserveJson.h
        json/OkJson.h json/OrderingJson.cpp json/OrderingJson.h json/StatusJson.cpp json/StatusJson.h json/TimeJson.cpp json/TimeJson.h
        json/QueueJson.cpp json/QueueJson.h json/RecordJson.cpp json/RecordJson.h json/RequestTables.cpp json/RequestTables.h

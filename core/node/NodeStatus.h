@@ -172,6 +172,7 @@ struct NodeStatus : Sample
     std::optional<UnixTime> lastRecoveryTime; ///< when this node last caught up after a start or a cut
 
     messaging::KeptMessages kept; ///< what retention and ttl have left
+    std::shared_ptr<const messaging::RoomReport> room; ///< null unless this node leads a cluster with a room
     Bits128 stateHash;            ///< running hash at raft.applied
     std::uint64_t lateMessages = 0;
     std::uint64_t reorderedMessages = 0;

@@ -141,6 +141,7 @@ void Reporter::handle(const GetStatus&, const replica::AnswerTo<GetStatus>& answ
     status.lastRecoveryTime = replica_.members().lastRecovery();
 
     status.kept = replica_.applied().kept;
+    status.room = replica_.room();
     status.stateHash = replica_.applied().hash;
     status.lateMessages = replica_.applied().delivery.late;
     status.reorderedMessages = replica_.applied().delivery.reordered;

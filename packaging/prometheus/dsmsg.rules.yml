@@ -71,6 +71,20 @@ groups:
         annotations:
           summary: "the limit {{ $labels.limit }} of {{ $labels.job }} is {{ $value }} % full"
           description: "At the limit, clients are refused. dsmsg status names the remedy."
+      - alert: DsmsgRoomRefuses
+        expr: max by (job) (dsmsg:concern{kind="full_room"})
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "the room of {{ $labels.job }} is full, and senders are refused"
+          description: "dsmsg status says who holds the room, and the command that frees it."
+      - alert: DsmsgRoomAtRisk
+        expr: max by (job, kind, name) (dsmsg:concern{kind=~"held_room|ids_in_room|small_disk"})
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "the room of {{ $labels.job }} needs attention: {{ $labels.kind }} {{ $labels.name }}"
+          description: "One holder or the ids take much of it, or a disk is too small for it. dsmsg status names the remedy."
       - alert: DsmsgFollowerBehind
         expr: max by (job, peer) (dsmsg_peer_lag_entries) > 10000
         for: 2m
@@ -174,7 +188,7 @@ groups:
           max by (job, kind, name) (dsmsg:concern{severity!="note",
             kind!~"inbox_behind|dead_jobs|old_jobs|refusing_hook|stuck_bridge|set_aside|lost_messages",
             kind!~"no_quorum|no_leader|damaged_node|failed_storage|other_cluster|no_redundancy|low_redundancy|silent_member",
-            kind!~"removed_node|differing_mode|differing_quorum|filling_disk|near_limit"})
+            kind!~"removed_node|differing_mode|differing_quorum|filling_disk|near_limit|full_room|held_room|ids_in_room|small_disk"})
         for: 5m
         labels: {severity: warning}
         annotations:

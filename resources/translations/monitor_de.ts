@@ -11452,6 +11452,62 @@
         <translation>%1 fehlschlagende Endpunkte</translation>
     </message>
     <message>
+        <source>The disk of %1 is too small for the room</source>
+        <translation>Die Platte von %1 ist zu klein für den Raum</translation>
+    </message>
+    <message>
+        <source>1 disk that is too small</source>
+        <translation>1 zu kleine Platte</translation>
+    </message>
+    <message>
+        <source>%1 disks that are too small</source>
+        <translation>%1 zu kleine Platten</translation>
+    </message>
+    <message>
+        <source>The room is full, and senders are refused</source>
+        <translation>Der Raum ist voll, und Absender werden abgewiesen</translation>
+    </message>
+    <message>
+        <source>a full room</source>
+        <translation>ein voller Raum</translation>
+    </message>
+    <message>
+        <source>Much of the room cannot be freed</source>
+        <translation>Ein großer Teil des Raums lässt sich nicht freigeben</translation>
+    </message>
+    <message>
+        <source>Share: %1 %.</source>
+        <translation>Anteil: %1 %.</translation>
+    </message>
+    <message>
+        <source>a room that fills</source>
+        <translation>ein Raum, der sich füllt</translation>
+    </message>
+    <message>
+        <source>The ids of removed messages fill the room</source>
+        <translation>Die IDs entfernter Nachrichten füllen den Raum</translation>
+    </message>
+    <message>
+        <source>too many ids</source>
+        <translation>zu viele IDs</translation>
+    </message>
+    <message>
+        <source>The endpoint %1 has lost events</source>
+        <translation>Der Endpunkt %1 hat Ereignisse verloren</translation>
+    </message>
+    <message>
+        <source>Lost: %1. Resume it, or remove it.</source>
+        <translation>Verloren: %1. Fortsetzen oder entfernen.</translation>
+    </message>
+    <message>
+        <source>1 lost event</source>
+        <translation>1 verlorenes Ereignis</translation>
+    </message>
+    <message>
+        <source>%1 lost events</source>
+        <translation>%1 verlorene Ereignisse</translation>
+    </message>
+    <message>
         <source>The endpoint %1 has given up events</source>
         <translation>Der Endpunkt %1 hat Ereignisse aufgegeben</translation>
     </message>

@@ -52,6 +52,16 @@ constexpr auto findingWords = std::to_array<FindingWords>({
      QT_TRANSLATE_NOOP("WorkFindings", "1 node with another quorum"), QT_TRANSLATE_NOOP("WorkFindings", "%1 nodes with another quorum")},
     {"filling_disk", "hard-drive", QT_TRANSLATE_NOOP("WorkFindings", "%1 runs out of disk space"), "",
      QT_TRANSLATE_NOOP("WorkFindings", "1 disk that fills"), QT_TRANSLATE_NOOP("WorkFindings", "%1 disks that fill")},
+    {"small_disk", "hard-drive", QT_TRANSLATE_NOOP("WorkFindings", "The disk of %1 is too small for the room"), "",
+     QT_TRANSLATE_NOOP("WorkFindings", "1 disk that is too small"), QT_TRANSLATE_NOOP("WorkFindings", "%1 disks that are too small")},
+    {"full_room", "circle-slash", QT_TRANSLATE_NOOP("WorkFindings", "The room is full, and senders are refused"), "",
+     QT_TRANSLATE_NOOP("WorkFindings", "a full room"), ""},
+    {"held_room", "hard-drive", QT_TRANSLATE_NOOP("WorkFindings", "Much of the room cannot be freed"),
+     QT_TRANSLATE_NOOP("WorkFindings", "Share: %1 %."),
+     QT_TRANSLATE_NOOP("WorkFindings", "a room that fills"), ""},
+    {"ids_in_room", "hard-drive", QT_TRANSLATE_NOOP("WorkFindings", "The ids of removed messages fill the room"),
+     QT_TRANSLATE_NOOP("WorkFindings", "Share: %1 %."),
+     QT_TRANSLATE_NOOP("WorkFindings", "too many ids"), ""},
     {"near_limit", "chart-line", QT_TRANSLATE_NOOP("WorkFindings", "The limit %1 is nearly reached"), "",
      QT_TRANSLATE_NOOP("WorkFindings", "1 limit that is nearly reached"), QT_TRANSLATE_NOOP("WorkFindings", "%1 limits that are nearly reached")},
     {"lost_messages", "unplug", QT_TRANSLATE_NOOP("WorkFindings", "The bridge %1 has missed messages"), QT_TRANSLATE_NOOP("WorkFindings", "Missed: %1."),
@@ -73,6 +83,9 @@ constexpr auto findingWords = std::to_array<FindingWords>({
     {"failed_events", "skull", QT_TRANSLATE_NOOP("WorkFindings", "The endpoint %1 has given up events"),
      QT_TRANSLATE_NOOP("WorkFindings", "Failed: %1. They are not sent again until they are replayed."),
      QT_TRANSLATE_NOOP("WorkFindings", "1 failed event"), QT_TRANSLATE_NOOP("WorkFindings", "%1 failed events"), true},
+    {"lost_events", "cloud-off", QT_TRANSLATE_NOOP("WorkFindings", "The endpoint %1 has lost events"),
+     QT_TRANSLATE_NOOP("WorkFindings", "Lost: %1. Resume it, or remove it."),
+     QT_TRANSLATE_NOOP("WorkFindings", "1 lost event"), QT_TRANSLATE_NOOP("WorkFindings", "%1 lost events"), true},
     {"dead_jobs", "skull", QT_TRANSLATE_NOOP("WorkFindings", "Dead jobs in %1"),
      QT_TRANSLATE_NOOP("WorkFindings", "Dead: %1. They do not run again until they are revived."),
      QT_TRANSLATE_NOOP("WorkFindings", "1 dead job"), QT_TRANSLATE_NOOP("WorkFindings", "%1 dead jobs"), true},
@@ -119,7 +132,9 @@ void leadToCause(Concern& concern, const Finding& finding)
             concern.arguments.insert(QLatin1String(argument), value);
     };
     const QLatin1String endpointPrefix("$endpoint/");
-    if (finding.subject == u"node" || finding.subject == u"cluster") {
+    if (finding.kind.endsWith(u"_room") || finding.kind == u"small_disk") {
+        lead("storage", "", {});
+    } else if (finding.subject == u"node" || finding.subject == u"cluster") {
         lead("nodes", "", {});
     } else if (finding.subject == u"limit") {
         return;

@@ -42,6 +42,13 @@ void judgeOwnState(const node::NodeStatus& node, std::vector<Concern>& all)
                            ? std::to_string(disk.freeBytes >> 20) + " MiB are free, and below " +
                                  std::to_string(disk.reserveBytes >> 20) + " MiB it takes no messages"
                            : outlook.warning});
+    if (!outlook.smallerRoom.empty())
+        all.push_back({Kind::SmallDisk,
+                       self,
+                       1,
+                       {},
+                       std::to_string(disk.freeBytes >> 20) + " MiB are free",
+                       "give it more space, or keep less history: " + outlook.smallerRoom});
 }
 
 void judgeRedundancy(const replica::Redundancy& redundancy, std::vector<Concern>& all)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/api/concerns/Judgement.h"
 
+#include "core/api/concerns/RoomJudgement.h"
 #include "core/mqtt/Broker.h"
 
 namespace dsmsg::api {
@@ -30,6 +31,8 @@ bool judgeEndpoint(const queues::QueueSummary& queue, std::vector<Concern>& all)
     const messaging::EndpointHealth& health = queue.health;
     if (queue.dead > 0)
         all.push_back({Trouble::FailedEvents, name, queue.dead});
+    if (queue.totals.expired > 0 && (queue.rule.paused || !queue.rule.disabled.empty()))
+        all.push_back({Trouble::LostEvents, name, queue.totals.expired});
     if (!queue.rule.disabled.empty())
         all.push_back({Trouble::DisabledEndpoint, name, open, {}, queue.rule.disabled});
     else if (!queue.rule.paused && open > 0 && health.failures >= endpointFailuresMin)
@@ -177,6 +180,7 @@ void judge(const Caller& caller, const node::NodeStatus& node, std::span<const B
            front::Then<Concerns> then)
 {
     caller.client.surveyWork([caller, ofCluster = judgeCluster(node, bounds), bridges = node.bridges,
+                              room = node.room,
                               then = std::move(then)](front::Outcome<front::Client::Work> outcome) {
         if (auto* failure = std::get_if<front::Failure>(&outcome))
             return then(std::move(*failure));
@@ -187,6 +191,8 @@ void judge(const Caller& caller, const node::NodeStatus& node, std::span<const B
             judgeBridges(*bridges, caller.services.clock.wall(), concerns.all);
             judgeInboxes(*survey, concerns);
         }
+        if (room)
+            judgeRoom(*room, caller.client.principal().token().get(), concerns.all);
         judgeHooks(caller.services, *survey, concerns.all);
         judgeDevices(caller, concerns.all);
         std::ranges::sort(concerns.all, [](const Concern& a, const Concern& b) {

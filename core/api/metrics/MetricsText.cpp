@@ -336,6 +336,26 @@ void writeDisk(PrometheusText& text, const node::NodeStatus& node)
                std::uint64_t{node.faults.size()});
 }
 
+/// The families have samples only on the leader of a cluster with a room.
+void writeRoom(PrometheusText& text, const messaging::RoomReport* report)
+{
+    using messaging::RoomReport;
+    const auto gauge = [&](const char* name, const char* help, std::uint64_t RoomReport::*figure) {
+        text.family(Type::Gauge, name, help);
+        if (report != nullptr)
+            text.sample(report->*figure);
+    };
+    gauge("dsmsg_room_bytes", "The room of the cluster. Only a leader with a room reports it and its use.",
+          &RoomReport::room);
+    gauge("dsmsg_room_used_bytes", "Messages, results and ids. History keeps this near 90 % of the room.",
+          &RoomReport::used);
+    gauge("dsmsg_room_ids_bytes", "The part of the room that the ids of removed messages take.",
+          &RoomReport::ids);
+    gauge("dsmsg_room_held_bytes", "What the largest holder needs; estimated once half of the room is used.",
+          &RoomReport::mainHeld);
+    gauge("dsmsg_room_refused_accounts", "Accounts whose senders get no_room.", &RoomReport::refusedAccounts);
+}
+
 void writeHttp(PrometheusText& text, const http::HttpCounters& http)
 {
     text.counter("dsmsg_http_connections_total", "Connections of clients.", http.connections);
@@ -400,6 +420,7 @@ void writeMetrics(std::string& out, const node::NodeStatus& node, const FrontFig
     writeBounds(text, node.queues, state.bounds);
     writeTime(text, node);
     writeDisk(text, node);
+    writeRoom(text, node.room.get());
     writeHttp(text, front.http);
     writeExpiries(text, state.expiries);
     writeProcess(text, process);

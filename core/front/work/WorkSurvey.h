@@ -20,7 +20,7 @@ struct QueueSurvey
 {
     bool leads = false;                         ///< false: another node reports on the queues
     std::string problem{};                      ///< why some or all queues could not be read; else empty
-    std::vector<queues::QueueSummary> queues{}; ///< those with open or dead jobs, and disabled endpoints
+    std::vector<queues::QueueSummary> queues{}; ///< see ShowQueues::onlyBusy
     std::vector<QueueTrend> trends{};           ///< one for each of `queues`
     std::set<std::string> unattended{};         ///< queues with ready jobs and no worker
 };

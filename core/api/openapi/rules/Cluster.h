@@ -43,6 +43,9 @@ Each kind lists its worst 20. The leader judges these:
 - `inbox_behind`: 1000 messages are unread, the first for 60 s.
 - `stuck_bridge`: it reports a trouble, or nothing for 90 s. `set_aside`: it has set messages aside.
 - `lost_messages`: a bridge has reported a loss, and nobody has accepted it yet.
+- `lost_events`: a paused or disabled endpoint has ever lost events. It ends when the endpoint is resumed.
+- `full_room`: the room refuses senders; the count is that of their accounts.
+- `held_room`: one holder needs half of the room. `ids_in_room`: ids take a third. The count is the percentage.
 
 Each node judges the cluster by what it sees itself:
 
@@ -54,6 +57,7 @@ Each node judges the cluster by what it sees itself:
   it tells this to every client.
 - `differing_mode`, `differing_quorum`: a voter's setting is not the most common one.
 - `filling_disk`: it is full, will be within a day, or is over half full with less than four times the reserve free.
+- `small_disk`: its state could not grow to the room and a quarter more.
 - `near_limit`: 80 % of a limit are in use; the count is that percentage.
 
 Each node judges these of its own clients. Only administrators get the id of a device, and the reason.

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/api/concerns/RoomJudgement.h"
+
+#include <algorithm>
+#include <array>
+
+#include "core/messaging/Orders.h"
+
+namespace dsmsg::api {
+
+namespace {
+
+constexpr std::uint64_t heldPercentMin = 50;
+constexpr std::uint64_t idsPercentMin = 33;
+constexpr const char* enlargeRoom =
+    "if the disks allow it, enlarge the room with dsmsg room SIZE. Otherwise ";
+constexpr const char* forgetIdsSooner =
+    "forget ids sooner, but later than any sender retries: dsmsg retention --forget-ids-after DURATION";
+
+struct HolderWords
+{
+    const char* what;
+    const char* remedy;
+    const char* command = nullptr; ///< the holder's name follows it
+};
+
+// clang-format off
+/// By Holder::Kind.
+constexpr auto holderWords = std::to_array<HolderWords>({
+    {"needed messages", "release them; dsmsg room shows who needs them"},
+    {"the messages of the ordering window", "send more slowly"},
+    {"messages that wait for the bridge", "start that bridge, or give them up: ", "dsmsg bridges remove"},
+    {"the open jobs of the queue", "start workers, or give the jobs up: ", "dsmsg queue purge"},
+    {"the dead jobs of the queue", "revive them, or give them up: ", "dsmsg queue purge --dead"},
+    {"the unread messages of the inbox", "start its consumer, or give them up: ", "dsmsg inbox purge"},
+    {"retained values", "find them with dsmsg mqtt retained, and remove some: dsmsg mqtt clear TOPIC"},
+    {"the fresh results of the queue", "return smaller results, because each stays for ten minutes"},
+    {"messages that wait for the first consumer of their recipient", "start a consumer, or let them count as history: ",
+     "dsmsg retention set --max-age 7d"},
+});
+constexpr HolderWords endpointWords{"the undelivered events of the endpoint", "mend its receiver and replay the failed ones, or give it up: ",
+                                    "dsmsg endpoint remove"};
+// clang-format on
+static_assert(holderWords.size() == static_cast<std::size_t>(messaging::Holder::Kind::Unclaimed) + 1);
+
+/// Quotes a name as the last argument of a command, so that neither a shell nor dsmsg interprets it.
+std::string lastArgument(std::string_view name)
+{
+    std::string word = name.starts_with('-') ? " -- '" : " '";
+    // A backslash stands outside the quotes, too, because fish takes it for an escape within them.
+    for (const char letter : name)
+        word +=
+            letter == '\'' || letter == '\\' ? std::string{'\'', '\\', letter, '\''} : std::string{letter};
+    return word + '\'';
+}
+
+Concern concernAbout(const messaging::Holder& holder, Concern::Kind kind, std::uint64_t count,
+                     const messaging::Token* token)
+{
+    using enum messaging::Holder::Kind;
+    const std::string_view endpoint =
+        holder.kind == Queue || holder.kind == DeadJob ? messaging::endpointNameOf(holder.name) : "";
+    const HolderWords& words =
+        endpoint.empty() ? holderWords.at(static_cast<std::size_t>(holder.kind)) : endpointWords;
+    const std::string name =
+        endpoint.empty() ? visibleName(holder, token).value_or("") : std::string(endpoint);
+    Concern concern{kind,
+                    name,
+                    count,
+                    {},
+                    std::string("it is taken by ") + words.what,
+                    std::string(enlargeRoom) + words.remedy};
+    if (!name.empty())
+        concern.reason += " \"" + name + '"';
+    if (words.command != nullptr)
+        concern.advice += words.command + (name.empty() ? " NAME" : lastArgument(name));
+    return concern;
+}
+
+} // namespace
+
+void judgeRoom(const messaging::RoomReport& report, const messaging::Token* token, std::vector<Concern>& all)
+{
+    using enum Concern::Kind;
+    const std::uint64_t percent = std::max<std::uint64_t>(report.room / 100, 1);
+    const std::uint64_t refused = std::max<std::uint64_t>(report.refusedAccounts, 1);
+    const std::string aboutIds = std::string(enlargeRoom) + forgetIdsSooner;
+    if (report.isFullOfIds) {
+        all.push_back({FullRoom, {}, refused, {}, "it is taken by the ids of removed messages", aboutIds});
+    } else if (report.refusedAccounts > 0 || report.refusesNewNames) {
+        // It has no name, or its alert would begin anew whenever another holder is the largest.
+        all.emplace_back(concernAbout(report.mainHolder, FullRoom, refused, token)).name.clear();
+    }
+    // The ordering window passes by itself.
+    if (report.mainHeld / percent >= heldPercentMin &&
+        report.mainHolder.kind != messaging::Holder::Kind::Ordering)
+        all.push_back(concernAbout(report.mainHolder, HeldRoom, report.mainHeld / percent, token));
+    if (report.ids / percent >= idsPercentMin)
+        all.push_back({IdsInRoom, {}, report.ids / percent, {}, "at 90 % all senders are refused", aboutIds});
+}
+
+} // namespace dsmsg::api

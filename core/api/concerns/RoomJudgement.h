@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Decides what is wrong with the room, by the leader's report, and names the command that frees it.
+#pragma once
+
+#include "core/api/RoomNames.h"
+#include "core/api/concerns/Concern.h"
+
+namespace dsmsg::api {
+
+/// Adds concerns with only the names that `token` may know.
+void judgeRoom(const messaging::RoomReport& report, const messaging::Token* token, std::vector<Concern>& all);
+
+} // namespace dsmsg::api
