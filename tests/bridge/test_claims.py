@@ -100,6 +100,21 @@ class TestPostgres(PostgresTest):
         self.client.request("DELETE", "/bridges/archive/loss")
         self.await_report(lost=0, loss=None)
 
+    def test_what_the_room_removes_between_kept_messages_is_a_loss(self):
+        self.configure(*self.archive())
+        self.client.send("first", "anna")
+        self.await_payloads("first")
+        self.stop_bridge()
+        self.client.send("before", "anna")
+        for _ in range(2):
+            self.client.send("x" * 600_000, "camera", ttl=3600)
+        self.client.send("after", "anna")
+        self.client.request("POST", "/ordering/force_delivery", {})
+        self.client.request("POST", "/cluster/room", {"bytes": 2**20})
+        await_that(lambda: self.client.request("GET", "/cluster/room")["used"] < 700_000)
+        self.start_bridge()
+        await_that(lambda: self.report()["lost"] > 0)
+
     def test_the_removal_of_other_messages_is_no_loss_of_a_bridge_that_waits(self):
         self.configure(*self.archive('recipient = "bob"'))
         self.await_report(works=True)

@@ -56,3 +56,13 @@ tests:
               summary: "The disk of n1 is full in 2h 0m 0s"
               description: "dsmsg status says what takes the room, and the command that helps."
       - { eval_time: 35m, alertname: DsmsgDiskFillsUp, exp_alerts: [] }
+  - interval: 1m
+    input_series:
+      - { series: 'dsmsg_concern{job="dsmsg", kind="held_room", severity="warning", name="mail"}', values: 95x10 }
+      - { series: 'dsmsg_concern{job="dsmsg", kind="full_room", severity="critical"}', values: 1x10 }
+    promql_expr_test:
+      - eval_time: 10m
+        expr: count by (alertname) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - { labels: '{alertname="DsmsgRoomAtRisk"}', value: 1 }
+          - { labels: '{alertname="DsmsgRoomRefuses"}', value: 1 }
