@@ -15,7 +15,7 @@ add_library(dsmsg_cli STATIC
   # What all commands share.
   Commands.cpp Commands.h
   arguments/CommandLine.cpp arguments/CommandLine.h arguments/Destination.cpp arguments/Destination.h arguments/ListOptions.cpp
-  arguments/ListOptions.h arguments/Profiles.cpp arguments/Profiles.h arguments/Size.cpp arguments/Size.h arguments/When.cpp arguments/When.h
+  arguments/ListOptions.h arguments/Profiles.cpp arguments/Profiles.h arguments/When.cpp arguments/When.h
   calls/EachNode.cpp calls/EachNode.h calls/Follow.cpp calls/Follow.h calls/Members.cpp calls/Members.h calls/NodePoller.cpp
   calls/NodePoller.h calls/OneRequest.cpp calls/OneRequest.h
   output/Confirm.cpp output/Confirm.h output/Console.cpp output/Console.h output/JsonTable.cpp output/JsonTable.h output/MessageText.cpp

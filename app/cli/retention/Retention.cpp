@@ -10,7 +10,6 @@
 
 #include "app/cli/Commands.h"
 #include "app/cli/arguments/CommandLine.h"
-#include "app/cli/arguments/Size.h"
 #include "app/cli/arguments/When.h"
 #include "app/cli/calls/Members.h"
 #include "app/cli/calls/OneRequest.h"
@@ -19,6 +18,7 @@
 #include "app/cli/output/Texts.h"
 #include "app/cli/retention/RetentionPreview.h"
 #include "app/cli/words/Names.h"
+#include "app/program/Sizes.h"
 
 namespace dsmsg::cli {
 
@@ -91,10 +91,10 @@ QString readLimits(const CommandLine& line, QJsonObject& body)
         put(body, "max_messages", count);
     }
     if (line.isSet("max-bytes")) {
-        const auto bytes = readSize(line.text("max-bytes"));
-        if (!bytes)
+        const auto bytes = app::bytesIn(line.text("max-bytes"));
+        if (!bytes || *bytes < 1 || *bytes >= 0x1p62)
             return u"--max-bytes must be a size, such as 500M or 10G"_s;
-        put(body, "max_bytes", *bytes);
+        put(body, "max_bytes", static_cast<qint64>(*bytes));
     }
     if (line.isSet("forget-ids-after")) {
         const QString text = line.text("forget-ids-after");

@@ -4,12 +4,12 @@
 #include <QJsonDocument>
 
 #include "app/cli/Commands.h"
-#include "app/cli/arguments/Size.h"
 #include "app/cli/calls/Members.h"
 #include "app/cli/calls/OneRequest.h"
 #include "app/cli/output/Confirm.h"
 #include "app/cli/output/Texts.h"
 #include "app/cli/room/RoomText.h"
+#include "app/program/Sizes.h"
 #include "core/client/Route.h"
 
 namespace dsmsg::cli {
@@ -82,7 +82,7 @@ int run(const CommandLine& line)
 {
     const QStringList words = line.positional();
     const bool clears = words.value(0) == u"none";
-    const qint64 bytes = readSize(words.value(0)).value_or(0);
+    const auto bytes = qint64(std::min(app::bytesIn(words.value(0)).value_or(0), 0x1p62));
     if (words.size() > 1 || (!words.isEmpty() && !clears && bytes < leastBytes))
         return line.wrongUsage(u"give one size of at least 1M, such as 500M or 20G, or none"_s);
     if (line.isSet("dry-run") && bytes == 0)

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/room/RoomText.h"
 
-#include "app/cli/arguments/Size.h"
 #include "app/cli/arguments/When.h"
 #include "app/cli/calls/Members.h"
 #include "app/cli/output/Console.h"
@@ -52,6 +51,16 @@ QStringList accountsTable(const QJsonArray& accounts)
 }
 
 } // namespace roomTextParts
+
+QString sizeInShort(double bytes)
+{
+    constexpr QStringView units = u"KMGT";
+    qsizetype power = 0;
+    for (; bytes >= 1024 && power < units.size(); ++power)
+        bytes /= 1024;
+    return power == 0 ? filled("%1 B", bytes)
+                      : filled("%1 %2iB", QString::number(bytes, 'f', 1), QString(units[power - 1]));
+}
 
 QString roomInShort(const QJsonObject& report)
 {

@@ -8,6 +8,8 @@
 
 namespace dsmsg::cli {
 
+/// Such as "512 B" or "1.5 GiB".
+QString sizeInShort(double bytes);
 /// One line: the size of the room, and how much is used.
 QString roomInShort(const QJsonObject& report);
 /// That line, the largest accounts, and the effect of a previewed room.
