@@ -72,7 +72,9 @@ Concern concernAbout(const messaging::Holder& holder, Concern::Kind kind, std::u
                     std::string(enlargeRoom) + words.remedy};
     if (!name.empty())
         concern.reason += " \"" + name + '"';
-    if (words.command != nullptr)
+    if (holder.kind == Unclaimed && name.ends_with('*')) // a rule would take the name for a prefix
+        concern.advice = std::string(enlargeRoom) + "start a consumer";
+    else if (words.command != nullptr)
         concern.advice += words.command + (name.empty() ? " NAME" : lastArgument(name));
     return concern;
 }
