@@ -104,14 +104,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} is short of disk space"
-          description: "Below its reserve a node takes no messages. dsmsg status says what takes the room."
+          description: "Below its reserve a node takes no messages. dsmsg status says what takes the space."
       - alert: DsmsgDiskFillsUp
         expr: dsmsg_disk_full_in_seconds < 86400
         for: 15m
         labels: {severity: warning}
         annotations:
           summary: "The disk of {{ $labels.instance }} is full in {{ $value | humanizeDuration }}"
-          description: "dsmsg status says what takes the room, and the command that helps."
+          description: "dsmsg status says what takes the space, and the command that helps."
       - alert: DsmsgStorageFailed
         expr: dsmsg_storage_failed == 1
         labels: {severity: critical}

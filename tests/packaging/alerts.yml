@@ -54,7 +54,7 @@ tests:
           - exp_labels: { instance: n1, severity: warning }
             exp_annotations:
               summary: "The disk of n1 is full in 2h 0m 0s"
-              description: "dsmsg status says what takes the room, and the command that helps."
+              description: "dsmsg status says what takes the space, and the command that helps."
       - { eval_time: 35m, alertname: DsmsgDiskFillsUp, exp_alerts: [] }
   - interval: 1m
     input_series:
