@@ -92,7 +92,7 @@ struct ShowQueues
     std::optional<Duration> idle{};
     messaging::TokenPtr principal{};
     bool onlyEndpoints = false; ///< only endpoints that the client may change and that match `search`
-    /// Only queues with open or dead jobs, disabled endpoints, and paused ones that have lost events.
+    /// Only queues with open or dead jobs, disabled endpoints, and paused queues that have lost jobs.
     /// A leader before release 1.2 ignores it.
     bool onlyBusy = false;
 };

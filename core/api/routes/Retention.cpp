@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The retention rules (OPERATIONS.md). The leader carries out changes and previews.
+// The retention rules (docs/reference/keeping.md). The leader carries out changes and previews.
 #include <array>
 
 #include "core/api/QueryFlag.h"

@@ -43,8 +43,8 @@ bool isBusy(const TrackedQueue& queue, const QueueHead* head)
     const auto has = [&](JobStatus status) { return queue.count(status) > 0; };
     return has(JobStatus::Ready) || has(JobStatus::Leased) || has(JobStatus::Delayed) ||
            has(JobStatus::Dead) || has(JobStatus::Blocked) ||
-           (head != nullptr && (!head->rule.disabled.empty() ||
-                                (head->rule.isEndpoint() && head->rule.paused && head->totals.expired > 0)));
+           (head != nullptr &&
+            (!head->rule.disabled.empty() || (head->rule.paused && head->totals.expired > 0)));
 }
 
 void addTo(QueueReport& report, const TrackedQueue& queue, const QueueHead* head)
