@@ -287,6 +287,8 @@ Need needOf(const Order& order)
         return {Release::V1_1, "offer"};
     const auto* steps = std::get_if<SessionSteps>(&order);
     const auto* upkeep = std::get_if<SessionUpkeep>(&order);
+    if (steps != nullptr && std::ranges::any_of(steps->steps, &Step::lacksRoom))
+        return {Release::V1_2, "no_room"};
     const auto stops = [](const Step& step) { return std::holds_alternative<steps::Stop>(step.what); };
     if (steps != nullptr && std::ranges::any_of(steps->steps, stops))
         return {Release::V1_1, "stop"};

@@ -254,6 +254,7 @@ Connection::Refusal Connection::refusalOf(const front::Failure& failure)
     case front::Code::OverLimit:
     case front::Code::LimitReached:
     case front::Code::DiskFull:
+    case front::Code::NoRoom:
         return {Reason::QuotaExceeded, failure.text};
     case front::Code::TooLarge:
         return {Reason::QuotaExceeded, failure.text, true};

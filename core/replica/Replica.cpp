@@ -75,7 +75,7 @@ Replica::Replica(Settings settings, raft::Identity identity, const Found& found,
     , tokens_(engine_, leadership_, orders_)
     , tokenWatch_(engine_, identity_.server, found.log)
     , bridges_(engine_, leadership_, orders_)
-    , sessions_(engine_, leadership_, orders_, writes_, queues_.offers(), time_, settings_)
+    , sessions_(engine_, leadership_, orders_, writes_, queues_.offers(), time_, screening_, settings_)
     , deliveries_(engine_, leadership_, orders_, settings_)
     , compaction_(engine_, settings_, gaugeOf(settings_, found), found.state)
     , divergence_(engine_, identity_.server)

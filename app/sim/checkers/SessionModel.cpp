@@ -45,9 +45,9 @@ void SessionModel::carryOut(const messaging::SessionSteps& batch, std::span<cons
         const Link link{batch.run, step.connection};
         const auto client = clients_.find(link);
         const auto* publish = std::get_if<messaging::steps::Publish>(&step.what);
-        if ((publish != nullptr && batch.diskFull) || client == clients_.end())
+        if ((publish != nullptr && batch.diskFull && !publish->lacksRoom) || client == clients_.end())
             refusing_.insert(batch.run);
-        if (publish != nullptr && batch.diskFull)
+        if (publish != nullptr && (batch.diskFull || publish->lacksRoom))
             continue;
         const std::string_view message = publish != nullptr ? *next++ : std::string_view();
         if (const auto* opening = std::get_if<messaging::steps::Connect>(&step.what))

@@ -183,7 +183,7 @@ void Session::close(const std::optional<messaging::steps::Disconnect>& how)
 }
 
 /// Converts the cluster's refusal of a step. It is audited like a refusal by this node.
-Failure Session::failureOf(messaging::StepRefusal refusal) const
+Failure Session::failureOf(messaging::StepRefusal refusal, const replica::Draft* message) const
 {
     using enum messaging::StepRefusal;
     Failure failure{Code::Unavailable, "too many clients connect at once; try again"};
@@ -201,6 +201,12 @@ Failure Session::failureOf(messaging::StepRefusal refusal) const
     else if (refusal == DiskFull)
         failure = {Code::DiskFull,
                    "the disk of the cluster is full; dsmsg status names the command that helps"};
+    else if (refusal == NoRoom && message != nullptr)
+        failure = {
+            Code::NoRoom,
+            "there is no room for the topic \"" + message->recipient +
+                "\": the room of the cluster or a quota is full. Publish again when its consumers have caught up; "
+                "dsmsg room names them, and dsmsg retention lists the quotas"};
     client_.noted(failure);
     return failure;
 }

@@ -97,7 +97,7 @@ private:
     std::optional<Failure> admit(replica::Draft& draft) const;
     std::optional<Failure> enter(const std::string& subscription, Bound bound);
     std::size_t addStep(messaging::Step step, std::optional<replica::Draft> message = {}) const;
-    Failure failureOf(messaging::StepRefusal refusal) const;
+    Failure failureOf(messaging::StepRefusal refusal, const replica::Draft* message) const;
 
     Sessions& sessions_;
     Client client_;

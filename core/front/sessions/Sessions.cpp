@@ -166,14 +166,15 @@ void Sessions::exchanged(std::uint64_t batch, const replica::ExchangedSessions& 
     counts_ = answer.counts;
     if (answer.unstored)
         relay_->setTopics(*answer.unstored);
-    for (const auto& [connection, refusal] : *confirmations) {
+    for (const auto& [connection, refusal, message] : *confirmations) {
         isAnnouncingStop_ = isAnnouncingStop_ && connection != 0;
         const auto [session, listener] = find(connection);
         if (listener && refusal == messaging::StepRefusal::Superseded)
             listener->superseded();
         else if (listener)
             listener->confirmed(
-                {refusal ? std::optional(session->failureOf(*refusal)) : std::nullopt, report.base});
+                {refusal ? std::optional(session->failureOf(*refusal, message.get())) : std::nullopt,
+                 report.base});
     }
     if (report.ended)
         return endRun("the cluster has not heard this node for too long");

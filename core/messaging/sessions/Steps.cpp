@@ -54,15 +54,19 @@ void readStep(CborReader& reader, steps::Connect& step)
 
 void writeStep(CborWriter& writer, const steps::Publish& step)
 {
-    writer.array(2);
+    writer.array(step.lacksRoom ? 3 : 2);
     writer.boolean(step.retain);
     writer.unsignedInteger(step.packetId);
+    if (step.lacksRoom)
+        writer.boolean(true);
 }
 
 void readStep(CborReader& reader, steps::Publish& step)
 {
-    expectFields(reader, 2);
-    step = {reader.boolean(), readSmall<std::uint16_t>(reader)};
+    const std::uint64_t fields = reader.array();
+    step = {reader.boolean(), readSmall<std::uint16_t>(reader), fields == 3 && reader.boolean()};
+    if (fields != (step.lacksRoom ? 3U : 2U))
+        reader.fail();
 }
 
 void writeStep(CborWriter& writer, const steps::Release& step)

@@ -93,6 +93,7 @@ struct Publish
 {
     bool retain = false;
     std::uint16_t packetId = 0; ///< for QoS 2 in a persistent session, until its Release; else 0
+    bool lacksRoom = false;     ///< the leader has refused the message, and left it out
 
     bool operator==(const Publish&) const = default;
 };
@@ -150,6 +151,11 @@ struct Step
         return std::holds_alternative<steps::Publish>(what) || std::holds_alternative<steps::Release>(what) ||
                std::holds_alternative<steps::Progress>(what);
     }
+    bool lacksRoom() const
+    {
+        const auto* publish = std::get_if<steps::Publish>(&what);
+        return publish != nullptr && publish->lacksRoom;
+    }
     bool operator==(const Step&) const = default;
 };
 
@@ -163,7 +169,7 @@ struct SessionSteps
     bool diskFull = false; ///< the leader has left the messages out
     Duration doubt{};      ///< `at` may be ahead by this much; that margin ends no session
     /// The batch was sent before the previous one was answered. A run remembers only its last refusals, so
-    /// this batch is skipped if the previous one had any.
+    /// this batch is skipped if the previous one had any but NoRoom.
     bool follows = false;
 
     bool operator==(const SessionSteps&) const = default;
@@ -190,7 +196,11 @@ enum class StepRefusal : std::uint8_t
     LimitReached,
     DiskFull,
     Busy,
-    OverLimit ///< the client's token has reached one of its limits
+    OverLimit, ///< the client's token has reached one of its limits
+    NoRoom,
+    /// As NoRoom, for a step of the batch before. A refused topic may be in every batch for days, so it must
+    /// not make the batches that follow go into the log twice.
+    NoRoomBefore
 };
 
 struct RefusedStep

@@ -107,6 +107,28 @@ void Sessions::endTurn()
     writes_.goOnAfter(Writes::Holder::Sessions, std::exchange(lastProposed_, {}));
 }
 
+std::vector<messaging::Message> Sessions::admit(ExchangeSessions& request,
+                                                const messaging::Correction& correction) const
+{
+    std::vector<messaging::Message> messages;
+    messages.reserve(request.messages->size());
+    auto next = request.messages->begin();
+    for (messaging::Step& step : request.batch.steps) {
+        auto* publish = std::get_if<messaging::steps::Publish>(&step.what);
+        if (publish == nullptr || next == request.messages->end())
+            continue;
+        const Draft& given = *next++;
+        const bool clears = publish->retain && given.payload.empty();
+        publish->lacksRoom = !clears && !screening_.whyNoRoom(given.recipient).empty();
+        if (publish->lacksRoom)
+            continue;
+        Draft draft = given;
+        markAsOfMqtt(draft);
+        messages.push_back(messageOf(std::move(draft), request.batch.at, correction));
+    }
+    return messages;
+}
+
 void Sessions::propose(std::uint64_t id, UnixTime at)
 {
     const auto open = open_.find(id);
@@ -128,12 +150,7 @@ void Sessions::propose(std::uint64_t id, UnixTime at)
             end->expiry = std::min(*end->expiry, settings_.mqttKeep);
         }
     }
-    std::vector<messaging::Message> messages;
-    messages.reserve(open->second.request.messages->size());
-    for (Draft draft : *open->second.request.messages) {
-        markAsOfMqtt(draft);
-        messages.push_back(messageOf(std::move(draft), at, correction));
-    }
+    const std::vector<messaging::Message> messages = admit(open->second.request, correction);
     const bool mayPublishWills = !std::ranges::all_of(batch.steps, &messaging::Step::isPlain);
     // With a full disk clients still connect and read.
     std::vector<messaging::Order> orders;

@@ -8,6 +8,7 @@
 #include <map>
 
 #include "core/replica/Orders.h"
+#include "core/replica/Screening.h"
 #include "core/replica/Writes.h"
 
 namespace dsmsg::replica {
@@ -16,13 +17,14 @@ class Sessions final : public Part
 {
 public:
     Sessions(Engine& engine, Leadership& leadership, Orders& orders, Writes& writes, Offering& offering,
-             Timekeeper& time, const Settings& settings)
+             Timekeeper& time, const Screening& screening, const Settings& settings)
         : engine_(engine)
         , leadership_(leadership)
         , orders_(orders)
         , writes_(writes)
         , offering_(offering)
         , time_(time)
+        , screening_(screening)
         , settings_(settings)
     {
     }
@@ -52,6 +54,9 @@ private:
     Duration timeout() const;
     void relay(messaging::UnstoredBatch batch);
     void checkSoon();
+    /// Marks the steps whose topics have no room, and returns the messages of the others.
+    std::vector<messaging::Message> admit(ExchangeSessions& request,
+                                          const messaging::Correction& correction) const;
     void propose(std::uint64_t id, UnixTime at);
     void proposeUpkeep(UnixTime at);
     void await(raft::Proposed at, std::function<void(const Result<const messaging::AppliedEntry*>&)> then);
@@ -64,6 +69,7 @@ private:
     Writes& writes_;
     Offering& offering_;
     Timekeeper& time_;
+    const Screening& screening_;
     const Settings& settings_;
     messaging::SessionOutlook outlook_;
     std::map<std::uint64_t, Open> open_; ///< unanswered requests: at most two a node, apart from repeats

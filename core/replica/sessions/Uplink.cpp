@@ -129,19 +129,30 @@ void Uplink::failed(std::uint64_t number, Instant now)
     }
 }
 
-/// Appends a confirmation for each step. Only the reported batch can have refused steps, because a batch that
-/// follows a refusal is not applied.
-void Uplink::confirm(const messaging::SessionSteps& batch, const messaging::RunReport& report,
+/// Appends a confirmation for each step. The report has all their refusals: a batch that follows another
+/// carries them over, or is not applied.
+void Uplink::confirm(const ExchangeSessions& request, const messaging::RunReport& report,
                      std::vector<Confirmation>& confirmations)
 {
+    using enum messaging::StepRefusal;
+    const messaging::SessionSteps& batch = request.batch;
     const std::size_t first = confirmations.size();
     for (const messaging::Step& step : batch.steps)
         confirmations.push_back({step.connection, std::nullopt});
-    for (const messaging::RefusedStep& refused : report.refused) {
-        if (batch.number != report.number || refused.position >= batch.steps.size())
-            continue;
-        confirmations[first + refused.position].refusal = refused.why;
-        wanted_.erase(batch.steps[refused.position].connection);
+    if (report.refused.empty())
+        return;
+    for (const auto& [position, why] : report.refused) {
+        if (batch.number + (why == NoRoomBefore ? 1U : 0U) == report.number && position < batch.steps.size())
+            confirmations[first + position].refusal = why == NoRoomBefore ? NoRoom : why;
+    }
+    std::size_t published = 0;
+    for (std::size_t place = first; const messaging::Step& step : batch.steps) {
+        Confirmation& confirmation = confirmations[place++];
+        if (confirmation.refusal == NoRoom && published < request.messages->size())
+            confirmation.message = {request.messages, &(*request.messages)[published]};
+        else if (confirmation.refusal)
+            wanted_.erase(step.connection);
+        published += std::holds_alternative<messaging::steps::Publish>(step.what) ? 1U : 0U;
     }
 }
 
@@ -166,7 +177,7 @@ std::optional<std::vector<Uplink::Confirmation>> Uplink::answered(std::uint64_t 
     if (!isWritten(batch))
         flights_.clear();
     for (; !flights_.empty() && flights_.front().request.batch.number <= report.number; flights_.pop_front())
-        confirm(flights_.front().request.batch, report, confirmations);
+        confirm(flights_.front().request, report, confirmations);
     for (const std::uint64_t connection : report.superseded)
         wanted_.erase(connection);
     for (const messaging::FoundSession& session : report.sessions)

@@ -46,6 +46,7 @@ public:
     {
         std::uint64_t connection = 0;
         std::optional<messaging::StepRefusal> refusal;
+        std::shared_ptr<const Draft> message{}; ///< set if the refusal is NoRoom
     };
     /// Takes the answer to the batch `number`. Returns a confirmation for each step that it shows to be
     /// applied, in order. None: a later answer has overtaken this one.
@@ -74,7 +75,7 @@ private:
     bool wantsBatch(Instant now) const;
     /// The batch in flight with that number; null: it has been answered.
     Flight* flight(std::uint64_t number);
-    void confirm(const messaging::SessionSteps& batch, const messaging::RunReport& report,
+    void confirm(const ExchangeSessions& request, const messaging::RunReport& report,
                  std::vector<Confirmation>& confirmations);
 
     const std::uint64_t run_;

@@ -31,6 +31,18 @@ bool mayTakeOver(const Access& access, const SessionOwner& before, const Session
            holds(access, owner, std::mem_fn(&Token::administers));
 }
 
+/// Adds the refusals of a batch to those of the batch that follows it. False: one cannot be carried over.
+bool carryOver(const RunReport& before, RunReport& run)
+{
+    for (const RefusedStep& step : before.refused) {
+        if (step.why == StepRefusal::NoRoom)
+            run.refused.push_back({step.position, StepRefusal::NoRoomBefore});
+        else if (step.why != StepRefusal::NoRoomBefore)
+            return false;
+    }
+    return true;
+}
+
 } // namespace
 
 /// Bounds the wills of one entry, because they form one row of the state, and so one piece of a snapshot.
@@ -100,15 +112,15 @@ SessionState::Effect SessionState::apply(const SessionSteps& order, const Contex
     const auto before = rows_.run(order.run);
     const bool isNext =
         before ? !before->ended && order.number == before->number + 1 : order.number == 0 && order.run != 0;
-    if (!isNext || (order.follows && before && !before->refused.empty()))
+    RunReport run{false, order.number, context.lastSeq};
+    if (!isNext || (order.follows && before && !carryOver(*before, run)))
         return {};
     Pass pass{context, order.at, order.doubt, order.diskFull};
-    RunReport run{false, order.number, context.lastSeq};
     std::size_t nextMessage = 0;
     for (std::uint32_t position = 0; position < order.steps.size(); ++position) {
         const Step& step = order.steps[position];
-        const bool hasMessage =
-            std::holds_alternative<steps::Publish>(step.what) && nextMessage < context.messages.size();
+        const bool hasMessage = std::holds_alternative<steps::Publish>(step.what) && !step.lacksRoom() &&
+                                nextMessage < context.messages.size();
         pass.message = hasMessage ? context.messages[nextMessage++] : std::string_view();
         if (const StepResult why = carryOut(pass, {order.run, step.connection}, step))
             run.refused.push_back({position, *why});
@@ -235,6 +247,8 @@ SessionState::StepResult SessionState::store(Pass& pass, const SessionHead& head
 
 SessionState::StepResult SessionState::carryOut(Pass& pass, SessionHead& head, const steps::Publish& step)
 {
+    if (step.lacksRoom)
+        return StepRefusal::NoRoom;
     const StepResult why =
         pass.diskFull ? StepRefusal::DiskFull : store(pass, head, pass.message, step.retain);
     if (!why && step.packetId != 0)
