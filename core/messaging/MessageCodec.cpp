@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/messaging/MessageCodec.h"
 
+#include "core/messaging/sessions/Steps.h"
+
 #include <algorithm>
 
 namespace dsmsg::messaging {
@@ -179,6 +181,14 @@ Result<MessageView> decodeMessage(std::string_view encoded)
     if (!reader.finished())
         return Error{Error::Kind::Corrupt, "A message in the log is damaged."};
     return message;
+}
+
+bool isOwedToSessions(const MessageView& message)
+{
+    // The header "mqtt-qos": "0" in CBOR. Decoding the headers would allocate for each removed message.
+    constexpr std::string_view atMostOnce = "\150mqtt-qos\1410";
+    return !message.ttl &&
+           (message.idSpace != mqttIdSpace || message.encoded.find(atMostOnce) == std::string_view::npos);
 }
 
 bool isTombstone(std::string_view encoded)

@@ -134,6 +134,7 @@ struct RemovedMessage
     std::string recipient;
     std::uint64_t bytes = 0; ///< contentBytes()
     std::optional<UnixTime> idNeededUntil{}; ///< set if the message has Properties::briefId
+    bool isOwed = false;                     ///< see isOwedToSessions()
     bool operator==(const RemovedMessage&) const = default;
 };
 

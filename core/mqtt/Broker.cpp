@@ -194,7 +194,7 @@ void Broker::serve(front::ConnectionId id, bool mayRead)
     const Inflow::Need need = connection->serve(mayRead);
     if (need == Inflow::Need::Disk && !std::exchange(queued.forDisk, true))
         reading_.push_back(id);
-    if (need == Inflow::Need::Retained && !std::exchange(queued.forLookUp, true))
+    if (need == Inflow::Need::LookUp && !std::exchange(queued.forLookUp, true))
         lookingUp_.push_back(id);
     if (need == Inflow::Need::Tail)
         awaitTail(*connection);

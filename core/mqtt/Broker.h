@@ -109,7 +109,7 @@ private:
     std::deque<front::ConnectionId> reading_;
     std::deque<front::ConnectionId> lookingUp_;
     std::vector<front::ConnectionId> awaitingTail_;
-    std::size_t lookUps_ = 0; ///< requests for retained messages that are in flight
+    std::size_t lookUps_ = 0; ///< requests for retained or lost messages that are in flight
 
     std::optional<Instant> drainsSince_;
     std::function<void()> drained_;

@@ -53,7 +53,7 @@ public:
     // (ConnectionDelivery.cpp)
     /// Handles the client's packets, and writes the output. `mayRead`: it may read one page from the disk.
     Inflow::Need serve(bool mayRead);
-    /// Asks for the next page of its retained messages, and calls `done` when that has come or failed.
+    /// Asks for its lost messages or its next retained ones, and calls `done` after the answer or a failure.
     void lookUp(std::function<void()> done);
 
     /// Which of the broker's lists hold this connection.
@@ -131,6 +131,8 @@ private:
     void subscribe(const Subscribe::Entry& entry, std::uint32_t id, const std::shared_ptr<Grants>& grants);
 
     // --- ConnectionDelivery.cpp ---
+    void lookUpLosses(replica::FindLosses request, std::function<void()> done);
+    void reportLosses(const std::vector<std::string>& topics);
     void takeJobs(std::size_t room);
 
     Broker& broker_;

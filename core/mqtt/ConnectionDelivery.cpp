@@ -23,8 +23,37 @@ void Connection::offered(const front::UnstoredMessage& message)
         broker_.serveSoon(*this);
 }
 
+void Connection::reportLosses(const std::vector<std::string>& topics)
+{
+    const auto topic = std::ranges::find_if(
+        topics, [this](const std::string& one) { return session_->client().principal().mayRead(one); });
+    if (topic == topics.end())
+        return;
+    const std::string text = "messages were removed before it got them, such as to \"" + *topic + '"';
+    note(Incident::missed, text);
+    broker_.warn("missed", client_.name() + ": " + text + ". See dsmsg room and dsmsg retention.");
+}
+
+void Connection::lookUpLosses(replica::FindLosses request, std::function<void()> done)
+{
+    session_->client().ask(std::move(request), [weak = weak_from_this(), done = std::move(done)](
+                                                   const front::Outcome<std::vector<std::string>>& outcome) {
+        if (const auto self = weak.lock()) {
+            // A failed search must not hold up the delivery.
+            if (const auto* topics = std::get_if<0>(&outcome))
+                self->reportLosses(*topics);
+            self->queued.forLookUp = false;
+            self->deliverer_.inflow().lossesFound();
+            self->broker_.serveSoon(*self);
+        }
+        done();
+    });
+}
+
 void Connection::lookUp(std::function<void()> done)
 {
+    if (auto request = deliverer_.inflow().lookUpLosses())
+        return lookUpLosses(std::move(*request), std::move(done));
     session_->client().ask(
         deliverer_.inflow().lookUp(),
         [weak = weak_from_this(), done = std::move(done)](front::Outcome<messaging::RetainedPage> outcome) {

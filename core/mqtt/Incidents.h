@@ -28,6 +28,8 @@ struct Incident
     std::uint64_t count = 1; ///< consecutive incidents with this reason
     Duration pause{};        ///< the time since the previous incident
 
+    /// The kind for messages that were removed before their subscriber got them. The API calls it "dropped".
+    static constexpr std::string_view missed = "missed";
     /// Client libraries wait up to two minutes before they try again.
     static constexpr std::chrono::seconds pauseMax{150};
     static constexpr auto streakLastsMax = 4 * pauseMax;

@@ -136,12 +136,14 @@ bool Inflow::isUnstoredNext() const
 
 Inflow::Need Inflow::need(Seq tail) const
 {
+    if (lossCheck_ == LossCheck::Due || lossCheck_ == LossCheck::Asking)
+        return lossCheck_ == LossCheck::Due ? Need::LookUp : Need::Nothing;
     if (!isRepaying())
         return isBehind_ && pending_.empty() ? Need::Disk : Need::Nothing;
     const Owed& owed = owed_.front();
     if (!owed.items.empty() || owed.isAsking)
         return Need::Nothing;
-    return !owed.seqs.empty() ? Need::Disk : tail >= owed.through ? Need::Retained : Need::Tail;
+    return !owed.seqs.empty() ? Need::Disk : tail >= owed.through ? Need::LookUp : Need::Tail;
 }
 
 Result<void> Inflow::readRetained(messaging::MessageReader& reader, Owed& owed)
@@ -162,6 +164,16 @@ Result<void> Inflow::read(messaging::MessageReader& reader, Seq tail)
 {
     if (isRepaying())
         return readRetained(reader, owed_.front());
+    if (std::exchange(lossCheck_, LossCheck::None) != LossCheck::Done) {
+        const auto state = reader.applied();
+        if (!state)
+            return state.error();
+        const std::uint64_t removed = state->lastSeq.value - state->kept.messages;
+        if (std::exchange(removedAtCheck_, removed) != removed) {
+            lossCheck_ = LossCheck::Due;
+            return {};
+        }
+    }
     messaging::PageQuery query{.after = position_,
                                .limit = messagesPerRead,
                                .sender = {},
@@ -180,6 +192,19 @@ Result<void> Inflow::read(messaging::MessageReader& reader, Seq tail)
     position_ = std::max(position_, std::min(page->scannedThrough, tail));
     isBehind_ = page->more && position_ < tail;
     return {};
+}
+
+std::optional<replica::FindLosses> Inflow::lookUpLosses()
+{
+    if (lossCheck_ != LossCheck::Due)
+        return std::nullopt;
+    lossCheck_ = LossCheck::Asking;
+    replica::FindLosses request;
+    for (const auto& [name, interest] : interests_) {
+        if (interest.subscription.qos > 0)
+            request.unread.push_back({interest.filter, std::max(position_, interest.subscription.after)});
+    }
+    return request;
 }
 
 replica::FindRetained Inflow::lookUp()

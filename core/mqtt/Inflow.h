@@ -2,7 +2,7 @@
 //
 // The messages that the subscriptions of one client bring, in the order of their seqs. While the client keeps
 // up, the broker offers them as they come. Otherwise they are read from the disk, so a slow client costs no
-// more memory than a fast one, and misses nothing.
+// more memory than a fast one, and misses nothing that is kept.
 #pragma once
 
 #include <deque>
@@ -50,12 +50,15 @@ public:
     enum class Need : std::uint8_t
     {
         Nothing,
-        Disk,     ///< read()
-        Retained, ///< lookUp() and found()
-        Tail      ///< the tail must advance
+        Disk,   ///< read()
+        LookUp, ///< lookUpLosses() and lossesFound(), or else lookUp() and found()
+        Tail    ///< the tail must advance
     };
     Need need(Seq tail) const;
     Result<void> read(messaging::MessageReader& reader, Seq tail);
+    /// None: the next read need not wait for a search for lost messages.
+    std::optional<replica::FindLosses> lookUpLosses();
+    void lossesFound() { lossCheck_ = LossCheck::Done; }
     replica::FindRetained lookUp();
     /// Takes the page of retained messages that lookUp() has asked for. None: the request has failed.
     void found(std::optional<messaging::RetainedPage> page);
@@ -81,6 +84,15 @@ private:
         bool isAsking = false;
     };
 
+    /// The search precedes a read. After it, a message that was read in time might count as lost.
+    enum class LossCheck : std::uint8_t
+    {
+        None,
+        Due,
+        Asking,
+        Done
+    };
+
     bool isFull() const;
     /// Whether retained messages come next. Earlier messages go before them, or an old value would be the
     /// last.
@@ -100,6 +112,8 @@ private:
     std::size_t pendingBytes_ = 0;
     std::list<ItemPtr> unstored_;
     std::size_t unstoredBytes_ = 0;
+    LossCheck lossCheck_ = LossCheck::None;
+    std::uint64_t removedAtCheck_ = 0; ///< how many messages the cluster had removed at the last search
     Seq position_;          ///< every match up to here was added to `pending_`
     bool isBehind_ = false; ///< false: every match up to the tail was added, too
 };

@@ -135,6 +135,6 @@ using AnyRequest =
           replica::CompactLog, GetOrdering, replica::GetBridges, replica::FindRetained, replica::FindSessions,
           GetRetention, ReadState, FindId, replica::GetTime, replica::SyncTime, replica::ResetTimeFigures,
           replica::CorrectTime, ObserveWish, HistoryQuery, TraceQuery, GetFaults, InjectFault, HealFault,
-          replica::FindMessages>;
+          replica::FindMessages, replica::FindLosses>;
 
 } // namespace dsmsg::node

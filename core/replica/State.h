@@ -110,6 +110,7 @@ public:
         return committed ? snapshots_.read(position, bytes, reader) : committed.error();
     }
     Result<const messaging::UnstoredTopics*> unstoredTopics() { return machine_.unstoredTopics(); }
+    Result<std::vector<messaging::RetentionRule>> rules() { return store_.rules(); }
     queues::QueueDispatcher& dispatcher() { return dispatcher_; }
 
     const messaging::StateMachine& machine() const { return machine_; }

@@ -9,7 +9,7 @@ dsmsg_layer(state WITHOUT_MOC
           room/Account.cpp room/Account.h room/AccountTrim.cpp room/AccountTrim.h room/RoomAccountRows.cpp room/RoomAccounts.cpp
           room/RoomAccounts.h room/RoomPolicy.cpp room/RoomPolicy.h room/RoomPart.h room/RoomScan.cpp room/RoomScan.h room/RoomSurvey.cpp room/RoomSurvey.h
           sessions/Retained.cpp sessions/Retained.h sessions/SessionRows.cpp sessions/SessionRows.h sessions/SessionState.cpp
-          sessions/SessionState.h
+          sessions/SessionState.h sessions/RemovedTopics.cpp sessions/RemovedTopics.h
           snapshots/RecentRemovals.cpp snapshots/RecentRemovals.h snapshots/Snapshot.cpp snapshots/Snapshot.h snapshots/SnapshotBuilder.cpp
           snapshots/SnapshotPieces.h snapshots/SnapshotSource.cpp snapshots/SnapshotSource.h snapshots/SnapshotTally.cpp
           snapshots/SnapshotTally.h

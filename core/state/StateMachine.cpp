@@ -8,6 +8,7 @@
 #include "core/base/Cbor.h"
 #include "core/messaging/Command.h"
 #include "core/state/room/RoomPart.h"
+#include "core/state/sessions/RemovedTopics.h"
 
 namespace dsmsg::messaging {
 
@@ -488,6 +489,8 @@ Result<OrderOutcome> StateMachine::carryOut(const Removal& order, AppliedState& 
         queues_.removed(message);
         sessions_.removed(message);
     }
+    if (sessions_.outlook().counts.sessions > 0)
+        noteRemovedTopics(queues_.localRows(), *removed);
     std::ranges::move(*removed, std::back_inserter(out.removed));
     return OrderOutcome{true, {}};
 }

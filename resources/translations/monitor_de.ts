@@ -11632,6 +11632,18 @@
         <translation>%1 Geräte, die sich ständig neu verbinden</translation>
     </message>
     <message>
+        <source>Devices have missed removed messages</source>
+        <translation>Geräte haben entfernte Nachrichten verpasst</translation>
+    </message>
+    <message>
+        <source>1 device with missed messages</source>
+        <translation>1 Gerät mit verpassten Nachrichten</translation>
+    </message>
+    <message>
+        <source>%1 devices with missed messages</source>
+        <translation>%1 Geräte mit verpassten Nachrichten</translation>
+    </message>
+    <message>
         <source>The inbox %1 is far behind</source>
         <translation>Der Posteingang %1 liegt weit zurück</translation>
     </message>

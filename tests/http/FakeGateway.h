@@ -141,6 +141,7 @@ private:
     }
     void setToken(const dsmsg::Result<messaging::SetToken>& order, const To<replica::ChangeToken>& answer);
     void handle(const replica::NoteBridge& note, To<replica::NoteBridge> answer);
+    void handle(const replica::FindLosses&, To<replica::FindLosses> answer) { answer({}); }
     void handle(const replica::FindRetained&, To<replica::FindRetained> answer) { answer({}); }
     static void handle(const replica::FindMessages&, const To<replica::FindMessages>& answer)
     {

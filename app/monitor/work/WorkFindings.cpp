@@ -107,6 +107,8 @@ constexpr auto findingWords = std::to_array<FindingWords>({
      QT_TRANSLATE_NOOP("WorkFindings", "1 device with refused requests"), QT_TRANSLATE_NOOP("WorkFindings", "%1 devices with refused requests"), true},
     {"reconnecting_devices", "wifi-off", QT_TRANSLATE_NOOP("WorkFindings", "Devices keep reconnecting"), "",
      QT_TRANSLATE_NOOP("WorkFindings", "1 reconnecting device"), QT_TRANSLATE_NOOP("WorkFindings", "%1 reconnecting devices"), true},
+    {"devices_behind", "hourglass", QT_TRANSLATE_NOOP("WorkFindings", "Devices have missed removed messages"), "",
+     QT_TRANSLATE_NOOP("WorkFindings", "1 device with missed messages"), QT_TRANSLATE_NOOP("WorkFindings", "%1 devices with missed messages"), true},
     {"inbox_behind", "inbox", QT_TRANSLATE_NOOP("WorkFindings", "The inbox %1 is far behind"),
      QT_TRANSLATE_NOOP("WorkFindings", "%1 messages are unread, the first for %2."),
      QT_TRANSLATE_NOOP("WorkFindings", "1 inbox far behind"), QT_TRANSLATE_NOOP("WorkFindings", "%1 inboxes far behind")},

@@ -71,6 +71,8 @@ constexpr auto concernWords = std::to_array<Concern::Words>({
      "dsmsg mqtt why says which, and why"},
     {"reconnecting_devices", "warning", "device", "{MQTT client keeps|MQTT clients keep} reconnecting",
      "dsmsg mqtt why says why; often two devices have the same client id"},
+    {"devices_behind", "warning", "device", "{MQTT client has|MQTT clients have} missed messages that were removed",
+     "dsmsg mqtt why says which; keep more history with dsmsg room SIZE or dsmsg retention"},
     {"inbox_behind", "warning", "inbox", "the inbox {name} has {unread message|unread messages}, the first for {time}",
      "start its consumer; an inbox that nobody reads: dsmsg inbox NAME --delete"},
     {"set_aside", "warning", "bridge", "the bridge {name} has set {message|messages} aside",

@@ -51,6 +51,7 @@ struct Concern
         RefusedDevices,
         DeniedDevices,
         ReconnectingDevices,
+        DevicesBehind,
         InboxBehind,
         SetAside,
         Paused,

@@ -17,6 +17,7 @@ constexpr std::uint64_t unreadMin = 1000;
 constexpr std::chrono::seconds unreadAgeMin{60};
 constexpr std::uint64_t hookRefusalsMin = 3;
 constexpr std::chrono::hours hookRefusalLasts{1};
+constexpr std::chrono::hours deviceLossLasts{1};
 
 std::uint64_t waitingIn(const queues::QueueSummary& queue)
 {
@@ -151,11 +152,16 @@ void judgeDevices(const Caller& caller, std::vector<Concern>& all)
     Rule refused{Trouble::RefusedDevices, 3};
     Rule denied{Trouble::DeniedDevices, 3};
     Rule reconnecting{Trouble::ReconnectingDevices, 5};
+    Rule behind{Trouble::DevicesBehind, 1};
     std::vector<const mqtt::Incident*> strangers;
     const Instant now = caller.services.clock.now();
     for (const mqtt::Incident& one : caller.services.broker.incidents().all()) {
-        if (now - one.when > mqtt::Incident::streakLastsMax)
+        if (now - one.when > deviceLossLasts)
             break;
+        if (one.kind == mqtt::Incident::missed)
+            behind.found.push_back(&one);
+        if (one.kind == mqtt::Incident::missed || now - one.when > mqtt::Incident::streakLastsMax)
+            continue;
         Rule& rule = one.kind == "refused" ? refused : one.kind == "dropped" ? denied : reconnecting;
         if (one.streak >= rule.streakMin && one.goesOn(now))
             rule.found.push_back(&one);
@@ -165,7 +171,7 @@ void judgeDevices(const Caller& caller, std::vector<Concern>& all)
     if (strangers.size() >= strangersMin)
         refused.found.insert(refused.found.end(), strangers.begin(), strangers.end());
     const bool mayKnow = !caller.client.principal().refusal(front::operations::listClients, {});
-    for (const Rule* rule : {&refused, &denied, &reconnecting}) {
+    for (const Rule* rule : {&refused, &denied, &reconnecting, &behind}) {
         if (rule->found.empty())
             continue;
         const mqtt::Incident& worst = *std::ranges::max(rule->found, {}, &mqtt::Incident::streak);

@@ -142,7 +142,9 @@ void listClosedClients(const Request& request, const Caller& caller)
         if (matching <= *offset || matching - *offset > limit)
             continue;
         json.beginObject().field("id", one.client).field("user", one.user).field("address", one.address);
-        json.field("at", one.at).field("what", one.kind).field("reason", one.reason);
+        json.field("at", one.at)
+            .field("what", one.kind == mqtt::Incident::missed ? "dropped" : one.kind)
+            .field("reason", one.reason);
         json.field("count", one.count).endObject();
     }
     json.endArray().field("matching", matching);

@@ -115,6 +115,7 @@ constexpr const Operation& operationOf(const replica::SyncTime&) { return operat
 constexpr const Operation& operationOf(const replica::CorrectTime&) { return operations::observeNode; }
 constexpr const Operation& operationOf(const node::TraceQuery&) { return operations::observeCluster; }
 constexpr const Operation& operationOf(const replica::FindRetained&) { return operations::read; } // gives only seqs
+constexpr const Operation& operationOf(const replica::FindLosses&) { return operations::identify; } // not passed to the client
 constexpr const Operation& operationOf(const replica::FindMessages&) { return operations::read; } // filtered by the token
 constexpr const Operation& operationOf(const replica::FindSessions&) { return operations::listSessions; }
 constexpr const Operation& operationOf(const replica::GetBridges&) { return operations::observeCluster; }

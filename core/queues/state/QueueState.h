@@ -53,6 +53,7 @@ public:
     const QueueRows& rows() const { return replicated_; }
     /// The rows that this node derives. Here, too, the number 0 is free.
     QueueRows& localRows() { return local_; }
+    const QueueRows& localRows() const { return local_; }
 
     /// Enforces unique names among jobs that were sent before their queue existed. Call it before `seq` is
     /// first handed out. Returns Cancelled records for the jobs of its name that lose, perhaps `seq` itself.

@@ -6,6 +6,7 @@
 #include "core/base/Releases.h"
 #include "core/messaging/sessions/Unstored.h"
 #include "core/replica/Submission.h"
+#include "core/state/sessions/RemovedTopics.h"
 #include "core/state/sessions/Retained.h"
 #include "core/state/sessions/SessionState.h"
 
@@ -43,6 +44,13 @@ struct FindRetained
     messaging::TopicFilter filter;
     std::string from{};
     std::size_t rowsMax = 1000;
+};
+
+/// Topics in which a subscriber has lost unread messages, as applied here.
+struct FindLosses
+{
+    using Answer = std::vector<std::string>;
+    std::vector<messaging::UnreadTopics> unread;
 };
 
 struct SessionPage

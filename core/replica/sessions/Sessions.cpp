@@ -71,6 +71,20 @@ void Sessions::handle(const FindRetained& request, AnswerTo<FindRetained> answer
     });
 }
 
+void Sessions::handle(const FindLosses& request, AnswerTo<FindLosses> answer)
+{
+    engine_.ports().state.ask([request, answer = std::move(answer)](State& state) -> Result<StatePort::Then> {
+        const queues::QueueState& queues = state.machine().queues();
+        const auto rules = state.rules();
+        if (!rules)
+            return rules.error();
+        auto topics = messaging::findRemovedTopics(queues.localRows(), request.unread, *rules);
+        if (auto health = queues.health(); !health)
+            return health.error();
+        return StatePort::Then([answer, topics = std::move(topics)] { answer(topics); });
+    });
+}
+
 void Sessions::handle(const FindSessions& request, AnswerTo<FindSessions> answer)
 {
     engine_.ports().state.ask([request, answer = std::move(answer)](State& state) -> Result<StatePort::Then> {

@@ -31,6 +31,7 @@ public:
 
     void handle(const ExchangeSessions& request, AnswerTo<ExchangeSessions> answer);
     void handle(const FindRetained& request, AnswerTo<FindRetained> answer);
+    void handle(const FindLosses& request, AnswerTo<FindLosses> answer);
     void handle(const FindSessions& request, AnswerTo<FindSessions> answer);
     const messaging::SessionCounts& counts() const { return outlook_.counts; }
 

@@ -12,7 +12,9 @@ std::string retainedKey(const queues::QueueRows& rows, std::string_view topic)
     return rows.key(0, 'r').append(topic);
 }
 
-/// A topic after `topic`, with none between the two that matches. "0" is the character after "/".
+} // namespace
+
+/// "0" is the character after "/".
 std::string nextToTry(const TopicFilter& filter, const std::string& topic)
 {
     std::string parents; // the levels that match, each with its "/"
@@ -36,8 +38,6 @@ std::string nextToTry(const TopicFilter& filter, const std::string& topic)
     }
     return topic + '\0';
 }
-
-} // namespace
 
 Seq retainedOf(const queues::QueueRows& rows, std::string_view topic)
 {

@@ -18,6 +18,9 @@ Seq retainedOf(const queues::QueueRows& rows, std::string_view topic);
 /// A `seq` of 0 clears the topic's retained message.
 void setRetained(queues::QueueRows& rows, std::string_view topic, Seq seq);
 
+/// A topic after `topic`, with none between the two that matches.
+std::string nextToTry(const TopicFilter& filter, const std::string& topic);
+
 struct RetainedPage
 {
     std::vector<Seq> seqs;           ///< ascending by topic

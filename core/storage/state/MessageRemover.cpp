@@ -68,8 +68,8 @@ Result<void> MessageRemover::rewrite(const BatchRow& row, std::span<const messag
             sorted.recipients.push_back(message.recipient);
             return false;
         }
-        sorted.removed.push_back(
-            {seq, std::string(message.recipient), messaging::contentBytes(message), message.idNeededUntil()});
+        sorted.removed.push_back({seq, std::string(message.recipient), messaging::contentBytes(message),
+                                  message.idNeededUntil(), messaging::isOwedToSessions(message)});
         if (const auto expiry = message.expiry())
             sorted.expiries.push_back({seq, *expiry});
         return true;

@@ -66,8 +66,9 @@ Each node judges these of its own clients. Only administrators get the id of a d
 - `refused_devices`: a client is refused 3 times in a row, or 10 clients within a minute.
 - `denied_devices`: 3 of its messages or subscriptions are refused.
 - `reconnecting_devices`: its connection has broken or was closed 5 times, at most 150 s apart.
+- `devices_behind`: it has resumed or read on behind removed messages of its topics. This ends after an hour.
 
-The trouble of a device ends after four times its last pause, and not within 15 s.
+Other trouble of a device ends after four times its last pause, and not within 15 s.
 )rules";
 
 inline constexpr std::string_view history = R"rules(
