@@ -65,8 +65,9 @@ std::optional<SessionState::Effect> StateMachine::applySessions(const Batch& bat
 {
     if (batch.orders.size() != 1)
         return std::nullopt;
-    const SessionState::Context context{*access_, state.lastSeq, batch.messages, batch.rules.checksShares,
-                                        batch.rules.sparesWills};
+    const SessionState::Context context{
+        *access_,      state.lastSeq, batch.messages, batch.rules.checksShares, batch.rules.sparesWills,
+        room().isSet()};
     std::optional<SessionState::Effect> effect;
     if (const auto* steps = std::get_if<SessionSteps>(&batch.orders.front()))
         effect = sessions_.apply(*steps, context);

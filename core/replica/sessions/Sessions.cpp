@@ -242,6 +242,15 @@ void Sessions::leadershipChanged()
 
 void Sessions::applied(const StateReport& report)
 {
+    if (const messaging::DisplacedSessions& displaced = report.sessions.displaced;
+        displaced.count > outlook_.displaced.count && leadership_.leads() && engine_.now() >= quietUntil_) {
+        quietUntil_ = engine_.now() + std::chrono::minutes(1);
+        engine_.ports().watcher.noticed(
+            {Severity::Warning, "sessions_displaced",
+             "The cluster is at its limit of MQTT sessions or subscriptions, so offline sessions end early: " +
+                 std::to_string(displaced.count) + " so far, the last of \"" + displaced.last +
+                 "\". Give devices fixed client ids, or lower --mqtt-keep."});
+    }
     outlook_ = report.sessions;
     checkSoon();
 }

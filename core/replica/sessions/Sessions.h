@@ -80,6 +80,7 @@ private:
     std::size_t inLog_ = 0;                  ///< entries that are not applied
     LogIndex lastProposed_;
     Instant check_ = Instant::max();
+    Instant quietUntil_{}; ///< no further warning of displaced sessions before this
     bool upkeepDue_ = false;
     bool upkeepInLog_ = false;
     Instant upkeepAt_{}; ///< when the last upkeep was proposed

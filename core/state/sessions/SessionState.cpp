@@ -65,7 +65,7 @@ void SessionState::load()
 void SessionState::lookAhead()
 {
     const auto counts = rows_.counts();
-    outlook_ = {counts.value_or(SessionCounts()), counts.has_value()};
+    outlook_ = {counts.value_or(SessionCounts()), counts.has_value(), {}, {}, std::move(outlook_.displaced)};
     if (const auto first = rows_.firstDue())
         outlook_.due = first->due();
     for (auto id = rows_.runAfter(0); id; id = rows_.runAfter(*id)) {
@@ -197,6 +197,30 @@ bool SessionState::hasMovedOn(const SessionHead& head) const
            succeeded >= (stop != 0 ? stop : rows_.run(head.link.run).value_or(RunReport()).number);
 }
 
+SessionState::StepResult SessionState::displace(Pass& pass, std::uint64_t filtersMin)
+{
+    constexpr std::size_t passedOverMax = 20'000;
+    // A session whose will is delayed is due soon, although its client may just have left.
+    std::optional<SessionHead> first;
+    for (auto head = pass.context.hasRoom ? rows_.firstDue() : std::nullopt; head;
+         head = rows_.dueAfter(*head)) {
+        if (head->filters >= filtersMin && (!first || head->ends() < first->ends()))
+            first = head;
+        if ((first && first->ends() <= head->due()) || ++pass.passedOver > passedOverMax)
+            break;
+    }
+    if (!first)
+        return StepRefusal::LimitReached;
+    if (first->willDelay && !pass.hasRoomForWill())
+        return StepRefusal::Busy;
+    rows_.unlist(*first);
+    publishWill(pass, *first);
+    end(pass, *first);
+    ++outlook_.counts.expired;
+    outlook_.displaced = {outlook_.displaced.count + 1, first->client};
+    return std::nullopt;
+}
+
 SessionState::StepResult SessionState::connect(Pass& pass, SessionLink link, const steps::Connect& step)
 {
     const Access& access = pass.context.access;
@@ -205,8 +229,8 @@ SessionState::StepResult SessionState::connect(Pass& pass, SessionLink link, con
     if (!holds(access, step.owner, [](const Token&) { return true; }) ||
         (before && !mayTakeOver(access, before->owner, step.owner)))
         return StepRefusal::Forbidden;
-    if (!before && counts.sessions >= sessionsMax)
-        return StepRefusal::LimitReached;
+    if (const StepResult why = !before && counts.sessions >= sessionsMax ? displace(pass, 0) : std::nullopt)
+        return why;
     if (before && before->willDelay && !pass.hasRoomForWill())
         return StepRefusal::Busy;
 
@@ -299,11 +323,14 @@ SessionState::StepResult SessionState::carryOut(Pass& pass, SessionHead& head, c
     if (head.expiry <= Duration::zero() && !step.isShared())
         return std::nullopt;
     const auto before = rows_.subscription(head.client, step.name);
-    if (!before && (head.filters >= sessionFiltersMax || outlook_.counts.filters >= storedFiltersMax))
+    const bool isOneTooMany = !before && outlook_.counts.filters >= storedFiltersMax;
+    if ((!before && head.filters >= sessionFiltersMax) || (isOneTooMany && !pass.context.hasRoom))
         return StepRefusal::LimitReached;
     if (const StepResult why = step.isShared() && pass.context.checksShares
                                    ? admitShare(pass.context.access, head.owner, step.name)
                                    : std::nullopt)
+        return why;
+    if (const StepResult why = isOneTooMany ? displace(pass, 1) : std::nullopt)
         return why;
     if (step.isShared() && !openQueue(step.name, pass.context.lastSeq))
         return StepRefusal::LimitReached;

@@ -13,6 +13,13 @@
 
 namespace dsmsg::messaging {
 
+/// The sessions that have given way to others since this node started.
+struct DisplacedSessions
+{
+    std::uint64_t count = 0;
+    std::string last{}; ///< a client id
+};
+
 /// A summary of the sessions, for the leader's upkeep and for observers.
 struct SessionOutlook
 {
@@ -20,6 +27,7 @@ struct SessionOutlook
     bool wasUsed = false;
     std::vector<std::uint64_t> runs{}; ///< that have not ended
     std::optional<UnixTime> due{};     ///< from then on a SessionUpkeep has work
+    DisplacedSessions displaced{};
 };
 
 class SessionState
@@ -45,6 +53,7 @@ public:
         std::span<const std::string_view> messages; ///< of the command, encoded
         bool checksShares = true;                   ///< see CommandRules
         bool sparesWills = true;                    ///< same
+        bool hasRoom = false;                       ///< the cluster has a room, so offline sessions give way
     };
     struct Effect
     {
@@ -70,6 +79,7 @@ private:
         std::string_view message{}; ///< of the step; empty: it has none
         std::uint64_t newlyRetained = 0;
         std::size_t willBytes = 0;
+        std::size_t passedOver = 0; ///< sessions that displace() has read in vain
         Effect effect{};
 
         /// Whether a session without a connection has certainly expired.
@@ -94,6 +104,8 @@ private:
     StepResult store(Pass& pass, const SessionHead& head, std::string_view encoded, bool retains) const;
     /// Gives the session `before` to a new connection, or ends it. True: it is resumed.
     bool takeOver(Pass& pass, SessionHead& before, const steps::Connect& step);
+    /// Ends the offline session that expires first, of those with `filtersMin` subscriptions. It may refuse.
+    StepResult displace(Pass& pass, std::uint64_t filtersMin);
     /// Whether the client of a session has connected elsewhere since the session's node stopped or died.
     bool hasMovedOn(const SessionHead& head) const;
     // These four need a head that SessionRows::unlist() has taken out of the indexes.
