@@ -64,7 +64,7 @@ public:
     /// The bridge registry; valid when order() is.
     const BridgeRegistry& bridges() const { return bridges_; }
     /// The room; valid when order() is.
-    const Room& room() const { return room_; }
+    const Room& room() const override { return room_; }
     /// Whether a room was ever set or taken away.
     bool isRoomDecided() const { return isRoomDecided_; }
     /// The MQTT sessions; valid when order() is.

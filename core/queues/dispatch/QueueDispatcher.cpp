@@ -8,6 +8,7 @@
 #include "core/queues/dispatch/Scheduler.h"
 #include "core/queues/dispatch/Settlements.h"
 #include "core/queues/dispatch/Sweeps.h"
+#include "core/queues/dispatch/UnusedQueues.h"
 #include "core/queues/dispatch/compat/LegacyLines.h"
 #include "core/queues/dispatch/kinds/QueueKinds.h"
 
@@ -22,6 +23,7 @@ struct QueueDispatcher::Deciders
         , settlements(batch, owner.attendance_)
         , changes(batch, owner.inspector_)
         , kinds(batch, takes, replays, wakeups, owner.attendance_)
+        , unused(batch, owner.attendance_)
     {
     }
 
@@ -47,6 +49,7 @@ struct QueueDispatcher::Deciders
     Retiming retiming{batch};
     LegacyLines legacy{batch};
     QueueKinds kinds;
+    UnusedQueues unused;
 };
 
 QueueDispatcher::QueueDispatcher(const StateView& machine, QueueState& queues, messaging::Store& store,
@@ -120,6 +123,7 @@ Result<void> QueueDispatcher::decideUnasked(DecidedBatch& decided)
     deciders_->settlements.endLeases();
     deciders_->scheduler.sendTicks(decided);
     deciders_->kinds.endBatch(decided);
+    deciders_->unused.advance();
     return {};
 }
 
@@ -137,6 +141,8 @@ void QueueDispatcher::planNextBatch(DecidedBatch& decided)
     decided.due = leases_.next();
     if (deciders_->retiming.nextPass() < decided.due.value_or(Instant::max()))
         decided.due = deciders_->retiming.nextPass();
+    if (deciders_->unused.nextStep() < decided.due.value_or(Instant::max()))
+        decided.due = deciders_->unused.nextStep();
     if (wake != UnixTime::max()) {
         // The cluster's time may be set meanwhile, so a long wait is cut into several.
         const Instant at = time.now + std::clamp<Duration>(wake - time.stamp, soon, std::chrono::seconds(1));

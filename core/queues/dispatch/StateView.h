@@ -7,6 +7,7 @@
 #include <memory>
 
 #include "core/messaging/Store.h"
+#include "core/messaging/room/Room.h"
 
 namespace dsmsg::queues {
 
@@ -18,6 +19,7 @@ public:
     virtual Result<std::optional<Seq>> findId(const messaging::IdHash& id) const = 0;
     /// The number of MQTT sessions that subscribe to the queue.
     virtual std::uint64_t subscribersOf(const std::string& queue) const = 0;
+    virtual const messaging::Room& room() const = 0;
 
 protected:
     ~StateView() = default;
