@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/messaging/MessageCodec.h"
 
-#include "core/messaging/sessions/Steps.h"
-
 #include <algorithm>
+
+#include "core/messaging/sessions/Steps.h"
 
 namespace dsmsg::messaging {
 
