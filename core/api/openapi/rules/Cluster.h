@@ -26,8 +26,7 @@ inline constexpr std::string_view observe = R"rules(
   `formed`, `member_bound`, `member_changing`, `member_changed`, `member_removed`, `fault_on`, `fault_off`,
   `disk_stall`, `disk_full`, `disk_recovered`, `storage_failed`, `clock_jump`, `time_synchronized`,
   `time_unsynchronized`, `clock_slewed`, `removal_late`, `removal_on_time`, `contradiction`, `set_back`,
-  `entry_refused`, `schedule_stuck`, `jobs_expired`, `snapshot_dropped`, `room_set`.
-  `entry_refused`, `schedule_stuck`, `jobs_expired`, `sessions_displaced`, `snapshot_dropped`.
+  `entry_refused`, `schedule_stuck`, `jobs_expired`, `snapshot_dropped`, `room_set`, `sessions_displaced`.
 - A peer's `offset` is its clock minus this node's, accurate to `bound`. Only the leader knows how far a peer
   is.
 )rules";
