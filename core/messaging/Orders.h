@@ -85,6 +85,7 @@ struct RetentionRule
     {
         return recipient ? (isFilter ? '\2' : '\1') + *recipient : std::string(1, '\0');
     }
+    bool namesOneRecipient() const { return recipient && !isFilter; }
     /// Whether the rule is about the messages to `name`. Only a rule with its name covers the audit.
     bool covers(std::string_view name) const;
     /// Restricts a query to the messages of this rule.

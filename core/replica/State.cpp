@@ -11,9 +11,9 @@ State::State(messaging::Store& store, messaging::MessageReader& reader, const qu
     , reader_(reader)
     , machine_(store, limits, tail)
     , admission_(machine_, reader)
-    , scan_(store, reader, machine_.queues(), machine_.bridges())
-    , done_(reader, machine_.queues(), machine_.bridges())
-    , aged_(reader, machine_.queues(), machine_.bridges())
+    , scan_(store, reader)
+    , done_(reader, machine_.queues().ledger())
+    , aged_(reader)
     , forgetting_(store)
     , dispatcher_(machine_, machine_.queues(), store, reader, std::move(budget))
     , snapshots_(store, machine_.recentRemovals())
@@ -100,13 +100,13 @@ Result<messaging::RetentionScan::Found> State::findRemovals(messaging::Holders& 
     const auto search = [&](std::size_t cause) -> Result<messaging::RetentionScan::Found> {
         switch (cause) {
         case 0:
-            return done_.find(now, machine_.order().oldest(), quota);
+            return done_.find(holders, now, machine_.order().oldest(), quota);
         case 1:
             if (!machine_.sessions().outlook().wasUsed)
                 return messaging::RetentionScan::Found();
-            return aged_.find(now - mqttKeep, quota, stamp);
+            return aged_.find(holders, now - mqttKeep, quota, stamp);
         case 2:
-            return scan_.find(now, quota, stamp);
+            return scan_.find(holders, now, quota, stamp);
         default:
             return room_.find(holders, now, quota);
         }
@@ -177,18 +177,18 @@ Result<messaging::RoomReport> State::showRoom(const messaging::Room& previewed, 
 
 void State::beginPreview(const messaging::RetentionRule& rule, UnixTime now)
 {
-    preview_.emplace(reader_, rule, now, machine_.applied().kept,
-                     [this](const messaging::StoredMessage& stored, UnixTime dueAfter) {
-                         return messaging::isSparedByRules(stored, machine_.queues(), dueAfter);
-                     });
+    preview_.emplace(reader_, rule, now, machine_.applied().kept);
 }
 
 Result<messaging::RetentionEffect> State::continuePreview()
 {
     if (!preview_)
         return Error{Error::Kind::Busy, "another node leads now; ask again"};
-    if (const auto stepped = preview_->step(); !stepped)
+    messaging::Holders holders(machine_, reader_, {}, preview_->time());
+    if (const auto stepped = preview_->step(holders); !stepped)
         return stepped.error();
+    if (!holders.health())
+        return holders.health().error();
     return preview_->effect();
 }
 

@@ -23,6 +23,19 @@ inline Message messageOf(const std::string& id, const std::string& recipient = "
     return message;
 }
 
+struct CountingReader final : dsmsg::testing::MemoryReader
+{
+    using MemoryReader::MemoryReader;
+    Result<Page> page(const PageQuery& query) override
+    {
+        auto found = MemoryReader::page(query);
+        messagesRead += found ? found->messages.size() : 0;
+        return found;
+    }
+
+    std::size_t messagesRead = 0;
+};
+
 /// One node's state, fed entry by entry.
 class Subject
 {
@@ -40,12 +53,17 @@ public:
     AppliedEntry order(const Order& order) { return apply({}, {order}); }
 
     std::uint64_t version = formatsOf(thisRelease).command; ///< of the commands that apply() writes
+    Result<RetentionScan::Found> find(UnixTime now)
+    {
+        Holders holders(machine, reader, {}, now);
+        return scan.find(holders, now);
+    }
     /// What the leader would remove at `now`, removed, until there is nothing more.
     std::vector<std::uint64_t> clean(UnixTime now)
     {
         std::vector<std::uint64_t> gone;
         for (bool more = true; more;) {
-            auto found = scan.find(now);
+            auto found = find(now);
             DSMSG_ASSERT(found.ok(), "a store in memory can be read");
             more = found->more;
             if (found->ranges.empty())
@@ -68,9 +86,9 @@ public:
     }
 
     dsmsg::testing::MemoryStore store;
-    dsmsg::testing::MemoryReader reader{store};
+    CountingReader reader{store};
     StateMachine machine{store};
-    RetentionScan scan{store, reader, machine.queues(), machine.bridges()};
+    RetentionScan scan{store, reader};
 };
 
 using Seqs = std::vector<std::uint64_t>;

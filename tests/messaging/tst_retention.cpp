@@ -77,7 +77,7 @@ private Q_SLOTS:
         QCOMPARE(node.clean(start + 1h), Seqs{1});
         Subject waiting;
         waiting.apply({brief}, {}, start - 1s);
-        QVERIFY(waiting.scan.find(start + 1h)->ranges.empty());
+        QVERIFY(waiting.find(start + 1h)->ranges.empty());
     }
 
     void aCountThatOthersReduceIsNotReducedTwice()
@@ -125,10 +125,10 @@ private Q_SLOTS:
         if (!recipient.isEmpty())
             rule.recipient = recipient.toStdString();
         const UnixTime now = start + 200min;
-        RetentionPreview preview(node.reader, rule, now, node.store.applied().kept,
-                                 [](const StoredMessage&, UnixTime) { return false; });
+        RetentionPreview preview(node.reader, rule, now, node.store.applied().kept);
+        Holders holders(node.machine, node.reader, {}, now);
         for (Result<bool> more = true; *more;) {
-            more = preview.step();
+            more = preview.step(holders);
             QVERIFY(more.ok());
         }
         const RetentionEffect& effect = preview.effect();
@@ -162,7 +162,7 @@ private Q_SLOTS:
         for (int r = 0; r < recipients; ++r)
             node.order(RetentionRule{"r" + std::to_string(r), {1h, 1, 0}});
         QCOMPARE(node.clean(start).size(), std::size_t(2 * recipients));
-        QVERIFY(node.scan.find(start)->ranges.empty());
+        QVERIFY(node.find(start)->ranges.empty());
     }
 
     void moreThanOneEntryMayRemove()
@@ -190,10 +190,28 @@ private Q_SLOTS:
             messages[0].ttl = 1s;
             node.apply(messages);
         }
-        const auto found = node.scan.find(start + 1h);
+        const auto found = node.find(start + 1h);
         QVERIFY(found->more);
         QCOMPARE(found->ranges.size(), std::size_t(512));
         QCOMPARE(node.clean(start + 1h).size(), std::size_t(600));
+    }
+
+    void manySparedMessagesAreReadAgainOnlyAfterARest()
+    {
+        Subject node;
+        for (int batch = 0; batch < 10; ++batch) {
+            std::vector<Message> messages;
+            for (int n = 0; n < 1000; ++n)
+                messages.emplace_back(messageOf(std::to_string(batch * 1000 + n))).at = start + 1s;
+            node.apply(messages);
+        }
+        node.order(RetentionRule{std::nullopt, {{}, 1, 0}});
+        QCOMPARE(node.clean(start), Seqs{});
+        node.reader.messagesRead = 0;
+        node.apply({messageOf("a"), messageOf("b")});
+        QCOMPARE(node.clean(start + 400ms), Seqs{10'001});
+        QVERIFY(node.reader.messagesRead < 10);
+        QCOMPARE(node.clean(start + 1s).size(), std::size_t(10'000));
     }
 
     void onlyItsOwnRuleRemovesFromTheAudit()

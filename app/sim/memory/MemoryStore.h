@@ -138,7 +138,7 @@ private:
 };
 
 /// Reads what is committed. `store` must outlive the reader.
-class MemoryReader final : public messaging::MessageReader
+class MemoryReader : public messaging::MessageReader
 {
 public:
     explicit MemoryReader(const MemoryStore& store)

@@ -16,23 +16,12 @@ constexpr std::uint32_t agedPerPage = 256;
 
 } // namespace
 
-bool AgeScan::isNeededByBridge(Seq seq, const std::string& topic) const
-{
-    return std::ranges::any_of(*bridges_.all(),
-                               [&](const auto& named) { return named.second.needs(seq, topic); });
-}
-
-bool AgeScan::isHeld(Seq seq, const std::string& topic) const
-{
-    return retainedOf(queues_.rows(), topic) == seq || queues_.ledger().isOpenAnywhere(topic, seq, {});
-}
-
-Result<void> AgeScan::recheck(UnixTime latest, RemovalDraft& draft)
+Result<void> AgeScan::recheck(const Holders& holders, UnixTime latest, RemovalDraft& draft)
 {
     auto next = held_.upper_bound(rechecked_);
     for (std::size_t left = recheckedAtOnce; left > 0 && next != held_.end(); --left) {
         rechecked_ = next->first;
-        if (isHeld(next->first, next->second) || isNeededByBridge(next->first, next->second)) {
+        if (holders.of(next->first, next->second)) {
             ++next;
             continue;
         }
@@ -49,7 +38,8 @@ Result<void> AgeScan::recheck(UnixTime latest, RemovalDraft& draft)
 }
 
 /// `walked_` stops before the first message that is taken, because its removal may be lost.
-bool AgeScan::goThrough(const Page& page, UnixTime latest, UnixTime stamp, RemovalDraft& draft)
+bool AgeScan::goThrough(const Holders& holders, const Page& page, UnixTime latest, UnixTime stamp,
+                        RemovalDraft& draft)
 {
     for (const StoredMessage& stored : page.messages) {
         const Message& message = stored.message;
@@ -62,9 +52,9 @@ bool AgeScan::goThrough(const Page& page, UnixTime latest, UnixTime stamp, Remov
             return false;
         if (!message.briefId || message.idSpace != mqttIdSpace)
             continue;
-        if (isNeededByBridge(stored.seq, message.recipient))
+        if (holders.bridgeOf(stored.seq, message.recipient))
             return false;
-        if (isAhead || isHeld(stored.seq, message.recipient))
+        if (isAhead || holders.of(stored.seq, message.recipient))
             held_.try_emplace(stored.seq, message.recipient);
         else if (!draft.take(stored))
             return true;
@@ -74,7 +64,8 @@ bool AgeScan::goThrough(const Page& page, UnixTime latest, UnixTime stamp, Remov
     return page.more;
 }
 
-Result<RetentionScan::Found> AgeScan::find(UnixTime latest, RemovalQuota quota, UnixTime stamp)
+Result<RetentionScan::Found> AgeScan::find(const Holders& holders, UnixTime latest, RemovalQuota quota,
+                                           UnixTime stamp)
 {
     RemovalDraft draft(quota);
     PageQuery query{
@@ -84,10 +75,10 @@ Result<RetentionScan::Found> AgeScan::find(UnixTime latest, RemovalQuota quota, 
         const auto page = reader_.page(query);
         if (!page)
             return page.error();
-        more = goThrough(*page, latest, stamp, draft);
+        more = goThrough(holders, *page, latest, stamp, draft);
         query.after = page->scannedThrough;
     }
-    if (auto rechecked = recheck(latest, draft); !rechecked)
+    if (auto rechecked = recheck(holders, latest, draft); !rechecked)
         return rechecked.error();
     return RetentionScan::Found{draft.ranges(), more};
 }

@@ -14,27 +14,23 @@ namespace dsmsg::messaging {
 class AgeScan
 {
 public:
-    /// All arguments must outlive this object.
-    AgeScan(MessageReader& reader, const queues::QueueState& queues, const BridgeRegistry& bridges)
+    /// `reader` must outlive this object.
+    explicit AgeScan(MessageReader& reader)
         : reader_(reader)
-        , queues_(queues)
-        , bridges_(bridges)
     {
     }
 
     /// As RetentionScan::find(), for the messages that arrived at `latest` or earlier.
-    Result<RetentionScan::Found> find(UnixTime latest, RemovalQuota quota, UnixTime stamp = UnixTime::max());
+    Result<RetentionScan::Found> find(const Holders& holders, UnixTime latest, RemovalQuota quota,
+                                      UnixTime stamp = UnixTime::max());
 
 private:
-    bool isHeld(Seq seq, const std::string& topic) const;
-    bool isNeededByBridge(Seq seq, const std::string& topic) const;
-    Result<void> recheck(UnixTime latest, RemovalDraft& draft);
+    Result<void> recheck(const Holders& holders, UnixTime latest, RemovalDraft& draft);
     /// Adds the page's removable messages to `draft`. False: no later message can be removed now.
-    bool goThrough(const Page& page, UnixTime latest, UnixTime stamp, RemovalDraft& draft);
+    bool goThrough(const Holders& holders, const Page& page, UnixTime latest, UnixTime stamp,
+                   RemovalDraft& draft);
 
     MessageReader& reader_;
-    const queues::QueueState& queues_;
-    const BridgeRegistry& bridges_;
     Seq walked_;                      ///< up to here only those in `held_` are left
     UnixTime waitsFor_{};             ///< the arrival of the next message
     std::map<Seq, std::string> held_; ///< the old messages that must stay for now, with their topics

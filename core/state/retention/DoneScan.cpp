@@ -35,30 +35,16 @@ void DoneScan::Progress::comeBackIfRested(UnixTime now)
 }
 
 /// Whether a bridge needs this message and so all later ones of the queue. False for a queue with a filter.
-bool DoneScan::isNeededByBridge(const queues::QueueHead& queue, Seq seq) const
+bool DoneScan::waitsForBridge(const queues::QueueHead& queue, Seq seq) const
 {
-    return !queue.rule.filter && std::ranges::any_of(*bridges_.all(), [&](const auto& named) {
-        return named.second.needs(seq, queue.name);
-    });
+    return !queue.rule.filter && holders_->bridgeOf(seq, queue.name);
 }
 
-bool DoneScan::isNeededElsewhere(const queues::QueueHead& queue, const StoredMessage& stored) const
+/// Whether the scan skips this message. At one in the ordering window it waits instead.
+bool DoneScan::skips(const StoredMessage& stored) const
 {
-    const Message& message = stored.message;
-    // A test event stays for a minute, so that the client that asked for it can see its attempt.
-    bool isKept = message.group == testGroup && message.receiveTs + std::chrono::minutes(1) > now_;
-    ledger_.forEachQueueOf(message.recipient, [&](const queues::QueueHead& other) {
-        if (&other != &queue && other.rule.keepDone && stored.seq > other.beganAfter)
-            isKept =
-                isKept || ledger_.doneTimes().find(other.number, stored.seq).value_or(message.receiveTs) +
-                                  *other.rule.keepDone >
-                              now_;
-    });
-    return isKept || isSparedByRules(stored, queues_, UnixTime::max()) ||
-           message.recipient == auditRecipient ||
-           std::ranges::any_of(*bridges_.all(), [&](const auto& named) {
-               return named.second.needs(stored.seq, message.recipient);
-           });
+    return stored.delivery &&
+           (stored.message.recipient == auditRecipient || holders_->of(stored, {.keepDone = true}));
 }
 
 // In both searches the saved progress stops before the first job that is taken, because its removal may be
@@ -74,7 +60,7 @@ Result<void> DoneScan::takeTimed(const queues::QueueHead& queue, Progress& progr
     auto done = times.next(queue.number, progress.passed);
     progress.settled = settled;
     progress.oldestDone = done ? done->at : UnixTime::max();
-    const auto goes = [&] { return done && done->at <= latest && !isNeededByBridge(queue, done->seq); };
+    const auto goes = [&] { return done && done->at <= latest && !waitsForBridge(queue, done->seq); };
     for (bool hasTaken = false; goes() && readsLeft_ > 0;) {
         std::vector<Seq> seqs;
         std::optional<queues::DoneTimes::Done> last;
@@ -86,7 +72,7 @@ Result<void> DoneScan::takeTimed(const queues::QueueHead& queue, Progress& progr
         if (!messages)
             return messages.error();
         for (const StoredMessage& stored : *messages) {
-            if (isNeededElsewhere(queue, stored))
+            if (skips(stored))
                 continue;
             if (!stored.delivery || !draft.take(stored))
                 return {};
@@ -110,7 +96,7 @@ Result<void> DoneScan::takeUntimed(const queues::QueueHead& queue, Progress& pro
     Progress beyond = progress;
     Progress* moving = &progress;
     while (moving->walked < moving->walkEnd && moving->walkWaits <= latest && readsLeft_ > 0 &&
-           !isNeededByBridge(queue, moving->walked.next())) {
+           !waitsForBridge(queue, moving->walked.next())) {
         readsLeft_ -= readsPerWalkedPage;
         const auto page = reader_.page(query);
         if (!page)
@@ -121,12 +107,12 @@ Result<void> DoneScan::takeUntimed(const queues::QueueHead& queue, Progress& pro
             moving->walked = stored.seq.previous();
             moving->walkWaits = stored.message.receiveTs;
             if (stored.seq > moving->walkEnd || moving->walkWaits > latest ||
-                isNeededByBridge(queue, stored.seq))
+                waitsForBridge(queue, stored.seq))
                 return {};
             if (ledger_.isOpen(queue, stored.seq, stored.message.key) ||
                 ledger_.doneTimes().find(queue.number, stored.seq))
                 continue;
-            if (isNeededElsewhere(queue, stored)) {
+            if (skips(stored)) {
                 moving->walkAgainAfter = moving->walkAgainAfter.value_or(moving->walked);
                 moving->pass(now_, 1);
                 continue;
@@ -142,13 +128,14 @@ Result<void> DoneScan::takeUntimed(const queues::QueueHead& queue, Progress& pro
     return {};
 }
 
-Result<RetentionScan::Found> DoneScan::find(UnixTime now, std::optional<UnixTime> oldestHeld,
-                                            RemovalQuota quota)
+Result<RetentionScan::Found> DoneScan::find(Holders& holders, UnixTime now,
+                                            std::optional<UnixTime> oldestHeld, RemovalQuota quota)
 {
     const queues::JobLedger::Heads& queues = ledger_.all();
     std::erase_if(progress_, [&](const auto& known) { return !queues.contains(known.first); });
     readsLeft_ = static_cast<int>(2 * quota.messages / timedPerRead);
     RemovalDraft draft(quota);
+    holders_ = &holders;
     now_ = now;
     for (auto next = queues.lower_bound(first_); next != queues.end(); ++next) {
         const queues::QueueHead& queue = next->second;

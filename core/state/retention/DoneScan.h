@@ -20,16 +20,15 @@ class DoneScan
 {
 public:
     /// All arguments must outlive this object.
-    DoneScan(MessageReader& reader, const queues::QueueState& queues, const BridgeRegistry& bridges)
+    DoneScan(MessageReader& reader, const queues::JobLedger& ledger)
         : reader_(reader)
-        , queues_(queues)
-        , ledger_(queues.ledger())
-        , bridges_(bridges)
+        , ledger_(ledger)
     {
     }
 
     /// As RetentionScan::find(). `oldestHeld`: the time of the first message that waits for its delivery.
-    Result<RetentionScan::Found> find(UnixTime now, std::optional<UnixTime> oldestHeld, RemovalQuota quota);
+    Result<RetentionScan::Found> find(Holders& holders, UnixTime now, std::optional<UnixTime> oldestHeld,
+                                      RemovalQuota quota);
 
 private:
     /// The scan's progress in one queue. Valid while the queue's row number and `keepDone` stay the same.
@@ -52,8 +51,8 @@ private:
         void comeBackIfRested(UnixTime now);
     };
 
-    bool isNeededByBridge(const queues::QueueHead& queue, Seq seq) const;
-    bool isNeededElsewhere(const queues::QueueHead& queue, const StoredMessage& stored) const;
+    bool waitsForBridge(const queues::QueueHead& queue, Seq seq) const;
+    bool skips(const StoredMessage& stored) const;
     // These two add the jobs whose time is `latest` or earlier to `draft`.
     Result<void> takeTimed(const queues::QueueHead& queue, Progress& progress, UnixTime latest,
                            RemovalDraft& draft);
@@ -61,12 +60,11 @@ private:
                              RemovalDraft& draft);
 
     MessageReader& reader_;
-    const queues::QueueState& queues_;
     const queues::JobLedger& ledger_;
-    const BridgeRegistry& bridges_;
     std::map<std::string, Progress> progress_;
     std::string first_;     ///< the queue that comes first next time
     bool cutShort_ = false; ///< a call of this round over the queues has left work
+    Holders* holders_ = nullptr; ///< of this call
     UnixTime now_{};        ///< of this call
     int readsLeft_ = 0;     ///< of this call
 };

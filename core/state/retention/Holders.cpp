@@ -30,7 +30,7 @@ Hold Holders::of(const StoredMessage& stored, const Respect& respect)
     const Message& message = stored.message;
     if (!stored.delivery)
         return {{Holder::Kind::Ordering}, Hold::Later::All};
-    if (Hold bridge = respect.consumers ? bridgeOf(stored.seq, message.recipient) : Hold())
+    if (Hold bridge = respect.consumers && respect.bridges ? bridgeOf(stored.seq, message.recipient) : Hold())
         return bridge;
     const Claim jobs = ofQueues(stored, respect);
     if (jobs.hold || !respect.consumers)

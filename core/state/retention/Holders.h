@@ -37,6 +37,7 @@ struct Respect
     bool keepDone = false; ///< settled jobs that a queue keeps, and test events
     /// Cursors, fresh results and unclaimed messages. But a halted endpoint holds only for unclaimedTime.
     bool room = false;
+    bool bridges = true; ///< false: `consumers` leaves the bridges out
 };
 
 class StateMachine;

@@ -4,9 +4,8 @@
 namespace dsmsg::messaging {
 
 RetentionPreview::RetentionPreview(MessageReader& reader, RetentionRule rule, UnixTime now,
-                                   const KeptMessages& kept, Spared spared)
+                                   const KeptMessages& kept)
     : reader_(reader)
-    , spared_(std::move(spared))
     , rule_(std::move(rule))
     , walk_{rule_, now, kept.messages, kept.bytes, kept.first.previous()}
     , counting_(rule_.recipient &&
@@ -17,7 +16,7 @@ RetentionPreview::RetentionPreview(MessageReader& reader, RetentionRule rule, Un
         walk_.messages = walk_.bytes = 0;
 }
 
-Result<bool> RetentionPreview::step()
+Result<bool> RetentionPreview::step(Holders& holders)
 {
     PageQuery query;
     query.after = after_;
@@ -34,7 +33,7 @@ Result<bool> RetentionPreview::step()
         after_ = counting_ ? after_ : walk_.after;
         return true;
     }
-    const bool goesOn = take(*page) && page->more;
+    const bool goesOn = take(*page, holders) && page->more;
     effect_.complete = !goesOn;
     return goesOn;
 }
@@ -50,14 +49,16 @@ void RetentionPreview::count(const Page& page)
 }
 
 /// Counts the page's messages that the rule would remove. False: the rule keeps all later ones.
-bool RetentionPreview::take(const Page& page)
+bool RetentionPreview::take(const Page& page, Holders& holders)
 {
     for (const StoredMessage& stored : page.messages) {
-        const UnixTime dueAfter = walk_.sparesDueAfter();
+        // Bridges and the ordering window only delay a removal, so their messages are counted.
+        Respect respect = walk_.respect();
+        respect.bridges = false;
         const bool goes = walk_.takes(stored) || last_.of(stored.message.recipient) > stored.seq;
         if (!goes && !rule_.limits.lastValue)
             return false;
-        if (!goes || walk_.sparesAsAudit(stored) || spared_(stored, dueAfter))
+        if (!goes || walk_.sparesAsAudit(stored) || (stored.delivery && holders.of(stored, respect)))
             continue;
         const Message& message = stored.message;
         ++effect_.messages;

@@ -4,7 +4,6 @@
 // caller can do other work in between, and changes nothing.
 #pragma once
 
-#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -31,26 +30,22 @@ class RetentionPreview
 public:
     static constexpr std::size_t recipientsMax = 1000;
 
-    /// Whether a message stays whatever the rule says (isSparedByRules).
-    using Spared = std::function<bool(const StoredMessage&, UnixTime dueAfter)>;
-
     /// `reader` outlives this. `now`: the time by which the leader removes; `kept`: of the applied state.
-    RetentionPreview(MessageReader& reader, RetentionRule rule, UnixTime now, const KeptMessages& kept,
-                     Spared spared);
+    RetentionPreview(MessageReader& reader, RetentionRule rule, UnixTime now, const KeptMessages& kept);
 
     RetentionPreview(const RetentionPreview&) = delete;
     RetentionPreview& operator=(const RetentionPreview&) = delete;
 
     /// Reads a page. False: that was the last one.
-    Result<bool> step();
+    Result<bool> step(Holders& holders);
+    UnixTime time() const { return walk_.now; }
     const RetentionEffect& effect() const { return effect_; }
 
 private:
     void count(const Page& page);
-    bool take(const Page& page);
+    bool take(const Page& page, Holders& holders);
 
     MessageReader& reader_;
-    const Spared spared_;
     const RetentionRule rule_;
     RetentionScan::Walk walk_;
     bool counting_; ///< the recipient's messages must be counted before the oldest are judged

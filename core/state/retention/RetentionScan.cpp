@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/state/retention/RetentionScan.h"
-#include "core/state/sessions/Retained.h"
 
 #include <algorithm>
 
@@ -14,33 +13,27 @@ constexpr std::size_t pageBytes = 1u << 20;
 /// The most superseded messages of a rule that may await removal before the scan pauses its counting.
 constexpr std::size_t outdatedMax = 500'000;
 
-bool isLeased(const StoredMessage& stored, const queues::JobLedger& ledger)
+// A walk returns to spared messages after about a hundred times the time that reading them takes.
+constexpr std::uint64_t restMicrosPerMessage = 50;
+constexpr std::uint64_t restBytesPerMicro = 10;
+constexpr std::uint64_t restMicrosPerSparsePage = 100'000;
+constexpr Duration shortestRest = std::chrono::milliseconds(100);
+
+/// For a page with `more`: whether the search among other recipients' messages has ended it.
+bool isSparse(const Page& page)
 {
-    bool leased = false;
-    ledger.forEachQueueOf(stored.message.recipient, [&](const queues::QueueHead& queue) {
-        const auto job = ledger.job(queue, stored.seq);
-        leased = leased || (job && job->state == JobState::Leased);
-    });
-    return leased;
+    std::uint64_t bytes = 0;
+    for (const StoredMessage& stored : page.messages)
+        bytes += contentBytes(stored.message);
+    return page.messages.size() < pageMessages && bytes < pageBytes;
 }
 
 } // namespace
 
-bool isSparedByRules(const StoredMessage& stored, const queues::QueueState& queues, UnixTime dueAfter)
+Result<RetentionScan::Found> RetentionScan::find(Holders& holders, UnixTime now, RemovalQuota quota,
+                                                 UnixTime stamp)
 {
-    const Message& message = stored.message;
-    bool hasQueue = false;
-    bool open = false;
-    queues.ledger().forEachQueueOf(message.recipient, [&](const queues::QueueHead& queue) {
-        hasQueue = hasQueue || !queue.rule.filter;
-        open = open || queues.ledger().isOpen(queue, stored.seq, message.key);
-    });
-    return open || (!hasQueue && message.at > dueAfter) ||
-           (message.idSpace == mqttIdSpace && retainedOf(queues.rows(), message.recipient) == stored.seq);
-}
-
-Result<RetentionScan::Found> RetentionScan::find(UnixTime now, RemovalQuota quota, UnixTime stamp)
-{
+    holders_ = &holders;
     stamp_ = stamp;
     // The read budget of all rules. A recipient's rule reads each message twice: to count and to remove it.
     pagesLeft_ = 2 * std::max(quota.messages / pageMessages, quota.bytes / pageBytes / 2);
@@ -118,10 +111,7 @@ Result<void> RetentionScan::findExpired(UnixTime now, std::uint64_t most, Remova
         const auto message = reader_.bySeq(seq);
         if (!message)
             return message.error();
-        // Its ttl has ended, but a worker holds a lease on it.
-        if (*message && isLeased(**message, queues_.ledger()))
-            continue;
-        if (*message && (*message)->delivery && !draft.take(**message))
+        if (*message && !holders_->of(**message, {.consumers = false}) && !draft.take(**message))
             break;
     }
     return {};
@@ -168,7 +158,7 @@ Result<void> RetentionScan::takeOutdated(Count& counted, const Walk& walk, Remov
         const std::optional<StoredMessage>& stored = *read;
         if (stored && !stored->delivery)
             break;
-        if (stored && holdOn(*stored, walk) == Hold::None)
+        if (stored && !holders_->of(*stored, walk.respect()))
             draft.take(*stored);
         else
             ++held;
@@ -176,16 +166,13 @@ Result<void> RetentionScan::takeOutdated(Count& counted, const Walk& walk, Remov
     return {};
 }
 
-RetentionScan::Hold RetentionScan::holdOn(const StoredMessage& stored, const Walk& walk) const
+RetentionScan::Keep RetentionScan::whatStays(const StoredMessage& stored, const Walk& walk) const
 {
-    Hold hold = Hold::None;
-    for (const auto& [name, bridge] : *bridges_.all()) {
-        if (bridge.needs(stored.seq, stored.message.recipient))
-            hold = std::max(hold, bridge.holds.empty() || (walk.rule.recipient && !walk.rule.isFilter)
-                                      ? Hold::AllLater
-                                      : Hold::This);
-    }
-    return hold == Hold::None && isSparedByRules(stored, queues_, walk.sparesDueAfter()) ? Hold::This : hold;
+    const Hold hold = holders_->of(stored, walk.respect());
+    if (hold.later == Hold::Later::All ||
+        (hold.kind == Holder::Kind::Bridge && walk.rule.namesOneRecipient()))
+        return Keep::AllLater;
+    return hold ? Keep::This : Keep::None;
 }
 
 void RetentionScan::Passed::add(const StoredMessage& stored, bool isAudit)
@@ -203,6 +190,18 @@ void RetentionScan::Passed::skipTo(Seq seq)
     all.through = seq;
 }
 
+void RetentionScan::Passed::beginRest(UnixTime now)
+{
+    if (rest > Duration{})
+        return;
+    restBegan = now;
+    rest = std::chrono::microseconds((all.messages - audit.messages) * restMicrosPerMessage +
+                                     (all.bytes - audit.bytes) / restBytesPerMicro +
+                                     sparsePages * restMicrosPerSparsePage);
+    if (rest < shortestRest)
+        comeBack();
+}
+
 bool RetentionScan::goThrough(const Page& page, Walk& walk, Passed& passed, RemovalDraft& draft)
 {
     for (const StoredMessage& stored : page.messages) {
@@ -211,13 +210,13 @@ bool RetentionScan::goThrough(const Page& page, Walk& walk, Passed& passed, Remo
             passed.skipTo(stored.seq.previous());
         const bool mayBeOlderLater =
             walk.rule.limits.age > Duration{} && isFromWrongClock(stored.message.receiveTs, stamp_);
-        const Hold hold = walk.wants(stored) ? holdOn(stored, walk)
-                          : mayBeOlderLater  ? Hold::This
-                                             : Hold::AllLater;
-        if (hold == Hold::AllLater)
+        const Keep keep = walk.wants(stored) ? whatStays(stored, walk)
+                          : mayBeOlderLater  ? Keep::This
+                                             : Keep::AllLater;
+        if (keep == Keep::AllLater)
             return false;
         walk.takes(stored);
-        if (const bool isAudit = walk.sparesAsAudit(stored); isAudit || hold == Hold::This) {
+        if (const bool isAudit = walk.sparesAsAudit(stored); isAudit || keep == Keep::This) {
             if (draft.empty())
                 passed.add(stored, isAudit);
         } else if (!draft.take(stored)) {
@@ -233,6 +232,9 @@ bool RetentionScan::goThrough(const Page& page, Walk& walk, Passed& passed, Remo
 Result<bool> RetentionScan::go(Walk& walk, RemovalDraft& draft)
 {
     Passed& passed = passed_[walk.rule.scope()];
+    if (passed.rest > Duration{} &&
+        (walk.now < passed.restBegan || walk.now >= passed.restBegan + passed.rest))
+        passed.comeBack();
     walk.messages -= std::min(walk.messages, passed.all.messages);
     walk.bytes -= std::min(walk.bytes, passed.all.bytes);
     PageQuery query;
@@ -251,9 +253,11 @@ Result<bool> RetentionScan::go(Walk& walk, RemovalDraft& draft)
             walk.after =
                 page->messages.empty() ? page->scannedThrough : page->messages.front().seq.previous();
         goesOn = goThrough(*page, walk, passed, draft);
+        if (goesOn && draft.empty() && passed.all.messages > passed.audit.messages && isSparse(*page))
+            ++passed.sparsePages;
         query.after = page->scannedThrough;
     }
-    passed.all = passed.audit;
+    passed.beginRest(walk.now);
     return false;
 }
 
@@ -261,6 +265,12 @@ bool RetentionScan::Walk::passesCounts() const
 {
     const RetentionLimits& limits = rule.limits;
     return (limits.messages > 0 && messages > limits.messages) || (limits.bytes > 0 && bytes > limits.bytes);
+}
+
+Respect RetentionScan::Walk::respect() const
+{
+    // The age of a delayed message counts from when it is due.
+    return {.dueAfter = passesCounts() ? now : now - rule.limits.age, .hooks = !rule.namesOneRecipient()};
 }
 
 bool RetentionScan::Walk::wants(const StoredMessage& stored) const

@@ -13,15 +13,11 @@
 
 #include "core/base/Result.h"
 #include "core/messaging/Store.h"
-#include "core/queues/state/QueueState.h"
+#include "core/state/retention/Holders.h"
 #include "core/state/retention/LastValues.h"
 #include "core/state/retention/RemovalDraft.h"
 
 namespace dsmsg::messaging {
-
-/// Whether a rule of retention must skip this message: it is an unsettled job, or retained. Before its queue
-/// exists, a message counts as a job until it is due.
-bool isSparedByRules(const StoredMessage& stored, const queues::QueueState& queues, UnixTime dueAfter);
 
 class RetentionScan
 {
@@ -43,8 +39,8 @@ public:
         Seq after; ///< nothing is kept up to here
 
         bool passesCounts() const; ///< more is kept than the limits say
-        /// For isSparedByRules(): the age of a delayed message counts from when it is due.
-        UnixTime sparesDueAfter() const { return passesCounts() ? now : now - rule.limits.age; }
+        /// The holders for which the rule spares the next message.
+        Respect respect() const;
         bool wants(const StoredMessage& stored) const;
         /// Audit messages are removed only by a rule that names the audit recipient.
         bool sparesAsAudit(const StoredMessage& stored) const
@@ -57,12 +53,9 @@ public:
     };
 
     /// Reads from `reader`, and from `store` outside of transactions. All arguments must outlive this object.
-    RetentionScan(Store& store, MessageReader& reader, const queues::QueueState& queues,
-                  const BridgeRegistry& bridges)
+    RetentionScan(Store& store, MessageReader& reader)
         : store_(store)
         , reader_(reader)
-        , queues_(queues)
-        , bridges_(bridges)
     {
     }
 
@@ -70,7 +63,8 @@ public:
     /// is applied or lost.
     /// `stamp`: the time with which the leader stamps now. A message from a clock that was ahead of it does
     /// not delay the removal of later messages.
-    Result<Found> find(UnixTime now, RemovalQuota quota = {}, UnixTime stamp = UnixTime::max());
+    Result<Found> find(Holders& holders, UnixTime now, RemovalQuota quota = {},
+                       UnixTime stamp = UnixTime::max());
     /// Hears of everything that is removed, whoever found it.
     void removed(std::span<const RemovedMessage> messages);
 
@@ -98,12 +92,17 @@ private:
     struct Passed
     {
         Spared audit; ///< audit messages, which need no second look
-        Spared all;   ///< those after `audit` are looked at again when the walk has reached its end
+        Spared all;   ///< those after `audit` are looked at again after a rest
+        std::uint64_t sparsePages = 0; ///< among them, with mostly other recipients' messages
+        UnixTime restBegan{};
+        Duration rest{}; ///< 0: the walk has not reached its end since it came back
 
         void add(const StoredMessage& stored, bool isAudit);
         void skipTo(Seq seq);
+        void beginRest(UnixTime now);
+        void comeBack() { *this = {audit, audit}; }
     };
-    enum class Hold : std::uint8_t
+    enum class Keep : std::uint8_t
     {
         None,
         This,     ///< keep this message
@@ -111,7 +110,7 @@ private:
     };
 
     void removed(const std::string& scope, const RemovedMessage& message);
-    Hold holdOn(const StoredMessage& stored, const Walk& walk) const;
+    Keep whatStays(const StoredMessage& stored, const Walk& walk) const;
     /// Adds the page's removable messages to `draft`. False: the walk has reached its end.
     bool goThrough(const Page& page, Walk& walk, Passed& passed, RemovalDraft& draft);
     Result<void> findExpired(UnixTime now, std::uint64_t most, RemovalDraft& draft);
@@ -123,8 +122,6 @@ private:
 
     Store& store_;
     MessageReader& reader_;
-    const queues::QueueState& queues_;
-    const BridgeRegistry& bridges_;
     // Rules are known by RetentionRule::scope().
     std::map<std::string, Count> counts_;
     std::map<std::string, Passed> passed_;
@@ -132,6 +129,7 @@ private:
     std::string turn_;                ///< the rule that comes first next time
     std::size_t quiet_ = 0;           ///< rules in a row that had nothing to remove, over several calls
     std::uint64_t pagesLeft_ = 0;     ///< of this call
+    Holders* holders_ = nullptr;      ///< of this call
     UnixTime stamp_{};                ///< the `stamp` of this call
 };
 
