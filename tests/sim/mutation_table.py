@@ -442,7 +442,7 @@ MUTATIONS: list[tuple[str, str | list[str], str | list[str], str | list[str]]] =
     ("room: the first unread message is history", "state/retention/Holders.cpp",
      "cursor.seq < stored.seq", "cursor.seq.next() < stored.seq"),
     ("room: no cursor holds a message to all", "state/retention/Holders.cpp", "if (recipient == everybody)", "if (false)"),
-    ("room: an unclaimed message is history", "state/retention/Holders.cpp", "|| waitsForConsumer(message)", "|| false"),
+    ("room: an unclaimed message is history", "state/retention/Holders.cpp", "&& waitsForConsumer(message)", "&& false"),
     ("room: a message that was read is still unclaimed", "state/retention/Holders.cpp", "!known->second.empty()", "false"),
     ("room: a retained message is history", "state/retention/Holders.cpp",
      "if (message.idSpace == mqttIdSpace &&", "if (!respect.room && message.idSpace == mqttIdSpace &&"),

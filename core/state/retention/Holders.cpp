@@ -13,6 +13,28 @@ bool hasWaitedItsWeek(const Message& message, UnixTime now)
     return std::max(message.receiveTs, message.at.value_or(message.receiveTs)) + unclaimedTime <= now;
 }
 
+/// A part of a series is needed until an end follows it. The end is needed until the parts are removed, which
+/// would otherwise look unfinished again.
+Result<bool> isNeededBySeries(MessageReader& reader, const StoredMessage& stored)
+{
+    constexpr std::string_view endSuffix = "/end";
+    const std::string& topic = stored.message.recipient;
+    const bool isPart = stored.message.group == "dsmsg.series";
+    if (!isPart && (stored.message.group != "dsmsg.series.end" || !topic.ends_with(endSuffix)))
+        return false;
+    PageQuery query;
+    query.limit = 1;
+    query.after = isPart ? stored.seq : Seq();
+    query.recipient =
+        isPart ? topic + std::string(endSuffix) : topic.substr(0, topic.size() - endSuffix.size());
+    const auto page = reader.page(query);
+    if (!page)
+        return page.error();
+    if (page->messages.empty())
+        return isPart || (page->more && page->scannedThrough < stored.seq);
+    return !isPart && page->messages.front().seq < stored.seq;
+}
+
 } // namespace
 
 Holders::Holders(const StateMachine& machine, MessageReader& reader, std::span<const RetentionRule> rules,
@@ -49,7 +71,10 @@ Hold Holders::of(const StoredMessage& stored, const Respect& respect)
     const Claim inboxes = ofInboxes(stored);
     if (inboxes.hold) // under a rule, a cursor holds only the events of hooks
         return {inboxes.hold, respect.room ? inboxes.hold.later : Hold::Later::Unknown};
-    if (!jobs.isTaken && !inboxes.isTaken && (isHookEvent || waitsForConsumer(message)))
+    if (jobs.isTaken || inboxes.isTaken)
+        return {};
+    if (isHookEvent ||
+        ((!message.ttl || checked(isNeededBySeries(reader_, stored))) && waitsForConsumer(message)))
         return {{Holder::Kind::Unclaimed, message.recipient}};
     return {};
 }
@@ -173,7 +198,7 @@ bool Holders::waitsForConsumer(const Message& message) const
     const auto namesIt = [&](const RetentionRule& rule) {
         return rule.recipient && rule.limits.removes() && rule.covers(message.recipient);
     };
-    return !message.ttl && message.idSpace != mqttIdSpace && !hasWaitedItsWeek(message, now_) &&
+    return message.idSpace != mqttIdSpace && !hasWaitedItsWeek(message, now_) &&
            std::ranges::none_of(rules_, namesIt);
 }
 

@@ -4,10 +4,11 @@
 import os
 import shutil
 import signal
+from uuid import uuid4
 
 from celery_shop import CeleryTest
 from cluster import Cluster, await_that
-from dsmsg import Client, Unavailable
+from dsmsg import Client, Draft, Unavailable
 
 
 class TestCeleryOutages(CeleryTest):
@@ -32,6 +33,29 @@ class TestCeleryOutages(CeleryTest):
         self.cluster.restart(0)
         sent = self.queue.numbers().ready
         await_that(lambda: self.queue.numbers().ready > sent + 2, self.logs)
+
+    def test_a_full_room_keeps_the_parts_of_a_chord_until_it_ends(self):
+        def parts(kind):
+            path = f"/messages?filter={self.namespace}.chords/%2B/{kind}"
+            return len(self.client.request("GET", path)["messages"])
+
+        def add_history():
+            topic = f"{self.namespace}.chords/{uuid4()}/filler"
+            self.client.send_many([Draft("x" * 20_000, topic, ttl=3600, from_job=True)])
+            return topic
+
+        def fill_until(condition):
+            await_that(lambda: add_history() and condition(), self.logs)
+
+        self.client.request("POST", "/cluster/room", {"bytes": 2**20})
+        self.start_worker()
+        id = self.evaluate("chord([add.s(1, 1), hold.s('go')], echo.s())().id")
+        await_that(lambda: parts("values") == 1, self.logs)
+        newer = f"/messages?consistency=linearizable&recipient={add_history()}"
+        fill_until(lambda: not self.client.request("GET", newer)["messages"])
+        self.release("go")
+        self.assertEqual(self.evaluate(f"app.AsyncResult({id!r}).get(60)"), [2, "go"])
+        fill_until(lambda: not parts("values/%23") and not parts("marks/%23"))
 
     def test_the_first_worker_drains_a_full_disk(self):
         self.evaluate("chord([flaky.s(), add.s(1, 1) | add.s(1)], total.s() | echo.s())().id")

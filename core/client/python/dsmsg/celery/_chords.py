@@ -5,8 +5,9 @@ The beginning of a chord, its size, each added part and each ended part are mark
 one topic. All workers read them in the same order, so exactly one finds that its part was the last.
 A part that runs twice counts once.
 
-A full room removes old marks. So the parts also carry the size, in the signature of the body, and a
-chord that waits behind a backlog needs no mark."""
+The marks and the values are two series, which a full room keeps until the body is called, for up to
+a week. The parts also carry the size, in the signature of the body, so a chord that waits longer
+behind a backlog needs no mark."""
 
 import math
 from functools import lru_cache
@@ -24,6 +25,7 @@ from ._site import DAY, FOR_EVER, Site
 
 SHORTEST_LIFE = 7 * DAY  #: of a mark; a chord that outlives its first marks would never end
 SIZE = "dsmsg_chord_size"
+SERIES, SERIES_END = "dsmsg.series", "dsmsg.series.end"  #: groups that the room knows
 
 logger = get_logger("dsmsg.celery")
 
@@ -107,7 +109,8 @@ class Chord:
             is_last, span, size = count.caller == id, (count.begun, count.seq), len(count.ended)
         if is_last:
             self._call_body(maybe_signature(request.chord, app=self._backend.app), span, size)
-            self._site.send(self._mark("called", span[0]))
+            ends = map(self._end_of, (self._marks, self._values))
+            self._site.send(self._mark("called", span[0]), *ends)
 
     def _catch_up(self, count: Count, seq: int, body: Any) -> None:
         if is_new := not count.seq:
@@ -150,10 +153,14 @@ class Chord:
         return [part["result"] for part in parts]
 
     def _mark(self, kind: str, value: Any = None) -> Draft:
-        return Draft([kind, value], self._marks, ttl=self._ttl)
+        return Draft([kind, value], self._marks, ttl=self._ttl, group=SERIES)
 
     def _value(self, value: dict[str, Any]) -> Draft:
-        return Draft(ensure_bytes(self._backend.encode(value)), self._values, ttl=self._ttl)
+        payload = ensure_bytes(self._backend.encode(value))
+        return Draft(payload, self._values, ttl=self._ttl, group=SERIES)
+
+    def _end_of(self, series: str) -> Draft:
+        return Draft(None, f"{series}/end", ttl=self._ttl, group=SERIES_END)
 
 
 def caused(text: str, cause: BaseException | None) -> ChordError:
