@@ -130,6 +130,24 @@ private Q_SLOTS:
         QVERIFY(!cluster.gate);
     }
 
+    void aBusyAccountKeepsItsHistoryBesideABacklog()
+    {
+        Cluster cluster;
+        cluster.sendNeeded("hog", 95);
+        cluster.sendNeeded("home/state", 1);
+        for (int second = 0; second < 40; ++second) {
+            cluster.sendMany("home/lamp", second == 0 ? 12 : 1, [](Message& message, int) {
+                message.payload.assign(9900, '1');
+                message.ttl = 1h;
+                message.originalTs += 2s; // so that it waits in the ordering window
+            });
+            cluster.trim();
+            cluster.pass(1s);
+        }
+        QVERIFY(cluster.kept("home/#") + cluster.kept("home/lamp") >= 9);
+        QVERIFY(!cluster.refuses("home/lamp"));
+    }
+
     void aSecondHogIsRefusedButNoSmallAccount()
     {
         Cluster cluster;
@@ -147,10 +165,11 @@ private Q_SLOTS:
     {
         Cluster cluster;
         cluster.send("small");
+        cluster.set("empty");
         for (int name = 0; name < 300; ++name)
             cluster.sendNeeded("reply." + std::to_string(name), 1, 4000);
         cluster.trim();
-        QVERIFY(cluster.refuses("reply.new") && !cluster.refuses("small"));
+        QVERIFY(cluster.refuses("reply.new") && !cluster.refuses("empty") && !cluster.refuses("small"));
         cluster.pass(messaging::unclaimedTime - 1s);
         cluster.trim();
         QCOMPARE(cluster.accounts().messages(), 301U);

@@ -33,10 +33,14 @@ struct AccountWalk
     Seq head{};  ///< the account has no message up to here
     Seq front{}; ///< each of its messages up to here was needed when the walk passed it
     Seq again{}; ///< those were asked again up to here, in this lap
+    Seq lapEnd{};
+    Seq lastFind{};          ///< the last history that was found behind a needed message
+    bool isLapsTurn = false; ///< the lap and `lastFind` take turns
     /// A removal may be lost. So `front` passes messages that are to go only when the last of them is gone.
     Seq lastTaken{};
     Seq frontAfterRemoval{};
-    /// The account's last message when its history was last used up; 0: the account is not pinned.
+    /// Each message up to here counts as needed, until it is removed. No message lies between here and
+    /// `front`.
     Seq pinnedThrough{};
     std::uint64_t pinned = 0; ///< the bytes that it has up to there; each removal keeps this true
     Holder holder{};          ///< of the last needed message that the walk has met

@@ -7,26 +7,40 @@ namespace dsmsg::messaging {
 
 std::uint64_t AccountTrim::needed() const
 {
-    return excessOf(walk_.pinned, taken_ - fresh_);
+    return isUsedUp_ ? excessOf(account_.bytes, taken_) : excessOf(walk_.pinned, taken_ - unpinned_);
+}
+
+AccountTrim::Step AccountTrim::pass(const StoredMessage& stored, Hold hold)
+{
+    // Every busy account ends in the ordering window, which pins nothing: in seconds that is fresh history.
+    if (hold.kind == Holder::Kind::Ordering)
+        return Step::AtEnd;
+    const bool holdsRest =
+        hold.later == Hold::Later::All || (hold.later == Hold::Later::OfRecipient && !account_.isWide());
+    walk_.holder = {hold.kind, std::move(hold.name)};
+    if (holdsRest) {
+        walk_.pinnedThrough = account_.last;
+        walk_.pinned = account_.bytes;
+        unpinned_ = 0;
+    } else if (stored.seq > walk_.pinnedThrough) {
+        walk_.pinnedThrough = stored.seq;
+        walk_.pinned += search_.accounts.bytesOf(stored) + std::exchange(unpinned_, 0);
+    }
+    return holdsRest ? Step::AtEnd : Step::GoesOn;
 }
 
 AccountTrim::Step AccountTrim::consider(const StoredMessage& stored)
 {
-    if (Hold hold = search_.holders.of(stored, search_.respect)) {
-        const bool holdsRest =
-            hold.later == Hold::Later::All || (hold.later == Hold::Later::OfRecipient && !account_.isWide());
-        // Every busy account ends in the ordering window. That is its holder only if nothing older is held.
-        if (hold.kind != Holder::Kind::Ordering || !hasMetHolder_)
-            walk_.holder = {hold.kind, std::move(hold.name)};
-        hasMetHolder_ = true;
-        return holdsRest ? Step::AtEnd : Step::GoesOn;
-    }
+    if (Hold hold = search_.holders.of(stored, search_.respect))
+        return pass(stored, std::move(hold));
     const bool isFresh = stored.seq > walk_.pinnedThrough;
-    if (taken_ >= wanted_ || (isFresh && fresh_ >= freshMax_) || !search_.draft.take(stored))
+    if (freed_ >= wanted_ || (isFresh && fresh_ >= freshMax_) || !search_.draft.take(stored))
         return Step::Stopped;
     const std::uint64_t bytes = search_.accounts.bytesOf(stored);
     taken_ += bytes;
+    freed_ += bytes - bytesPerRemovedId;
     fresh_ += isFresh ? bytes : 0;
+    unpinned_ += isFresh ? bytes : 0;
     firstTaken_ = firstTaken_ ? firstTaken_ : stored.seq;
     lastTaken_ = stored.seq;
     return Step::GoesOn;
@@ -73,44 +87,45 @@ Result<AccountTrim::Step> AccountTrim::askAgain(Seq& position, int pagesMax)
     return Step::GoesOn;
 }
 
-Result<AccountTrim::Step> AccountTrim::advance()
+Result<void> AccountTrim::recheck()
 {
-    firstTaken_ = {};
-    Seq position = walk_.front;
-    Result<Step> next = Step::GoesOn;
-    while (next && *next == Step::GoesOn)
-        next = search_.isOver() ? Result<Step>(Step::Stopped) : step(position, account_.last);
-    walk_.front = firstTaken_ ? firstTaken_.previous() : position;
-    walk_.lastTaken = firstTaken_ ? lastTaken_ : Seq();
-    walk_.frontAfterRemoval = position;
-    return next;
-}
-
-Result<bool> AccountTrim::run()
-{
-    constexpr int pagesOfLap = 2;
-    walk_.front = std::max(walk_.front, walk_.head);
-    Seq oldest = walk_.head;
-    auto next = askAgain(oldest, 1);
+    constexpr int pagesBehindOldest = 2;
+    Seq position = walk_.head;
+    auto next = askAgain(position, 1);
     if (next && *next == Step::GoesOn) {
-        walk_.again = std::max(walk_.again, oldest);
-        next = askAgain(walk_.again, pagesOfLap);
-        if (next && *next == Step::AtEnd)
+        const std::uint64_t taken = taken_;
+        walk_.isLapsTurn = !walk_.isLapsTurn || walk_.lastFind < position;
+        if (walk_.again >= walk_.lapEnd) {
             walk_.again = {};
+            walk_.lapEnd = walk_.front;
+        }
+        position = std::max(position, walk_.isLapsTurn ? walk_.again : walk_.lastFind);
+        next = askAgain(position, pagesBehindOldest);
+        if (walk_.isLapsTurn)
+            walk_.again = next && *next == Step::AtEnd ? walk_.lapEnd : position;
+        walk_.lastFind = taken_ > taken ? lastTaken_ : walk_.lastFind;
     }
-    if (next && *next != Step::Stopped)
-        next = advance();
     if (!next)
         return next.error();
-    if (*next == Step::AtEnd) {
-        walk_.pinnedThrough = account_.last;
-        walk_.pinned = account_.bytes;
-        fresh_ = 0;
-    } else if (taken_ >= wanted_ && fresh_ == 0) { // it has more history than was wanted
-        walk_.pinnedThrough = {};
-        walk_.pinned = 0;
-    }
-    return *next == Step::AtEnd;
+    isStopped_ = *next == Step::Stopped;
+    return {};
+}
+
+Result<void> AccountTrim::advance()
+{
+    firstTaken_ = {};
+    Seq position = std::max(walk_.front, walk_.head);
+    Result<Step> next = isStopped_ ? Step::Stopped : Step::GoesOn;
+    while (next && *next == Step::GoesOn)
+        next = search_.isOver() ? Result<Step>(Step::Stopped) : step(position, account_.last);
+    if (!next)
+        return next.error();
+    walk_.front = firstTaken_ ? firstTaken_.previous() : position;
+    walk_.lastTaken = firstTaken_ ? lastTaken_ : Seq();
+    walk_.lastFind = firstTaken_ ? lastTaken_ : walk_.lastFind;
+    walk_.frontAfterRemoval = position;
+    isUsedUp_ = *next == Step::AtEnd;
+    return {};
 }
 
 } // namespace dsmsg::messaging

@@ -41,8 +41,7 @@ Threshold thresholdOf(const Room& room, std::uint64_t idBytes, std::span<const A
 
 } // namespace
 
-std::shared_ptr<const RoomGate> gateFor(const Room& room, std::uint64_t idBytes,
-                                        std::span<const AccountNeed> needs)
+std::shared_ptr<RoomGate> gateFor(const Room& room, std::uint64_t idBytes, std::span<const AccountNeed> needs)
 {
     auto gate = std::make_shared<RoomGate>();
     gate->isFullOfIds = idBytes >= room.percent(fullPercent);

@@ -31,7 +31,7 @@ struct AccountNeed
 };
 
 /// Decides whom the room refuses. `needs` has an item for every account. Null: nobody.
-std::shared_ptr<const RoomGate> gateFor(const Room& room, std::uint64_t idBytes,
-                                        std::span<const AccountNeed> needs);
+std::shared_ptr<RoomGate> gateFor(const Room& room, std::uint64_t idBytes,
+                                  std::span<const AccountNeed> needs);
 
 } // namespace dsmsg::messaging

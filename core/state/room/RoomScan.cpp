@@ -50,15 +50,18 @@ Result<bool> RoomScan::trim(RoomSearch& search, std::span<AccountNeed> needs)
         const std::uint64_t next = rank + 1 < needs.size() ? needs[rank + 1].account->bytes : 0;
         const std::uint64_t share = std::max(account.bytes - next, account.bytes / 4);
         AccountTrim visit(search, account, wanted, std::min(share, surplus));
-        const auto isUsedUp = visit.run();
-        if (!isUsedUp)
-            return isUsedUp.error();
-        hasFound = visit.taken() > 0;
-        usedAfter_ = excessOf(usedAfter_, visit.taken());
-        need = {&account, visit.needed(), account.walk.holder.kind};
+        Result<void> done = isDue ? visit.recheck() : Result<void>();
+        if (done)
+            done = visit.advance();
+        if (!done)
+            return done.error();
+        hasFound = visit.needed() < need.bytes;
+        usedAfter_ = excessOf(usedAfter_, visit.freed());
+        const bool isMostlyNew = visit.needed() > 2 * account.walk.pinned;
+        need = {&account, visit.needed(), isMostlyNew ? Holder::Kind::Ordering : account.walk.holder.kind};
         const std::uint64_t left = excessOf(account.bytes, visit.taken());
         history = history - unknown + excessOf(left, need.bytes);
-        level = history <= room.percent(historyPercent) ? 0 : std::max(level, *isUsedUp ? 0 : left);
+        level = history <= room.percent(historyPercent) ? 0 : std::max(level, visit.isUsedUp() ? 0 : left);
     }
     return search.isOver() || (level > 0 && usedAfter_ > room.percent(trimmedPercent));
 }
@@ -89,7 +92,16 @@ Result<RetentionScan::Found> RoomScan::find(Holders& holders, UnixTime now, Remo
     const auto more = trim(search, needs);
     if (!more)
         return more.error();
-    gate_ = gateFor(room, idBytesOf(machine_.applied()), needs);
+    const auto gate = gateFor(room, idBytesOf(machine_.applied()), needs);
+    // An empty queue has no account. Its next message opens one, so no wider account speaks for it.
+    const auto isWideAndRefused = [&](const AccountNeed& need) {
+        return need.account->isWide() && gate->refuses(need.account->name);
+    };
+    if (gate && (gate->refusesUnlisted || std::ranges::any_of(needs, isWideAndRefused))) {
+        for (const auto& [name, queue] : machine_.queues().ledger().all())
+            gate->accounts.try_emplace(name);
+    }
+    gate_ = gate;
     std::vector<SeqRange> ranges = search.draft.ranges();
     isTrimming_ = *more || countOf(ranges) < search.draft.size();
     return RetentionScan::Found{std::move(ranges), isTrimming_};

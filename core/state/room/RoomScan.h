@@ -4,6 +4,7 @@
 // like RetentionScan. Every call does a bounded amount of reading.
 #pragma once
 
+#include "core/state/retention/Holders.h"
 #include "core/state/retention/RetentionScan.h"
 #include "core/state/room/RoomPolicy.h"
 
@@ -14,7 +15,7 @@ struct RoomSearch;
 /// The holders that the room respects at `now`.
 inline Respect respectOfRoom(UnixTime now)
 {
-    return {.dueAfter = now, .room = true};
+    return {.dueAfter = now, .hooks = true, .room = true};
 }
 
 class RoomScan
