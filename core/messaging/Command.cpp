@@ -25,7 +25,8 @@ CommandRules rulesOfVersion(std::uint64_t version)
             version >= topicsVersion,
             version >= formatsOf(Release::V1_1).command,
             version >= formatsOf(Release::V1_1).command,
-            version >= formatsOf(Release::V1_1).command};
+            version >= formatsOf(Release::V1_1).command,
+            version >= formatsOf(Release::V1_2).command};
 }
 
 /// Whether a command of `version` may contain a feature that needs `need.release`.

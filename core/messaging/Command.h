@@ -37,6 +37,7 @@ struct CommandRules
     bool keepsHistories = true; ///< see QueueHead::historiesAfter
     /// The will of a client that moves to another node is not published.
     bool sparesWills = true;
+    bool marksHooks = true; ///< a new hook gets the keepingHookMark
 };
 
 struct Batch

@@ -29,7 +29,6 @@ struct Hook
     std::string keyFrom{}; ///< a place; empty: its messages have no key
     std::string url{};     ///< the public URL, for a kind that signs it; empty: taken from the request
     std::string verifyToken{}; ///< for a kind that checks the address with a GET
-    bool keepsEvents = false;  ///< general rules of retention spare its unprocessed events for a week
 
     bool operator==(const Hook&) const = default;
     static const Table table;

@@ -19,5 +19,9 @@ struct StatePart
 inline constexpr std::string_view laterFieldsMark = "#1.1";
 /// The same for a field that release 1.1 does not know. Such a state has both marks.
 inline constexpr std::string_view release12Mark = "#1.2";
+/// This prefix plus the name of a hook's token marks a hook whose unprocessed events general rules spare. It
+/// is no field of the hook, because `dsmsg backup` of earlier releases decodes tokens, but copies parts
+/// unread.
+inline constexpr std::string_view keepingHookMark = "#h";
 
 } // namespace dsmsg::messaging

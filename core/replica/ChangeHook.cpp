@@ -59,7 +59,6 @@ Result<messaging::SetToken> ChangeHook::resolved(const messaging::Access& access
     if (std::string why = token.whyNotSend(token.name, recipient); !why.empty())
         return Error{Error::Kind::Invalid, std::move(why)};
     if (creates && known) {
-        token.hook->keepsEvents = known->hook && known->hook->keepsEvents;
         if (known->hook != token.hook || known->grants != token.grants)
             return Error{Error::Kind::Refused, "there is a hook of the name \"" + name +
                                                    "\" already; change or remove it, or take another name"};

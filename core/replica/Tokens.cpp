@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/replica/Tokens.h"
 
-#include "core/replica/Levels.h"
-
 namespace dsmsg::replica {
 
 namespace {
@@ -104,10 +102,7 @@ void Tokens::handle(const ChangeHook& change, AnswerTo<ChangeHook> answer)
 {
     if (const auto why = leadership_.cannotOrder())
         return answer(Leadership::refused<messaging::SetToken>(*why));
-    ChangeHook keeping = change;
-    keeping.settings.set(&messaging::Hook::keepsEvents, true);
-    const bool keeps = !change.credential.empty() && !whyNotYet(keeping.need(), engine_);
-    carryOut((keeps ? keeping : change).resolved(*access_, engine_.wall()), std::move(answer));
+    carryOut(change.resolved(*access_, engine_.wall()), std::move(answer));
 }
 
 void Tokens::handle(const ChangeUsers& change, AnswerTo<ChangeUsers> answer)

@@ -163,6 +163,11 @@ Result<void> StateMachine::load()
     room_ = room->value_or(Room());
     isRoomDecided_ = room->has_value();
     loadTopics(*parts);
+    keepingHooks_.clear();
+    for (const StatePart& part : *parts) {
+        if (part.key.starts_with(keepingHookMark))
+            keepingHooks_.insert(part.key.substr(keepingHookMark.size()));
+    }
     accounts_.load(store_.applied());
     if (auto health = queues_.health(); !health)
         return health;
@@ -242,6 +247,7 @@ Result<void> StateMachine::beginCommand(const Batch& batch)
 {
     if (auto opened = needsStore(batch) ? openStore() : Result<void>(); !opened)
         return opened;
+    marksHooks_ = batch.rules.marksHooks;
     queues_.beginCommand(batch.rules, batch.stamp);
     if (auto indexed = batch.rules.indexesTopics && isStoreOpen_ ? store_.indexTopics() : Result<void>();
         !indexed)
@@ -514,6 +520,13 @@ Result<OrderOutcome> StateMachine::carryOut(const SetToken& order, AppliedState&
         return OrderOutcome{};
     if (auto set = store_.setToken(order); !set)
         return set.error();
+    const bool isNewHook = order.token && order.token->hook && !access_->hooks().contains(order.name);
+    if (order.token ? isNewHook && marksHooks_ && keepingHooks_.insert(order.name).second
+                    : keepingHooks_.erase(order.name) > 0) {
+        if (auto set = store_.setPart({std::string(keepingHookMark) + order.name, isNewHook ? "1" : ""});
+            !set)
+            return set.error();
+    }
     if (!changedAccess_)
         access_ = changedAccess_ = std::make_shared<Access>(*access_);
     changedAccess_->change(order);

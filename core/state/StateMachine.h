@@ -55,6 +55,8 @@ public:
     const DeliveryOrder& order() const { return order_; }
     /// The tokens and their rights, as applied; valid when order() is.
     const std::shared_ptr<const Access>& access() const override { return access_; }
+    /// Whether the hook with that token has the keepingHookMark.
+    bool keepsEventsOf(const std::string& token) const { return keepingHooks_.contains(token); }
     /// The queue state; valid when order() is.
     const queues::QueueState& queues() const { return queues_; }
     queues::QueueState& queues() { return queues_; }
@@ -154,6 +156,8 @@ private:
     Seq slicedBefore_;                   ///< the next entry's slices have removed its messages before this
     std::vector<RemovedMessage> sliced_; ///< those messages
     std::set<std::string> filteredInboxes_;
+    std::set<std::string> keepingHooks_;
+    bool marksHooks_ = false; ///< of the command being applied
     UnstoredTopics unstored_;
     std::optional<std::uint64_t> unstoredAt_; ///< JobLedger::headChanges() of `unstored_`; none: it is stale
     bool isRoomDecided_ = false;

@@ -143,7 +143,6 @@ constexpr Field hook[]{
     {8, "key_from", member<&Hook::keyFrom>, hookText, Both, V1_0, "header:NAME or body:PATH"},
     {9, "url", member<&Hook::url>, hookText, Both, V1_0, "the public address of the hook, for a source that signs it"},
     {10, "verify_token", member<&Hook::verifyToken>, text(512), Give, V1_1, "for a source that checks the address with a GET"},
-    {11, "keeps_events", member<&Hook::keepsEvents>, plain, Nothing, V1_2},
 };
 
 constexpr Field schedule[]{

@@ -186,11 +186,8 @@ Holders::Claim Holders::ofInboxes(const StoredMessage& stored)
 
 bool Holders::isKeptHookEvent(const Message& message) const
 {
-    if (!message.idSpace.starts_with(hookPrefix) || hasWaitedItsWeek(message, now_))
-        return false;
-    const TokenPtr token =
-        machine_.access()->hookNamed(std::string_view(message.idSpace).substr(hookPrefix.size()));
-    return machine_.room().isSet() || (token && token->hook->keepsEvents);
+    return message.idSpace.starts_with(hookPrefix) && !hasWaitedItsWeek(message, now_) &&
+           (machine_.room().isSet() || machine_.keepsEventsOf(message.idSpace));
 }
 
 bool Holders::waitsForConsumer(const Message& message) const
