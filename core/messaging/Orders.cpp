@@ -234,6 +234,10 @@ bool RetentionRule::covers(std::string_view name) const
 {
     if (!recipient)
         return name != auditRecipient;
+    if (isPrefix) { // as Grant::reaches() for sending
+        const std::string_view prefix = std::string_view(*recipient).substr(0, recipient->size() - 1);
+        return name.starts_with(prefix) && name != auditRecipient && (prefix.empty() || name != everybody);
+    }
     return isFilter ? filterMatches(*recipient, name) : name == *recipient;
 }
 

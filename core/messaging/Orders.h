@@ -65,9 +65,13 @@ struct RetentionLimits
     std::optional<Duration> forgetIdsAfter{};
     bool lastValue = false; ///< of each recipient only the newest message is kept
     bool unstored = false;  ///< MQTT messages of QoS 0 without retain bypass the log
+    bool isQuota = false;   ///< `messages` and `bytes` refuse new messages, and remove none
 
     /// Whether one of the limits removes messages.
-    bool removes() const { return age > Duration{} || lastValue || messages > 0 || bytes > 0; }
+    bool removes() const
+    {
+        return age > Duration{} || lastValue || (!isQuota && (messages > 0 || bytes > 0));
+    }
     bool none() const { return *this == RetentionLimits(); }
     bool operator==(const RetentionLimits&) const = default;
 };
@@ -79,25 +83,45 @@ struct RetentionRule
     std::optional<std::string> recipient; ///< none: the whole cluster's messages
     RetentionLimits limits;
     bool isFilter = false; ///< `recipient` is the text of a TopicFilter. Such a rule forgets no ids
+    /// The last character of `recipient` is a star as in a right. Such a rule forgets no ids. In a rule from
+    /// before release 1.2, a star is part of the name; both have the same scope.
+    bool isPrefix = false;
 
     /// The rule's key: a rule replaces the one with the same scope. The cluster's rule sorts first.
     std::string scope() const
     {
         return recipient ? (isFilter ? '\2' : '\1') + *recipient : std::string(1, '\0');
     }
-    bool namesOneRecipient() const { return recipient && !isFilter; }
+    bool namesOneRecipient() const { return recipient && !isFilter && !isPrefix; }
     /// Whether the rule is about the messages to `name`. Only a rule with its name covers the audit.
     bool covers(std::string_view name) const;
-    /// Restricts a query to the messages of this rule.
+    /// Restricts a query to the messages of this rule, which must outlive it.
     void select(auto& query) const
     {
         if (isFilter)
             query.filters = {*TopicFilter::parse(recipient.value_or(""))};
+        else if (isPrefix)
+            query.coveredBy = this;
         else
             query.recipient = recipient;
     }
     bool operator==(const RetentionRule&) const = default;
     static const Table table;
+};
+
+/// What the recipients of a quota keep.
+struct QuotaUse
+{
+    RetentionRule rule{};
+    std::uint64_t messages = 0;
+    std::uint64_t bytes = 0;
+    bool isCounted = false; ///< false: the figures are lower bounds
+
+    bool isFull() const
+    {
+        return (rule.limits.messages > 0 && messages >= rule.limits.messages) ||
+               (rule.limits.bytes > 0 && bytes >= rule.limits.bytes);
+    }
 };
 
 /// Removes the content of messages. Their seqs, ids and times stay known (the tombstones of MessageCodec.h).
@@ -122,7 +146,7 @@ using Order = std::variant<MoveCursor, RetentionRule, Removal, SetCursor, SetTok
 /// What came of an order.
 struct OrderOutcome
 {
-    bool done = false; ///< false: a bound of the state is reached, or the cursor lies beyond the last seq
+    bool done = false; ///< false: `full`, a cursor beyond the last seq, or a rule that would replace a quota
     Seq cursor{};      ///< MoveCursor, SetCursor: the cursor afterwards
     bool full = false; ///< not done, because a bound of the state is reached
     bool operator==(const OrderOutcome&) const = default;

@@ -299,6 +299,7 @@ struct PageQuery
     /// The page holds only the messages that this token may read. Null: all messages.
     std::shared_ptr<const Token> principal{};
     std::vector<TopicFilter> filters{}; ///< the recipient matches one of them; empty: any
+    const RetentionRule* coveredBy = nullptr; ///< it covers the recipient; null: any
 };
 
 struct Page
@@ -344,6 +345,10 @@ struct InboxSummary
 template <class Query>
 bool isFiltered(const Query& query)
 {
+    if constexpr (requires { query.coveredBy; }) {
+        if (query.coveredBy != nullptr)
+            return true;
+    }
     return query.sender || query.recipient || query.from || query.to || query.principal ||
            !query.filters.empty();
 }
@@ -352,6 +357,10 @@ bool isFiltered(const Query& query)
 template <class Query, class AnyMessage>
 bool passes(const Query& query, const AnyMessage& message)
 {
+    if constexpr (requires { query.coveredBy; }) {
+        if (query.coveredBy != nullptr && !query.coveredBy->covers(message.recipient))
+            return false;
+    }
     const UnixTime corrected = message.originalTs + message.correction.appliedOffset;
     return (!query.sender || message.sender == *query.sender) &&
            (!query.recipient || message.recipient == *query.recipient) &&

@@ -6,6 +6,7 @@
 #include "core/node/Damage.h"
 #include "core/node/DiskWork.h"
 #include "core/node/TimeNote.h"
+#include "core/state/retention/RuleMatch.h"
 #include "core/state/snapshots/Snapshot.h"
 #include "core/storage/directory/SystemFiles.h"
 #include "core/storage/snapshots/SnapshotInstall.h"
@@ -233,7 +234,7 @@ void ApplyWorker::countRemoved(const std::vector<messaging::AppliedEntry>& entri
     }
 }
 
-Result<RetentionStatus> ApplyWorker::retention()
+Result<RetentionStatus> ApplyWorker::retention(const std::optional<messaging::RetentionRule>& only)
 {
     if (!state_)
         return Error{Error::Kind::Refused, "this node's storage has failed, or it is shutting down"};
@@ -241,8 +242,18 @@ Result<RetentionStatus> ApplyWorker::retention()
     if (!rules)
         return rules.error();
     const messaging::AppliedState state = state_->machine().applied();
-    return RetentionStatus{std::move(*rules), state.kept, state.lastSeq,      removedMessages_,
+    if (only)
+        *rules = {*only};
+    RetentionStatus status{std::move(*rules), state.kept, state.lastSeq,      removedMessages_,
                            removedBytes_,     {},         state.tombstones(), state.forgetting.forgotten};
+    const Instant end = bootTime() + Milliseconds(50); // no entry is applied meanwhile
+    for (const messaging::RetentionRule& rule : status.rules) {
+        if (messaging::matchesNothing(rule, state_->machine(), *reader_))
+            status.unmatched.insert(rule.scope());
+        if (bootTime() >= end)
+            break;
+    }
+    return status;
 }
 
 void ApplyWorker::noteTime(const timesync::ProvenTime::Note& note)

@@ -83,7 +83,7 @@ public:
     void noteTime(const timesync::ProvenTime::Note& note);
     void findId(const messaging::IdHash& id, const std::function<void(Result<std::optional<Seq>>)>& answer);
     Result<OrderingStatus> ordering(UnixTime now, Duration window, std::uint64_t heldMax);
-    Result<RetentionStatus> retention();
+    Result<RetentionStatus> retention(const std::optional<messaging::RetentionRule>& only);
     /// The other nodes have shown the stored state to be wrong. No check of the files can detect that.
     void condemn(const std::string& why)
     {

@@ -89,10 +89,10 @@ void RaftDriver::handle(const GetOrdering&, const replica::AnswerTo<GetOrdering>
              answer](ApplyWorker& apply) { answer(apply.ordering(now, window, heldMax)); });
 }
 
-void RaftDriver::handle(const GetRetention&, const replica::AnswerTo<GetRetention>& answer)
+void RaftDriver::handle(const GetRetention& get, const replica::AnswerTo<GetRetention>& answer)
 {
-    inApply([waits = replica_.whyRemovalIsLate(), answer](ApplyWorker& apply) {
-        Result<RetentionStatus> status = apply.retention();
+    inApply([waits = replica_.whyRemovalIsLate(), get, answer](ApplyWorker& apply) {
+        Result<RetentionStatus> status = apply.retention(get.only);
         if (status)
             status->waits = waits;
         answer(std::move(status));

@@ -142,6 +142,7 @@ void Reporter::handle(const GetStatus&, const replica::AnswerTo<GetStatus>& answ
 
     status.kept = replica_.applied().kept;
     status.room = replica_.room();
+    status.fullQuotas = replica_.quotas().full();
     status.stateHash = replica_.applied().hash;
     status.lateMessages = replica_.applied().delivery.late;
     status.reorderedMessages = replica_.applied().delivery.reordered;

@@ -79,6 +79,7 @@ struct GetOrdering
 struct GetRetention
 {
     using Answer = Result<RetentionStatus>;
+    std::optional<messaging::RetentionRule> only{}; ///< is examined instead of the stored rules
 };
 
 /// A chunk (state/snapshots/Snapshot.h) of the applied state after `after`.

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -21,6 +22,7 @@ struct RetentionStatus
     std::string waits{};               ///< why removal by age is delayed; empty: it is not
     std::uint64_t removedIds = 0;      ///< ids of removed messages that are known
     std::uint64_t forgottenIds = 0;    ///< total of the ids that are no longer known
+    std::set<std::string> unmatched{}; ///< the scopes of rules that match nothing
 };
 
 } // namespace dsmsg::node

@@ -7,7 +7,7 @@ dsmsg_layer(replica WITHOUT_MOC HEADERS dsmsg_precompiled_gateway
           Members.h MessageSearch.cpp MessageSearch.h Orders.cpp Orders.h Part.h Ports.h Proposals.cpp Proposals.h ReadWaits.cpp ReadWaits.h
           Reads.cpp Reads.h RecoveryWatch.h Redundancy.cpp Redundancy.h Replica.cpp Replica.h Requests.h ReseedPolicy.cpp ReseedPolicy.h
           Retention.cpp Retention.h RetentionPacer.cpp RetentionPacer.h Screening.cpp Screening.h Settings.h SpaceGauge.cpp SpaceGauge.h
-          RoomWatch.cpp RoomWatch.h
+          QuotaGate.cpp QuotaGate.h RoomWatch.cpp RoomWatch.h
           Stamping.cpp Stamping.h State.cpp State.h Submission.h TimeStatus.h Timekeeper.cpp Timekeeper.h TokenKnowledge.h TokenWatch.cpp
           TokenWatch.h Tokens.cpp Tokens.h Writes.cpp Writes.h
           FirstRoom.cpp FirstRoom.h

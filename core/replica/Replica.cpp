@@ -54,7 +54,7 @@ Replica::Replica(Settings settings, raft::Identity identity, const Found& found,
     , orders_(
           engine_, leadership_, settings_,
           [this](const messaging::AppliedEntry& entry, Duration took) { writes_.countStored(entry, took); })
-    , screening_(engine_)
+    , screening_(engine_, quotas_)
     , clocks_(engine_, time_)
     , members_(engine_, leadership_, clock, settings_)
     , forwarding_(engine_, leadership_, identity_.server, settings_.writeTimeout, Random(seed ^ 5).next() / 2,
@@ -70,7 +70,7 @@ Replica::Replica(Settings settings, raft::Identity identity, const Found& found,
     , inboxes_(engine_, leadership_, orders_, settings_)
     , reads_(engine_, settings_)
     , retention_(
-          engine_, leadership_, orders_, settings_, [this] { return whyRemovalIsLate(); },
+          engine_, leadership_, orders_, quotas_, settings_, [this] { return whyRemovalIsLate(); },
           [this] { writes_.forgetsNothing(); }, [this](const RoomLook& look) { roomWatch_.seen(look); })
     , tokens_(engine_, leadership_, orders_)
     , tokenWatch_(engine_, identity_.server, found.log)

@@ -119,6 +119,7 @@ public:
     const Bridges& bridges() const { return bridges_; }
     const Sessions& sessions() const { return sessions_; }
     const std::shared_ptr<const messaging::RoomReport>& room() const { return roomWatch_.report(); }
+    const QuotaGate& quotas() const { return quotas_; }
     Timekeeper& time() { return time_; }
     const Timekeeper& time() const { return time_; }
     bool stopped() const { return engine_.stopped(); }
@@ -149,6 +150,7 @@ private:
     Leadership leadership_;
     FirstRoom firstRoom_;
     Orders orders_;
+    QuotaGate quotas_;
     Screening screening_;
     RoomWatch roomWatch_{engine_, leadership_, screening_};
     Clocks clocks_;

@@ -12,18 +12,31 @@ void Retention::handle(const SetRetention& set, AnswerTo<SetRetention> answer)
         return answer(Leadership::refused<RetentionRule>(*why));
     const auto at = orders_.carryOut(
         set.rule, "whether the rule is set is not known",
-        [rule = set.rule, answer = std::move(answer)](const Result<messaging::OrderOutcome>& outcome) {
+        [this, rule = set.rule, answer = std::move(answer)](const Result<messaging::OrderOutcome>& outcome) {
             if (!outcome)
-                answer(outcome.error());
-            else if (!outcome->done)
-                answer(Error{Error::Kind::LimitReached,
-                             "The cluster keeps " + std::to_string(messaging::retentionRulesMax) +
-                                 " rules of retention and takes no more. Clear one first."});
-            else
-                answer(rule);
+                return answer(outcome.error());
+            if (outcome->full)
+                return answer(Error{Error::Kind::LimitReached,
+                                    "The cluster keeps " + std::to_string(messaging::retentionRulesMax) +
+                                        " rules of retention and takes no more. Clear one first."});
+            if (!outcome->done)
+                return answer(Error{Error::Kind::Refused,
+                                    "The present rule is a quota. To change it, give quota (--quota) again. "
+                                    "To remove messages at the limit instead, clear it first."});
+            ruleSet(rule);
+            answer(rule);
         });
     if (at)
         pacer_.ruleProposed(at->index);
+}
+
+void Retention::ruleSet(const messaging::RetentionRule& rule)
+{
+    if (!leadership_.leads())
+        return;
+    quotas_.ruleSet(rule);
+    if (rule.limits.isQuota)
+        pacer_.hurry(engine_.now());
 }
 
 void Retention::handle(const SetRoom& set, AnswerTo<SetRoom> answer)
@@ -150,6 +163,7 @@ void Retention::found(RetentionPacer::Ticket ticket, const State::Removals& remo
 {
     if (engine_.stopped() || !pacer_.isCurrent(ticket))
         return;
+    quotas_.counted(removals.quotas);
     if (removals.room)
         roomSeen_(*removals.room);
     const bool proposed =

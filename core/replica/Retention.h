@@ -7,6 +7,7 @@
 #include <map>
 
 #include "core/replica/Orders.h"
+#include "core/replica/QuotaGate.h"
 #include "core/replica/RetentionPacer.h"
 
 namespace dsmsg::replica {
@@ -15,12 +16,13 @@ class Retention final : public Part
 {
 public:
     /// `forgetsNothing` is called when the state has chosen ids to forget, but no entry is proposed for them.
-    Retention(Engine& engine, Leadership& leadership, Orders& orders, const Settings& settings,
-              std::function<std::string()> whyLate, std::function<void()> forgetsNothing,
-              std::function<void(const RoomLook&)> roomSeen)
+    Retention(Engine& engine, Leadership& leadership, Orders& orders, QuotaGate& quotas,
+              const Settings& settings, std::function<std::string()> whyLate,
+              std::function<void()> forgetsNothing, std::function<void(const RoomLook&)> roomSeen)
         : engine_(engine)
         , leadership_(leadership)
         , orders_(orders)
+        , quotas_(quotas)
         , whyLate_(std::move(whyLate))
         , forgetsNothing_(std::move(forgetsNothing))
         , roomSeen_(std::move(roomSeen))
@@ -34,7 +36,11 @@ public:
     void handle(const PreviewRetention& preview, AnswerTo<PreviewRetention> answer);
     void handle(const RemoveMessage& remove, AnswerTo<RemoveMessage> answer);
 
-    void leadershipChanged() override { pacer_.restart(engine_.now()); }
+    void leadershipChanged() override
+    {
+        pacer_.restart(engine_.now());
+        quotas_.counted({});
+    }
     void applied(const StateReport& report) override;
     Instant deadline() const override
     {
@@ -44,6 +50,7 @@ public:
     void stop(const std::string& why) override;
 
 private:
+    void ruleSet(const messaging::RetentionRule& rule);
     void continuePreview(Instant end);
     void found(RetentionPacer::Ticket ticket, const State::Removals& removals);
     bool propose(const messaging::RetentionScan::Found& found);
@@ -53,6 +60,7 @@ private:
     Engine& engine_;
     Leadership& leadership_;
     Orders& orders_;
+    QuotaGate& quotas_;
     const std::function<std::string()> whyLate_; ///< Replica::whyRemovalIsLate()
     const std::function<void()> forgetsNothing_;
     const std::function<void(const RoomLook&)> roomSeen_;

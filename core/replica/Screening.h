@@ -10,6 +10,7 @@
 #include "core/messaging/room/RoomGate.h"
 #include "core/replica/Engine.h"
 #include "core/replica/Part.h"
+#include "core/replica/QuotaGate.h"
 #include "core/replica/forwarding/LeaderRequest.h"
 
 namespace dsmsg::replica {
@@ -17,8 +18,9 @@ namespace dsmsg::replica {
 class Screening final : public Part
 {
 public:
-    explicit Screening(const Engine& engine)
+    Screening(const Engine& engine, QuotaGate& quotas)
         : engine_(engine)
+        , quotas_(quotas)
     {
     }
 
@@ -27,7 +29,17 @@ public:
     /// Why there is no room for a message to `recipient`; empty: there is.
     std::string whyNoRoom(std::string_view recipient) const
     {
+        if (!quotas_.empty()) {
+            if (std::string why = quotas_.refusal(recipient); !why.empty())
+                return why;
+        }
         return roomGate_ ? roomGate_->refusal(recipient) : std::string();
+    }
+    /// Counts an accepted message towards its quotas.
+    void charge(const Draft& draft) const
+    {
+        if (!quotas_.empty())
+            quotas_.accepted(draft.recipient, messaging::contentBytes(draft));
     }
     bool hasTokens() const { return !access_->open(); }
     /// Whether Draft::fromJob counts for this client.
@@ -53,6 +65,7 @@ private:
     std::optional<Denied> denial(const Submission& submission) const;
 
     const Engine& engine_;
+    QuotaGate& quotas_;
     std::shared_ptr<const messaging::RoomGate> roomGate_;
     std::shared_ptr<const messaging::Access> access_ = std::make_shared<const messaging::Access>();
 };

@@ -159,7 +159,7 @@ Result<State::Removals> State::removals(UnixTime now, Duration mqttKeep, UnixTim
     admission_.forgets(forgotten->ranges);
     found->forgotten = std::move(forgotten->ranges);
     found->more = found->more || forgotten->more;
-    return Removals{std::move(*found), machine_.applied().index, std::move(look)};
+    return Removals{std::move(*found), machine_.applied().index, std::move(look), scan_.quotas(*rules)};
 }
 
 Result<messaging::RoomReport> State::showRoom(const messaging::Room& previewed, UnixTime now)

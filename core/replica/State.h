@@ -84,6 +84,7 @@ public:
         messaging::RetentionScan::Found found;
         LogIndex seen; ///< the last entry that this takes into account
         std::optional<RoomLook> room{}; ///< none: it was not the room's turn
+        std::vector<messaging::QuotaUse> quotas{};
     };
     /// The messages that retention, ttl and queues remove at `now`, in the cluster's time, and the ids that
     /// are forgotten. admit() treats those ids as forgotten at once.

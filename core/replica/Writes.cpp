@@ -52,6 +52,7 @@ void Writes::submit(std::vector<Submission> submissions)
             refused.push_back({submission.token, *diskFull});
             continue;
         }
+        screening_.charge(submission.draft);
         screening_.placeId(submission.draft, submission.credential);
         const AckLevel level = levelOf(submission.ack);
         const messaging::Correction correction =

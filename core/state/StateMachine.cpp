@@ -454,9 +454,11 @@ Result<OrderOutcome> StateMachine::carryOut(const RetentionRule& order, AppliedS
     const auto rules = store_.rules();
     if (!rules)
         return rules.error();
-    const bool known =
-        std::ranges::any_of(*rules, [&](const RetentionRule& rule) { return rule.scope() == order.scope(); });
-    if (!known && !order.limits.none() && rules->size() >= retentionRulesMax)
+    const auto known = std::ranges::find(*rules, order.scope(), &RetentionRule::scope);
+    // A client that omits the flag, or does not know it, would remove what the quota has kept.
+    if (known != rules->end() && known->limits.isQuota && !order.limits.isQuota && !order.limits.none())
+        return OrderOutcome{};
+    if (known == rules->end() && !order.limits.none() && rules->size() >= retentionRulesMax)
         return OrderOutcome{false, {}, true};
     unstoredAt_.reset();
     if (auto set = store_.setRule(order); !set)

@@ -18,7 +18,7 @@ OPTIONS = {
     "hook": {"secret": "secret-file"},
     "endpoint": {"secret": "secret-file", "filters": "filter", "headers": "header",
                  "paused": "pause", "rate_period": "rate", "from": "from-first"},
-    "retention": {},
+    "retention": {"warning": None},
     "schedule": {"message": "value"},
 }
 

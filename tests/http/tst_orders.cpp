@@ -40,7 +40,7 @@ private Q_SLOTS:
         };
         row("POST", "/cluster/retention", R"({"recipent":"bob","max_messages":1})",
             "unknown member \"recipent\"; did you mean recipient? Known here: recipient, max_age, max_messages, "
-            "max_bytes, forget_ids_after, last_value, unstored and filter. Nothing was changed.");
+            "max_bytes, forget_ids_after, last_value, unstored, quota, filter and warning. Nothing was changed.");
         row("POST", "/cluster/retention?recipient=bob", R"({"max_messages":1})", "parameter \"recipient\"");
         row("DELETE", "/cluster/retention?recipent=bob", "", "did you mean recipient?");
         row("DELETE", "/cluster/retention", R"({"recipient":"bob"})", "in the query");

@@ -214,6 +214,23 @@ private Q_SLOTS:
         QCOMPARE(node.clean(start + 1s).size(), std::size_t(10'000));
     }
 
+    void aStarIsAPrefixOnlyInARuleThatSaysSo()
+    {
+        Subject node;
+        node.apply({messageOf("1", std::string(auditRecipient)), messageOf("2", "dave"), messageOf("3", "d*"),
+                    messageOf("4", "d*"), messageOf("5", "dora"), messageOf("6")});
+        RetentionRule rule{"d*", {{}, 1, 0}};
+        node.order(rule);
+        QCOMPARE(node.clean(start), Seqs{3});
+        rule.isPrefix = true;
+        node.order(rule);
+        QCOMPARE(node.clean(start), (Seqs{2, 4}));
+        node.apply({messageOf("7", "dave")});
+        QCOMPARE(node.clean(start), Seqs{5});
+        node.order(RetentionRule{"d*", {}});
+        QVERIFY(node.store.rules()->empty());
+    }
+
     void onlyItsOwnRuleRemovesFromTheAudit()
     {
         Subject node;

@@ -173,8 +173,10 @@ class Run:
             self.samples.forget_messages()
 
     def remove_rules(self):
-        for rule in self.cluster.must("GET", "/cluster/retention")["rules"]:
-            query = "" if rule["recipient"] is None else f"?recipient={in_url(rule['recipient'])}"
+        listed = self.cluster.must("GET", "/cluster/retention")
+        for rule in listed["rules"] + listed.get("quotas", []):
+            scope = "filter" if "filter" in rule else "recipient"
+            query = "" if rule[scope] is None else f"?{scope}={in_url(rule[scope])}"
             self.cluster.must("DELETE", "/cluster/retention" + query, accept=(404,))
 
 

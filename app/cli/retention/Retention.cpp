@@ -53,10 +53,11 @@ CommandLine commandLine()
         "  dsmsg retention --max-age 7d --max-bytes 10G\n"
         "  dsmsg retention --max-age 7d --dry-run\n"
         "  dsmsg retention --recipient bob --max-messages 1000 --yes\n"
+        "  dsmsg retention --recipient 'bank.*' --max-bytes 1G --max-age 7d --quota\n"
         "  dsmsg retention --forget-ids-after 1d\n"
         "  dsmsg retention remove bob"};
     static constexpr CommandLine::Option options[] = {
-        {"recipient", "NAME", "the rule of this recipient"},
+        {"recipient", "NAME", "the rule of this recipient, or with bank.* of all that begin with bank."},
         {"filter", "FILTER", "the rule of all recipients that match, together"},
         {"max-age", "DURATION", "keep messages for this long, such as 90, 12h or 7d"},
         {"max-messages", "N", "keep at most this many messages"},
@@ -66,6 +67,7 @@ CommandLine commandLine()
          "forget the id of a message this long after its removal, or never; a later retry is stored again"},
         {"last-value", "", "with --filter: keep only the newest message of each topic"},
         {"unstored", "", "with --filter: pass MQTT's QoS 0 without retain on, and do not store it"},
+        {"quota", "", "at --max-messages or --max-bytes, refuse new messages instead of removing old ones"},
         {"clear", "", "remove the rule"},
         {"dry-run", "", "only show what the rule would remove now; with --json for scripts"},
         {"yes", "", "set the rule without asking"},
@@ -104,15 +106,25 @@ QString readLimits(const CommandLine& line, QJsonObject& body)
         const QJsonValue never = line.isSet("recipient") ? QJsonValue(neverSeconds) : QJsonValue();
         body.insert(forgetName, after ? QJsonValue(*after) : never);
     }
-    if (line.isSet("last-value"))
-        body[u"last_value"] = true;
-    if (line.isSet("unstored"))
-        body[u"unstored"] = true;
+    for (const char* flag : {"last-value", "unstored", "quota"}) {
+        if (line.isSet(flag))
+            body.insert(QString::fromLatin1(flag).replace(u'-', u'_'), true);
+    }
     if (line.isSet("clear") && !body.isEmpty())
         return u"--clear removes the rule: leave the limits out"_s;
     if (line.isSet("dry-run") && body.isEmpty())
         return u"--dry-run shows what a rule would remove: give the limits of the rule, such as --max-age 7d"_s;
     return {};
+}
+
+QJsonArray allRules(const QJsonObject& status)
+{
+    QJsonArray rules;
+    for (const char* list : {"rules", "filter_rules", "quotas"}) {
+        for (const auto& rule : arrayAt(status, list))
+            rules.append(rule);
+    }
+    return rules;
 }
 
 /// Copies into `body` the parts of the present rule that it does not set: the limits if `body` has none, and
@@ -121,13 +133,15 @@ int keepTheRest(client::Client& client, const CommandLine& line, QJsonObject& bo
 {
     const QJsonValue recipient = line.isSet("recipient") ? QJsonValue(line.text("recipient")) : QJsonValue();
     const bool keepsLimits = body.size() == 1 && body.contains(forgetName);
+    if (!keepsLimits && recipient.toString().endsWith(u'*')) // a prefix forgets no ids
+        return ExitCode::Ok;
     const auto keep = [&](const QByteArray& answer) {
-        for (const auto& listed : QJsonDocument::fromJson(answer).object().value("rules"_L1).toArray()) {
+        for (const auto& listed : allRules(QJsonDocument::fromJson(answer).object())) {
             const QJsonObject rule = listed.toObject();
-            if (rule.value("recipient"_L1) != recipient)
+            if (rule.value("recipient"_L1) != recipient || rule.contains("filter"_L1))
                 continue;
             for (auto member = rule.begin(); member != rule.end(); ++member) {
-                if (member.value().isDouble() && !body.contains(member.key()) &&
+                if ((member.value().isDouble() || member.value().toBool()) && !body.contains(member.key()) &&
                     (keepsLimits || member.key() == forgetName))
                     body.insert(member.key(), member.value());
             }
@@ -177,6 +191,7 @@ QString ageOrDash(const QJsonValue& value)
 QString rulesTable(const QJsonArray& rules)
 {
     Table table({{"recipient"}, {"age", true}, {"messages", true}, {"bytes", true}, {"ids", true}});
+    QStringList warnings;
     for (const auto& value : rules) {
         const QJsonObject rule = value.toObject();
         QString scope = rule.value(u"recipient").toString(u"(all messages)"_s);
@@ -184,25 +199,26 @@ QString rulesTable(const QJsonArray& rules)
             scope = textAt(rule, "filter") + " (filter"_L1 +
                     QLatin1String(flagAt(rule, "last_value") ? ", last value" : "") +
                     QLatin1String(flagAt(rule, "unstored") ? ", unstored)" : ")");
+        if (flagAt(rule, "quota"))
+            scope += " (quota)"_L1;
+        warnings += warningsAbout(rule);
         table.addRow({{printable(scope)},
                       {ageOrDash(rule.value("max_age"_L1))},
                       {numberOrDash(rule.value("max_messages"_L1))},
                       {numberOrDash(rule.value("max_bytes"_L1))},
                       {ageOrDash(rule.value(forgetName))}});
     }
-    return table.lines().join(u'\n');
+    return (table.lines() + warnings).join(u'\n');
 }
 
 /// The table of all rules. It warns if an age exceeds that of the general rule, because it has no effect.
 QString rulesInWords(const QJsonObject& status)
 {
-    QJsonArray rules = arrayAt(status, "rules");
-    for (const auto& rule : arrayAt(status, "filter_rules"))
-        rules.append(rule);
+    const QJsonArray rules = allRules(status);
     if (rules.isEmpty())
         return u"no rules: everything is kept but messages with a ttl, old ones of MQTT, and what a full room removes"_s;
     double general = neverSeconds, longest = 0;
-    for (const auto& listed : std::as_const(rules)) {
+    for (const auto& listed : rules) {
         const QJsonObject rule = listed.toObject();
         const double age = numberAt(rule, "max_age");
         longest = std::max(longest, age);

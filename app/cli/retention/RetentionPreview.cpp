@@ -49,7 +49,10 @@ QStringList effectOf(const QJsonObject& preview)
     }
     if (const QString waits = textAt(preview, "waits"); !waits.isEmpty())
         lines << printable(waits);
-    return lines;
+    if (flagAt(preview, "quota"))
+        lines
+            << u"at its limit it refuses new messages; done jobs and read messages count until they are removed"_s;
+    return lines + warningsAbout(preview);
 }
 
 /// Turns the request that sets a rule into its preview. That has its own path, because a node of an older
@@ -61,6 +64,15 @@ client::Call::Request previewOf(client::Call::Request request)
 }
 
 } // namespace
+
+QStringList warningsAbout(const QJsonObject& rule)
+{
+    const QString warning = textAt(rule, "warning");
+    if (warning.isEmpty())
+        return {};
+    return {printable(filled("the rule for '%1' %2",
+                             textAt(rule, rule.contains(u"filter") ? "filter" : "recipient"), warning))};
+}
 
 int showEffect(client::Client& client, const client::Call::Request& rule, bool asJson)
 {

@@ -5,9 +5,15 @@
 
 #include <optional>
 
+#include <QJsonObject>
+#include <QStringList>
+
 #include "core/client/Client.h"
 
 namespace dsmsg::cli {
+
+/// The lines that say why a listed or previewed rule may not do what was meant.
+QStringList warningsAbout(const QJsonObject& rule);
 
 /// `rule` is the request that would set the rule; it is not sent. Returns the exit code.
 int showEffect(client::Client& client, const client::Call::Request& rule, bool asJson);

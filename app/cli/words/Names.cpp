@@ -137,6 +137,10 @@ QJsonObject entryNamed(const QJsonObject& answer, const Noun& noun, const QStrin
         if (textAt(entry.toObject(), noun.key) == name)
             return entry.toObject();
     }
+    for (const auto& quota : arrayAt(answer, "quotas")) { // rules of either noun
+        if (quota.toObject().value(QLatin1String(noun.key)) == name)
+            return quota.toObject();
+    }
     return {};
 }
 

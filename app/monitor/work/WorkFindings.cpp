@@ -62,6 +62,8 @@ constexpr auto findingWords = std::to_array<FindingWords>({
     {"ids_in_room", "hard-drive", QT_TRANSLATE_NOOP("WorkFindings", "The ids of removed messages fill the room"),
      QT_TRANSLATE_NOOP("WorkFindings", "Share: %1 %."),
      QT_TRANSLATE_NOOP("WorkFindings", "too many ids"), ""},
+    {"full_quota", "circle-slash", QT_TRANSLATE_NOOP("WorkFindings", "The quota %1 is full, and refuses senders"), "",
+     QT_TRANSLATE_NOOP("WorkFindings", "1 full quota"), QT_TRANSLATE_NOOP("WorkFindings", "%1 full quotas")},
     {"near_limit", "chart-line", QT_TRANSLATE_NOOP("WorkFindings", "The limit %1 is nearly reached"), "",
      QT_TRANSLATE_NOOP("WorkFindings", "1 limit that is nearly reached"), QT_TRANSLATE_NOOP("WorkFindings", "%1 limits that are nearly reached")},
     {"lost_messages", "unplug", QT_TRANSLATE_NOOP("WorkFindings", "The bridge %1 has missed messages"), QT_TRANSLATE_NOOP("WorkFindings", "Missed: %1."),

@@ -151,17 +151,17 @@ Result<void> MemoryStore::removeCursors(const std::optional<std::string>& recipi
 Result<void> MemoryStore::setRule(const messaging::RetentionRule& rule)
 {
     DSMSG_ASSERT(inTransaction_, "begin() comes first");
-    change().rules.erase(rule.recipient);
+    change().rules.erase(rule.scope());
     if (!rule.limits.none())
-        change().rules.emplace(rule.recipient, rule.limits);
+        change().rules.emplace(rule.scope(), rule);
     return {};
 }
 
 Result<std::vector<messaging::RetentionRule>> MemoryStore::rules()
 {
     std::vector<messaging::RetentionRule> rules;
-    for (const auto& [recipient, limits] : now_->rules)
-        rules.push_back({recipient, limits});
+    for (const auto& [scope, rule] : now_->rules)
+        rules.push_back(rule);
     return rules;
 }
 

@@ -103,7 +103,7 @@ private:
         messaging::TombstoneForm tombstones = messaging::TombstoneForm::Plain;
         std::set<std::pair<UnixTime, Seq>> expiries;
         std::map<std::string, Seq> cursors;
-        std::map<std::optional<std::string>, messaging::RetentionLimits> rules;
+        std::map<std::string, messaging::RetentionRule> rules; ///< by scope
         std::map<std::string, messaging::Token> tokens;
         std::map<std::string, std::string> parts;
         std::map<std::string, std::shared_ptr<const StampedLeaf>, std::less<>> leaves;

@@ -38,6 +38,8 @@ constexpr auto concernWords = std::to_array<Concern::Words>({
     {"full_room", "critical", "limit", "the room is full, and senders are refused", ""},
     {"held_room", "warning", "limit", "{%|%} of the room cannot be freed", ""},
     {"ids_in_room", "warning", "limit", "the ids of removed messages take {%|%} of the room", ""},
+    {"full_quota", "warning", "limit", "the quota {name} is full with {message|messages}, and refuses senders",
+     "it counts done jobs and read messages, too; raise it or add --max-age with dsmsg retention --quota, or clear it"},
     {"near_limit", "warning", "limit", "the limit {name} is {%|%} full", ""},
     {"lost_messages", "critical", "bridge", "the bridge {name} has missed {message|messages}",
      "send them again if they are needed; then: dsmsg bridges --accept-loss NAME"},

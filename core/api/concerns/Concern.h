@@ -34,6 +34,7 @@ struct Concern
         FullRoom,
         HeldRoom,
         IdsInRoom,
+        FullQuota,
         NearLimit,
         LostMessages,
         StuckBridge,

@@ -186,7 +186,7 @@ void judge(const Caller& caller, const node::NodeStatus& node, std::span<const B
            front::Then<Concerns> then)
 {
     caller.client.surveyWork([caller, ofCluster = judgeCluster(node, bounds), bridges = node.bridges,
-                              room = node.room,
+                              room = node.room, quotas = node.fullQuotas,
                               then = std::move(then)](front::Outcome<front::Client::Work> outcome) {
         if (auto* failure = std::get_if<front::Failure>(&outcome))
             return then(std::move(*failure));
@@ -199,6 +199,8 @@ void judge(const Caller& caller, const node::NodeStatus& node, std::span<const B
         }
         if (room)
             judgeRoom(*room, caller.client.principal().token().get(), concerns.all);
+        for (const messaging::QuotaUse& use : quotas)
+            concerns.all.push_back({Concern::Kind::FullQuota, use.rule.recipient.value_or(""), use.messages});
         judgeHooks(caller.services, *survey, concerns.all);
         judgeDevices(caller, concerns.all);
         std::ranges::sort(concerns.all, [](const Concern& a, const Concern& b) {

@@ -29,14 +29,28 @@ std::optional<Refusal> takeFilter(const messaging::TopicFilter& filter, Retentio
     return std::nullopt;
 }
 
+std::optional<Refusal> checkPrefixAndQuota(const RetentionRule& rule)
+{
+    if (rule.isPrefix && rule.limits.forgetIdsAfter)
+        return Refusal{
+            400,
+            "a rule for a prefix forgets no ids; give forget_ids_after to the rule for all, or for one recipient"};
+    if (rule.limits.isQuota && !rule.recipient)
+        return Refusal{400, "a quota needs a filter or a recipient, such as bank.*, or * for all"};
+    if (rule.limits.isQuota && rule.limits.messages == 0 && rule.limits.bytes == 0)
+        return Refusal{400, "a quota needs max_messages or max_bytes"};
+    return std::nullopt;
+}
+
 std::optional<Refusal> readRule(std::string_view body, const HttpLimits& limits, RetentionRule& rule)
 {
-    constexpr std::array<std::string_view, 1> others{"filter"};
-    JsonValue givenFilter;
-    if (auto refusal = readRecords(body, limits, {{rule}}, others, {&givenFilter, 1}))
+    // A listed rule may be posted again as it is, so its warning is ignored.
+    constexpr std::array<std::string_view, 2> others{"filter", "warning"};
+    std::array<JsonValue, 2> given;
+    if (auto refusal = readRecords(body, limits, {{rule}}, others, given))
         return refusal;
     std::optional<messaging::TopicFilter> filter;
-    if (auto refusal = readFilter(givenFilter, filter))
+    if (auto refusal = readFilter(given.front(), filter))
         return refusal;
     if (auto refusal = filter ? takeFilter(*filter, rule) : std::nullopt)
         return refusal;
@@ -46,11 +60,18 @@ std::optional<Refusal> readRule(std::string_view body, const HttpLimits& limits,
         return Refusal{
             400,
             "say at least one of max_age, max_messages, max_bytes and forget_ids_after; DELETE clears a rule"};
-    return std::nullopt;
+    rule.isPrefix = !filter && rule.recipient.value_or("").ends_with('*');
+    return checkPrefixAndQuota(rule);
 }
 
-void writeRule(JsonWriter& json, const RetentionRule& rule)
+void writeRule(JsonWriter& json, const RetentionRule& rule, const node::RetentionStatus& status)
 {
+    if (rule.namesOneRecipient() && rule.recipient.value_or("").ends_with('*') && !rule.limits.none())
+        json.field(
+            "warning",
+            "takes its star as part of one name, as before release 1.2; set it again to make it a prefix");
+    else if (status.unmatched.contains(rule.scope()))
+        json.field("warning", "matches no kept message, queue or hook now");
     if (rule.isFilter)
         json.field("filter", rule.recipient);
     writeMembers(json.field("recipient", rule.isFilter ? std::nullopt : rule.recipient), rule);
@@ -62,11 +83,11 @@ std::optional<std::string> unlessEmpty(const std::string& text)
 }
 
 Response previewResponse(const RetentionRule& rule, const messaging::RetentionEffect& effect,
-                         const messaging::TokenPtr& token)
+                         const node::RetentionStatus& status, const messaging::TokenPtr& token)
 {
     OkJson json;
     json.field("preview", true);
-    writeRule(json, rule);
+    writeRule(json, rule, status);
     json.key("removes")
         .beginObject()
         .field("messages", effect.messages)
@@ -90,21 +111,28 @@ Response previewResponse(const RetentionRule& rule, const messaging::RetentionEf
     return json.finish();
 }
 
+/// An older program would take a filter's rule for that of the cluster, and a quota for a rule that removes.
+std::string_view listOfRule(const RetentionRule& rule)
+{
+    if (rule.limits.isQuota)
+        return "quotas";
+    return rule.isFilter ? "filter_rules" : "rules";
+}
+
 Response statusResponse(const Result<node::RetentionStatus>& status)
 {
     if (!status)
         return errorResponse(status.error());
     OkJson json;
-    // Filter rules are listed apart: a program that knows no filters would take one for the cluster's rule.
-    for (const bool ofFilters : {false, true}) {
-        if (ofFilters && std::ranges::none_of(status->rules, &RetentionRule::isFilter))
-            break;
-        json.key(ofFilters ? "filter_rules" : "rules").beginArray();
+    for (const std::string_view list : {"rules", "filter_rules", "quotas"}) {
+        if (list != "rules" && std::ranges::count(status->rules, list, listOfRule) == 0)
+            continue;
+        json.key(list).beginArray();
         for (const RetentionRule& rule : status->rules) {
-            if (rule.isFilter != ofFilters)
+            if (listOfRule(rule) != list)
                 continue;
             json.beginObject();
-            writeRule(json, rule);
+            writeRule(json, rule, *status);
             json.endObject();
         }
         json.endArray();
@@ -130,24 +158,37 @@ Response statusResponse(const Result<node::RetentionStatus>& status)
     return json.finish();
 }
 
-Response ruleResponse(const RetentionRule& rule)
+Response ruleResponse(const RetentionRule& rule, const node::RetentionStatus& status)
 {
     OkJson json;
-    writeRule(json, rule);
+    writeRule(json, rule, status);
     return json.finish();
+}
+
+/// Asks this node whether the rule matches anything. If it cannot tell, `next` gets an empty status.
+void examineRule(const RetentionRule& rule, const Caller& caller,
+                 std::function<void(const node::RetentionStatus&)> next)
+{
+    if (!rule.recipient)
+        return next({});
+    caller.client.ask(node::GetRetention{rule}, [next = std::move(next)](const auto& outcome) {
+        const auto* status = std::get_if<0>(&outcome);
+        next(status != nullptr && *status ? **status : node::RetentionStatus());
+    });
 }
 
 /// A leader of an older version would ignore the parameter and set the rule. So a preview is sent to a
 /// separate path, for which such a leader has no route.
 void preview(const RetentionRule& rule, const Caller& caller)
 {
-    Request elsewhere;
-    elsewhere.rawPath = "/cluster/retention/preview";
-    caller.administer(
-        elsewhere, replica::PreviewRetention{rule},
-        [rule, token = caller.client.principal().token()](const messaging::RetentionEffect& effect) {
-            return previewResponse(rule, effect, token);
-        });
+    examineRule(rule, caller, [rule, caller](const node::RetentionStatus& status) {
+        const auto render = [rule, status, token = caller.client.principal().token()](
+                                const messaging::RetentionEffect& effect) {
+            return previewResponse(rule, effect, status, token);
+        };
+        caller.client.administer(replica::PreviewRetention{rule},
+                                 caller.answerWith(render, "/cluster/retention/preview"));
+    });
 }
 
 /// Reads the rule to set or to preview. The query decides which, and sets `previews`.
@@ -179,7 +220,12 @@ void setRetention(const Request& request, const Caller& caller)
         return caller.refuse(*refusal);
     if (previews)
         return preview(rule, caller);
-    caller.administer(request, replica::SetRetention{std::move(rule)}, ruleResponse);
+    examineRule(
+        rule, caller,
+        [rule, caller, path = request.rawPath, query = request.query](const node::RetentionStatus& status) {
+            const auto render = [status](const RetentionRule& set) { return ruleResponse(set, status); };
+            caller.client.administer(replica::SetRetention{rule}, caller.answerWith(render, path, query));
+        });
 }
 
 void previewRetention(const Request& request, const Caller& caller)
@@ -207,7 +253,8 @@ void clearRetention(const Request& request, const Caller& caller)
         flaw = takeFilter(filters.front(), rule);
     if (flaw)
         return caller.refuse(*flaw);
-    caller.administer(request, replica::SetRetention{std::move(rule)}, ruleResponse);
+    caller.administer(request, replica::SetRetention{std::move(rule)},
+                      [](const RetentionRule& cleared) { return ruleResponse(cleared, {}); });
 }
 
 } // namespace dsmsg::api

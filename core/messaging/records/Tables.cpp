@@ -104,6 +104,8 @@ constexpr Field retentionRule[]{
     {6, "filter", member<&RetentionRule::isFilter>, plain, Nothing, V1_0},
     {7, "last_value", member<&RetentionRule::limits, &RetentionLimits::lastValue>, plain, Both, V1_1, "with a filter: only the newest message of each topic is kept"},
     {8, "unstored", member<&RetentionRule::limits, &RetentionLimits::unstored>, plain, Both, V1_1, "with a filter: MQTT messages of QoS 0 without retain only go to connected MQTT subscribers"},
+    {9, "prefix", member<&RetentionRule::isPrefix>, plain, Nothing, V1_2},
+    {10, "quota", member<&RetentionRule::limits, &RetentionLimits::isQuota>, plain, Both, V1_2, "max_messages and max_bytes refuse new messages, and remove none"},
 };
 
 constexpr Form tokenLimit = orNull({0, UINT32_MAX, "a whole number up to 4294967295, or 0 for none"});
@@ -185,6 +187,8 @@ constexpr Field room[]{
 bool isSoundRule(const void* record)
 {
     const auto& rule = *static_cast<const RetentionRule*>(record);
+    if (rule.isPrefix)
+        return rule.recipient.value_or("").ends_with('*') && !rule.isFilter && !rule.limits.forgetIdsAfter;
     return !rule.isFilter || (TopicFilter::parse(rule.recipient.value_or("")) && !rule.limits.forgetIdsAfter);
 }
 

@@ -138,6 +138,7 @@ std::vector<messaging::Message> Sessions::admit(ExchangeSessions& request,
             continue;
         Draft draft = given;
         markAsOfMqtt(draft);
+        screening_.charge(draft);
         messages.push_back(messageOf(std::move(draft), request.batch.at, correction));
     }
     return messages;

@@ -43,16 +43,7 @@ Result<RetentionScan::Found> RetentionScan::find(Holders& holders, UnixTime now,
     auto rules = store_.rules();
     if (!rules)
         return rules.error();
-    std::set<std::string> scopes;
-    filters_ = {};
-    for (const RetentionRule& rule : *rules) {
-        scopes.insert(rule.scope());
-        if (rule.isFilter)
-            filters_.insert(*TopicFilter::parse(rule.recipient.value_or("")), rule.scope());
-    }
-    const auto hasNoRule = [&](const auto& of) { return !scopes.contains(of.first); };
-    std::erase_if(counts_, hasNoRule);
-    std::erase_if(passed_, hasNoRule);
+    follow(*rules);
     if (!draft.empty())
         return Found{draft.ranges(), true};
     // In turn: however much one rule has to do, and however many there are, the others come too.
@@ -73,6 +64,39 @@ Result<RetentionScan::Found> RetentionScan::find(Holders& holders, UnixTime now,
     quiet_ = 0;
     turn_.clear();
     return Found{{}, false};
+}
+
+/// Drops what is known of the rules that are gone, or whose star has changed its meaning.
+void RetentionScan::follow(std::span<const RetentionRule> rules)
+{
+    std::set<std::string> lasting;
+    const auto prefixesBefore = std::exchange(prefixes_, {});
+    filters_ = {};
+    for (const RetentionRule& rule : rules) {
+        if (rule.isPrefix == prefixesBefore.contains(rule.scope()))
+            lasting.insert(rule.scope());
+        if (rule.isPrefix)
+            prefixes_.emplace(rule.scope(), rule);
+        if (rule.isFilter)
+            filters_.insert(*TopicFilter::parse(rule.recipient.value_or("")), rule.scope());
+    }
+    const auto hasNoRule = [&](const auto& of) { return !lasting.contains(of.first); };
+    std::erase_if(counts_, hasNoRule);
+    std::erase_if(passed_, hasNoRule);
+}
+
+std::vector<QuotaUse> RetentionScan::quotas(std::span<const RetentionRule> rules) const
+{
+    std::vector<QuotaUse> uses;
+    for (const RetentionRule& rule : rules) {
+        if (!rule.limits.isQuota)
+            continue;
+        const auto known = counts_.find(rule.scope());
+        uses.push_back(known == counts_.end() ? QuotaUse{rule}
+                                              : QuotaUse{rule, known->second.messages, known->second.bytes,
+                                                         known->second.through >= store_.applied().lastSeq});
+    }
+    return uses;
 }
 
 Result<bool> RetentionScan::apply(const RetentionRule& rule, UnixTime now, RemovalDraft& draft)
@@ -264,6 +288,8 @@ Result<bool> RetentionScan::go(Walk& walk, RemovalDraft& draft)
 bool RetentionScan::Walk::passesCounts() const
 {
     const RetentionLimits& limits = rule.limits;
+    if (limits.isQuota)
+        return false;
     return (limits.messages > 0 && messages > limits.messages) || (limits.bytes > 0 && bytes > limits.bytes);
 }
 
@@ -314,8 +340,14 @@ void RetentionScan::removed(std::span<const RemovedMessage> messages)
     const std::string ofCluster = RetentionRule().scope();
     for (const RemovedMessage& message : messages) {
         removed(ofCluster, message);
-        if (!counts_.empty())
-            removed(RetentionRule{message.recipient, {}}.scope(), message);
+        if (counts_.empty())
+            continue;
+        if (const std::string own = RetentionRule{message.recipient, {}}.scope(); !prefixes_.contains(own))
+            removed(own, message);
+        for (const auto& [scope, rule] : prefixes_) {
+            if (rule.covers(message.recipient))
+                removed(scope, message);
+        }
         filters_.match(message.recipient, [&](const std::string& scope) { removed(scope, message); });
     }
 }

@@ -67,6 +67,8 @@ public:
                        UnixTime stamp = UnixTime::max());
     /// Hears of everything that is removed, whoever found it.
     void removed(std::span<const RemovedMessage> messages);
+    /// The quotas among `rules`, as far as find() has counted them.
+    std::vector<QuotaUse> quotas(std::span<const RetentionRule> rules) const;
 
 private:
     /// The kept messages of one rule. Not used for the cluster's rule.
@@ -110,6 +112,7 @@ private:
     };
 
     void removed(const std::string& scope, const RemovedMessage& message);
+    void follow(std::span<const RetentionRule> rules);
     Keep whatStays(const StoredMessage& stored, const Walk& walk) const;
     /// Adds the page's removable messages to `draft`. False: the walk has reached its end.
     bool goThrough(const Page& page, Walk& walk, Passed& passed, RemovalDraft& draft);
@@ -126,6 +129,7 @@ private:
     std::map<std::string, Count> counts_;
     std::map<std::string, Passed> passed_;
     FilterTree<std::string> filters_; ///< of the rules that have one
+    std::map<std::string, RetentionRule> prefixes_; ///< the rules that have one
     std::string turn_;                ///< the rule that comes first next time
     std::size_t quiet_ = 0;           ///< rules in a row that had nothing to remove, over several calls
     std::uint64_t pagesLeft_ = 0;     ///< of this call

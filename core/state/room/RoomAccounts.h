@@ -29,6 +29,7 @@ public:
     std::uint64_t messages() const { return messages_; }
     std::uint64_t bytes() const { return bytes_; }
     std::size_t size() const { return accounts_.size(); }
+    const auto& byName() const { return accounts_; }
     /// Descending by bytes. The pointers are valid until the state changes.
     std::vector<const Account*> largest(std::size_t most = SIZE_MAX) const;
     /// Whether a message that Account::pageAfter() has found belongs to that account.

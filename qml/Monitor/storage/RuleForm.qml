@@ -71,12 +71,14 @@ Panel {
         const removes = answer.removes;
         const name = set.body.recipient;
         const most = Object.entries(removes?.recipients ?? {}).sort((a, b) => b[1] - a[1]).slice(0, 5);
-        const details = name === undefined ? most.map(one => qsTr("To %1: %2").arg(Format.isolated(one[0])).arg(Format.count(one[1]))) : [];
+        const details = name === undefined || name.endsWith("*") ? most.map(one => qsTr("To %1: %2").arg(Format.isolated(one[0])).arg(Format.count(one[1]))) : [];
         if (root.rules.some(other => (other.recipient ?? undefined) === name))
             details.push(qsTr("It replaces the present rule."));
         details.push(qsTr("Jobs are spared until they are settled, but only in queues that have had a worker or settings. Jobs that wait for their first worker are removed."));
         if (set.body.forget_ids_after)
             details.push(qsTr("A message that is sent again more than %1 after its removal is stored again.").arg(Format.seconds(set.body.forget_ids_after)));
+        if (answer.warning)
+            details.push(qsTr("The rule %1.").arg(answer.warning));
         if (answer.waits)
             details.push(qsTr("Removal is late: %1").arg(answer.waits));
         root.shell.confirmationWanted({
@@ -142,7 +144,7 @@ Panel {
             Layout.fillWidth: true
             enabled: !root.general
             name: qsTr("Name of the recipient")
-            placeholder: root.general ? qsTr("all messages") : qsTr("its exact name")
+            placeholder: root.general ? qsTr("all messages") : qsTr("a name, or bank.*")
 
             onAccepted: root.askLeader()
         }

@@ -73,6 +73,13 @@ Rectangle {
                 text: root.limits
                 wrapMode: Text.WordWrap
             }
+            Label {
+                Layout.fillWidth: true
+                kind: "faint"
+                text: qsTr("The rule %1.").arg(root.entry.warning ?? "")
+                visible: !!root.entry.warning
+                wrapMode: Text.WordWrap
+            }
         }
         IconButton {
             enabled: root.changeable

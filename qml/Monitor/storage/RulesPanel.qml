@@ -20,7 +20,7 @@ Panel {
     required property bool hasRoom
 
     readonly property var answer: root.retention.answer
-    readonly property var filters: (root.answer.filter_rules ?? []).map(rule => Format.isolated(rule.filter))
+    readonly property var otherRules: Array.from(root.answer.filter_rules ?? []).concat(Array.from(root.answer.quotas ?? [])).map(rule => Format.isolated(rule.filter ?? rule.recipient))
 
     signal changeWanted(var rule)
 
@@ -91,14 +91,14 @@ Panel {
         Layout.fillWidth: true
         kind: "strong"
         text: root.hasRoom ? qsTr("No rule: old messages go when the room fills") : qsTr("No rule: the cluster keeps everything but old messages of MQTT and those with a ttl")
-        visible: list.count === 0 && rules.known && root.filters.length === 0
+        visible: list.count === 0 && rules.known && root.otherRules.length === 0
         wrapMode: Text.WordWrap
     }
     Label {
         Layout.fillWidth: true
         maximumLineCount: 3
-        text: qsTr("dsmsg retention shows and changes the rules of these filters: %1").arg(root.filters.slice(0, 20).join(", "))
-        visible: root.filters.length > 0
+        text: qsTr("dsmsg retention shows and changes the quotas and the rules of filters: %1").arg(root.otherRules.slice(0, 20).join(", "))
+        visible: root.otherRules.length > 0
         wrapMode: Text.Wrap
     }
     Label {

@@ -45,6 +45,7 @@ Each kind lists its worst 20. The leader judges these:
 - `lost_messages`: a bridge has reported a loss, and nobody has accepted it yet.
 - `lost_events`: a paused or disabled endpoint has ever lost events. It ends when the endpoint is resumed.
 - `full_room`: the room refuses senders; the count is that of their accounts.
+- `full_quota`: a quota refuses senders; the count is that of its messages.
 - `held_room`: one holder needs half of the room. `ids_in_room`: ids take a third. The count is the percentage.
 
 Each node judges the cluster by what it sees itself:
@@ -130,6 +131,8 @@ name holds it. During an upgrade from 1.1, the answer is `needs_upgrade`.
 inline constexpr std::string_view retention = R"rules(
 Replaces the rule of the cluster, of a recipient or of a filter. There are at most 1000 rules.
 
+- A recipient that ends in `*` is a prefix, as in a right to send. Such a rule forgets no ids.
+- At the limit of a `quota`, senders get 507 `no_room`. Only a quota replaces a quota; another rule gets 409.
 - A message must satisfy every rule that applies to it. Its age counts from `receive_ts`. Bytes are those of
   ids, names, headers and payloads.
 - The leader removes messages every `--retention-interval`, oldest first and after their delivery. It uses at

@@ -41,10 +41,11 @@ HooksQuery = {name?: text "only this hook, and with its refusals"}
 RevokeQuery = {open?: bool "revoke even the last token, which opens the cluster to everybody"}
 Identity = {open: bool, name: text|null, ...Terms, cluster_id: text}
 
-Rule = {recipient: text|null "null: the rule for all, or for a filter", filter?: text, ...ShownRule}
-RuleRequest = exactly{...GivenRule, filter?: text}
+Rule = {recipient: text|null "null: the rule for all, or for a filter", filter?: text, ...ShownRule,
+    warning?: text "why the rule may not do what was meant"}
+RuleRequest = exactly{...GivenRule, filter?: text, warning?: any "ignored"}
 RuleSet = {...Ok, ...Rule}
-Retention = {...Ok, rules: Rule[], filter_rules?: Rule[], first_seq last_seq: int, kept removed: Amount,
+Retention = {...Ok, rules: Rule[], filter_rules?: Rule[], quotas?: Rule[], first_seq last_seq: int, kept removed: Amount,
     ids: {of_removed: int "known ids of removed messages", forgotten: int},
     waits: text|null "why messages that are due are still kept"}
 RetentionPreview = {...Ok, preview: bool, ...Rule, waits: text|null,
