@@ -76,7 +76,7 @@ private Q_SLOTS:
             office.commit({}, decided.operations);
             for (Seq seq(1); seq <= Seq(25); ++seq) {
                 const std::string key = office.store().message(seq)->message.key;
-                QCOMPARE(office.ledger().isOpenAnywhere("q", seq, key), seq != Seq(1));
+                QCOMPARE(office.ledger().isOpen(*office.ledger().find("q"), seq, key), seq != Seq(1));
             }
         }
         QVERIFY2(batches > 2 && batches < 99, qPrintable(QString::number(batches)));

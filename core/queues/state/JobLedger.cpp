@@ -146,13 +146,6 @@ bool JobLedger::takes(std::string_view queue, std::string_view recipient) const
                                                 : queue == recipient;
 }
 
-bool JobLedger::isOpenAnywhere(std::string_view recipient, Seq seq, std::string_view key) const
-{
-    bool open = false;
-    forEachQueueOf(recipient, [&](const QueueHead& queue) { open = open || isOpen(queue, seq, key); });
-    return open;
-}
-
 QueueHead* JobLedger::open(const std::string& name, bool paged)
 {
     const bool isNew = !heads_.contains(name);

@@ -53,7 +53,6 @@ public:
     }
     /// Whether the messages to `recipient` are jobs of that queue, or would be if it existed.
     bool takes(std::string_view queue, std::string_view recipient) const;
-    bool isOpenAnywhere(std::string_view recipient, Seq seq, std::string_view key) const;
     std::optional<Job> job(const QueueHead& queue, Seq seq) const;
     std::optional<Job> jobAfter(const QueueHead& queue, Seq after) const;
     /// Whether the message waits, is leased, or is dead. `key`: the message's key.

@@ -77,8 +77,8 @@ private:
     std::uint64_t fresh_ = 0;    ///< the part of `taken_` that was not pinned before this visit
     std::uint64_t unpinned_ = 0; ///< the part that is not pinned now
     bool isUsedUp_ = false;
-    bool isStopped_ = false;  ///< recheck() has left history
-    Seq firstTaken_;          ///< by advance()
+    bool isStopped_ = false; ///< recheck() has left history
+    Seq firstTaken_;         ///< by advance()
     Seq lastTaken_;
 };
 
