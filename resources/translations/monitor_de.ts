@@ -8842,10 +8842,6 @@
         <translation>alle Nachrichten</translation>
     </message>
     <message>
-        <source>its exact name</source>
-        <translation>sein genauer Name</translation>
-    </message>
-    <message>
         <source>Maximum age</source>
         <translation>Höchstalter</translation>
     </message>
@@ -8888,6 +8884,14 @@
     <message>
         <source>Keep the ids of removed messages</source>
         <translation>IDs entfernter Nachrichten behalten</translation>
+    </message>
+    <message>
+        <source>The rule %1.</source>
+        <translation>Hinweis zur Regel: %1.</translation>
+    </message>
+    <message>
+        <source>a name, or bank.*</source>
+        <translation>ein Name oder bank.*</translation>
     </message>
 </context>
 <context>
@@ -8950,6 +8954,10 @@
         <source>ids after removal: %1</source>
         <translation>IDs nach der Entfernung: %1</translation>
     </message>
+    <message>
+        <source>The rule %1.</source>
+        <translation>Hinweis zur Regel: %1.</translation>
+    </message>
 </context>
 <context>
     <name>RulesPanel</name>
@@ -8998,8 +9006,8 @@
         <translation>Eine Nachricht bleibt, solange sie die Regel des Clusters und die ihres Empfängers erfüllt. Darüber hinaus bleiben offene Aufträge von Warteschlangen, die schon einen Worker oder Einstellungen hatten, und Nachrichten, die eine benötigte Brücke nicht gelesen hat.</translation>
     </message>
     <message>
-        <source>dsmsg retention shows and changes the rules of these filters: %1</source>
-        <translation>dsmsg retention zeigt und ändert die Regeln dieser Filter: %1</translation>
+        <source>dsmsg retention shows and changes the quotas and the rules of filters: %1</source>
+        <translation>dsmsg retention zeigt und ändert die Kontingente und die Regeln für Filter: %1</translation>
     </message>
 </context>
 <context>
@@ -11810,6 +11818,18 @@
     <message>
         <source>%1 missed messages</source>
         <translation>%1 verpasste Nachrichten</translation>
+    </message>
+    <message>
+        <source>The quota %1 is full, and refuses senders</source>
+        <translation>Das Kontingent %1 ist voll und weist Absender ab</translation>
+    </message>
+    <message>
+        <source>1 full quota</source>
+        <translation>1 volles Kontingent</translation>
+    </message>
+    <message>
+        <source>%1 full quotas</source>
+        <translation>%1 volle Kontingente</translation>
     </message>
 </context>
 <context>
