@@ -33,7 +33,7 @@ struct Respect
     bool consumers = true; ///< needed bridges, open and dead jobs, and retained values
     /// Before its queue exists, a message counts as a job if it is due after this time.
     UnixTime dueAfter = UnixTime::max();
-    bool hooks = false; ///< the unprocessed events of hooks that keep theirs, for unclaimedTime
+    bool hooks = false;    ///< the unprocessed events of hooks that keep theirs, for unclaimedTime
     bool keepDone = false; ///< settled jobs that a queue keeps, and test events
     /// Cursors, fresh results and unclaimed messages. But a halted endpoint holds only for unclaimedTime.
     bool room = false;
