@@ -61,7 +61,7 @@ void Engine::handle(raft::Ready ready)
         ports_.state.install(ready.install);
     if (ready.write) {
         installing_ = installing_ || ready.write->reset;
-        writes_.push_back(std::move(*ready.write));
+        writes_.push_back(*ready.write); // a copy, because the parts read its entries below
     }
     for (const raft::LogReadRequest& request : ready.logReads)
         ports_.log.read(request);

@@ -40,6 +40,12 @@ public:
         replica_.received(ServerId(2), raft::Heartbeat{Term(1), {}, 0});
         wait(10ms);
     }
+    /// The leader sends the entry that has formed the cluster.
+    void receiveFormation()
+    {
+        replica_.received(ServerId(2),
+                          raft::AppendEntries{Term(1), {}, {}, {}, testing::threeMembers().tail});
+    }
     void tell(std::uint64_t from, const messaging::Access& access)
     {
         replica_.passed(ServerId(from), encode(TokensTold{LogIndex(9), access.fingerprint()}));
@@ -113,6 +119,16 @@ private Q_SLOTS:
         QCOMPARE(emptied.knowledge(), TokenKnowledge::Blank);
         emptied.hearLeader();
         QCOMPARE(emptied.knowledge(), TokenKnowledge::Behind);
+    }
+
+    void aNodeBecomesAMemberWithoutARestart()
+    {
+        Starter node({});
+        node.receiveFormation();
+        node.wait(10s);
+        QCOMPARE(node.knowledge(), TokenKnowledge::Behind);
+        node.learn(closed);
+        QCOMPARE(node.knowledge(), TokenKnowledge::Current);
     }
 };
 
