@@ -8,6 +8,7 @@
 #include <QUrl>
 
 #include "app/program/Sizes.h"
+#include "core/messaging/room/Room.h"
 
 namespace dsmsg::app::values {
 
