@@ -107,6 +107,18 @@ private Q_SLOTS:
         QCOMPARE(cluster.kept("home/lamp"), 0U);
     }
 
+    void aBranchOfManyTopicsIsRefusedAlone()
+    {
+        Cluster cluster;
+        for (int picture = 0; picture < 200; ++picture)
+            cluster.sendNeeded("home/yard/cam/" + std::to_string(picture), 1);
+        cluster.commit({}, {messaging::Room{2 * roomBytes}});
+        cluster.trim();
+        QVERIFY(cluster.kept("home/yard/cam/#") > 100);
+        QVERIFY(cluster.refuses("home/yard/cam/new"));
+        QVERIFY(!cluster.refuses("home/lamp/set") && !cluster.refuses("home/yard/gate"));
+    }
+
     void onlyTheQueueWithoutWorkersIsRefusedAndItDrains()
     {
         Cluster cluster;

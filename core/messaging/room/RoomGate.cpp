@@ -32,11 +32,24 @@ std::string_view causeAndRemedy(Holder::Kind holder)
 
 } // namespace
 
-std::string levelAccountOf(std::string_view recipient)
+std::string branchOf(std::string_view recipient, std::size_t levels)
 {
-    const std::size_t slash = recipient.find('/');
-    return slash == std::string_view::npos ? std::string()
-                                           : std::string(recipient.substr(0, slash + 1)) + '#';
+    std::size_t end = 0;
+    for (std::size_t level = 0; level < levels; ++level) {
+        const std::size_t slash = recipient.find('/', end);
+        if (slash == std::string_view::npos || level == branchLevelsMax)
+            return {};
+        end = slash + 1;
+    }
+    return std::string(recipient.substr(0, end)) + '#';
+}
+
+const RoomGate::Accounts::value_type* RoomGate::itemOf(std::string_view recipient) const
+{
+    return findNarrowest(recipient, [this](std::string_view name) {
+        const auto found = accounts.find(name);
+        return found != accounts.end() ? &*found : nullptr;
+    });
 }
 
 std::string RoomGate::refusal(std::string_view recipient) const
@@ -44,10 +57,8 @@ std::string RoomGate::refusal(std::string_view recipient) const
     if (isFullOfIds)
         return "the ids of removed messages fill the room of the cluster. Enlarge it by dsmsg room SIZE, or "
                "forget them sooner by dsmsg retention --forget-ids-after";
-    auto account = accounts.find(recipient);
-    if (account == accounts.end() && recipient.find('/') != std::string_view::npos)
-        account = accounts.find(levelAccountOf(recipient));
-    if (account == accounts.end())
+    const auto* account = itemOf(recipient);
+    if (account == nullptr)
         return refusesUnlisted
                    ? "the room of the cluster is full of needed messages to very many recipients, "
                      "and takes no further recipient. dsmsg room shows who holds them"

@@ -13,7 +13,7 @@ namespace dsmsg::messaging {
 
 struct AccountReport
 {
-    /// A recipient, or "home/#" for the topics of a first level. "#": all names without an account.
+    /// A recipient, or "home/#" for a branch of topics. "#": all names without an account.
     std::string name;
     std::uint64_t messages = 0;
     std::uint64_t bytes = 0;

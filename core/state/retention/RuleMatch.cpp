@@ -14,8 +14,8 @@ bool mayCoverSomeOf(const RetentionRule& rule, std::string_view pattern, std::st
         return true;
     if (!account.ends_with('#'))
         return false;
-    account.remove_suffix(1);
-    return pattern.starts_with(account) || (rule.isFilter && pattern.starts_with('+'));
+    const std::string_view firstLevel = account.substr(0, account.find('/') + 1);
+    return pattern.starts_with(firstLevel) || (rule.isFilter && pattern.starts_with('+'));
 }
 
 } // namespace

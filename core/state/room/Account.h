@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The kept messages of one recipient, of one first level of topics, or of all other names.
+// The kept messages of one recipient, of one branch of topics, or of all other names.
 #pragma once
 
 #include "core/messaging/Store.h"
@@ -11,11 +11,11 @@ namespace dsmsg::messaging {
 /// The name of the account that has the messages without another.
 inline constexpr std::string_view sharedAccount = "#";
 
-/// Finds the recipients that bring a large part of an account's new bytes (Misra and Gries, 1982).
+/// Finds the recipients or branches that bring much of an account's new bytes (Misra and Gries, 1982).
 class HeavyRecipients
 {
 public:
-    /// Counts a message. True: its recipient is heavy, and its count begins anew.
+    /// Counts a message. True: its recipient or branch is heavy, and its count begins anew.
     bool add(std::string_view recipient, std::uint64_t bytes);
 
 private:

@@ -25,11 +25,8 @@ const Account* RoomAccounts::find(std::string_view recipient, Seq seq) const
         const auto found = accounts_.find(name);
         return found != accounts_.end() && found->second.from <= seq ? &found->second : nullptr;
     };
-    if (const Account* own = named(recipient))
-        return own;
-    const std::string level = levelAccountOf(recipient);
-    const Account* wide = level.empty() ? nullptr : named(level);
-    return wide != nullptr ? wide : named(sharedAccount);
+    const Account* found = findNarrowest(recipient, named);
+    return found != nullptr ? found : named(sharedAccount);
 }
 
 bool RoomAccounts::isIn(const Account& account, const StoredMessage& stored) const
@@ -59,12 +56,16 @@ Account& RoomAccounts::accountForNew(std::string_view recipient, Seq seq, std::u
         return own->second;
     const bool hasNames = accounts_.size() < namesMax;
     const bool maySplit = accounts_.size() < 3 * namesMax;
-    const std::string level = levelAccountOf(recipient);
-    if ((hasNames && level.empty()) || (maySplit && queues_.ledger().find(recipient) != nullptr))
+    const bool isTopic = recipient.find('/') != std::string_view::npos;
+    if ((hasNames && !isTopic) || (maySplit && queues_.ledger().find(recipient) != nullptr))
         return open(recipient, seq);
-    Account& wide =
-        open(!level.empty() && (hasNames || accounts_.contains(level)) ? level : sharedAccount, seq);
-    return wide.heavy.add(recipient, bytes) && maySplit ? open(recipient, seq) : wide;
+    Account* wide = find(recipient, seq);
+    if (wide == nullptr || (hasNames && wide->name == sharedAccount))
+        wide = &open(branchOf(recipient, hasNames ? 1 : 0), seq);
+    const std::string branch =
+        branchOf(recipient, static_cast<std::size_t>(std::ranges::count(wide->name, '/')) + 1);
+    const std::string_view part = branch.empty() ? recipient : branch;
+    return wide->heavy.add(part, bytes) && maySplit ? open(part, seq) : *wide;
 }
 
 void RoomAccounts::change(Account& account, Seq seq, std::int64_t bytes)

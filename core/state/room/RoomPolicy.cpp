@@ -56,7 +56,7 @@ std::shared_ptr<RoomGate> gateFor(const Room& room, std::uint64_t idBytes, std::
         return nullptr;
     gate->refusesUnlisted = threshold.isCrowded || gate->accounts.contains(sharedAccount);
     for (const AccountNeed& need : needs) {
-        if (gate->refusesUnlisted || gate->accounts.contains(levelAccountOf(need.account->name)))
+        if (gate->refusesUnlisted || gate->itemOf(need.account->name) != nullptr)
             gate->accounts.try_emplace(need.account->name);
     }
     return gate;
