@@ -67,11 +67,6 @@ struct RetentionLimits
     bool unstored = false;  ///< MQTT messages of QoS 0 without retain bypass the log
     bool isQuota = false;   ///< `messages` and `bytes` refuse new messages, and remove none
 
-    /// Whether one of the limits removes messages.
-    bool removes() const
-    {
-        return age > Duration{} || lastValue || (!isQuota && (messages > 0 || bytes > 0));
-    }
     bool none() const { return *this == RetentionLimits(); }
     bool operator==(const RetentionLimits&) const = default;
 };

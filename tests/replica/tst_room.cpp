@@ -190,6 +190,22 @@ private Q_SLOTS:
         QVERIFY(!cluster.gate && cluster.accounts().bytes() < roomBytes * 9 / 10);
     }
 
+    void onlyARuleForHistoryReleasesUnclaimedMessages()
+    {
+        const auto keptUnder = [](const messaging::RetentionRule& rule) {
+            Cluster cluster;
+            cluster.commit({}, {rule});
+            cluster.sendNeeded("shop.orders", 100);
+            cluster.trim();
+            return cluster.kept("shop.orders");
+        };
+        QCOMPARE(keptUnder({"shop.orders", {.age = 30 * 24h}}), 100U);
+        QCOMPARE(keptUnder({"shop.orders", {.messages = 1000, .isQuota = true}}), 100U);
+        QCOMPARE(keptUnder({.recipient = "shop.*", .limits = {.age = 24h}, .isPrefix = true}), 100U);
+        QVERIFY(keptUnder({"shop.orders", {.age = messaging::unclaimedTime}}) < 90);
+        QVERIFY(keptUnder({"shop.orders", {.messages = 1000}}) < 90);
+    }
+
     void aCursorHoldsWhatItHasNotPassed()
     {
         Cluster cluster;

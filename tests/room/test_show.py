@@ -101,6 +101,16 @@ class Holders(Shown):
             self.assertNotIn("zebra", observer.ask("GET", path).text)
         self.follow(held)
 
+    def test_the_advice_releases_the_events_of_a_hook(self) -> None:
+        hook = {"name": "git", "from": "gitlab", "to": "pushes", "secret": "a-long-shared-secret"}
+        self.root.ok("POST", "/cluster/hooks", hook)
+        for number in range(80):
+            answer = self.root.once("POST", "/hooks/git", {"number": number, "text": PAYLOAD},
+                                    headers={"X-Gitlab-Token": hook["secret"]})
+            self.assert_status(answer, 200)
+        await_that(lambda: self.concern("held_room").get("name") == "pushes")
+        self.follow(self.concern("held_room"))
+
 
 class Ids(Shown):
     def test_ids_are_a_concern_long_before_they_fill_the_room(self) -> None:

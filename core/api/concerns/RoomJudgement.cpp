@@ -35,7 +35,7 @@ constexpr auto holderWords = std::to_array<HolderWords>({
     {"the unread messages of the inbox", "start its consumer, or give them up: ", "dsmsg inbox purge"},
     {"retained values", "find them with dsmsg mqtt retained, and remove some: dsmsg mqtt clear TOPIC"},
     {"the fresh results of the queue", "return smaller results, because each stays for ten minutes"},
-    {"messages that wait for the first consumer of their recipient", "start a consumer, or let them count as history: ",
+    {"messages that wait for the first consumer of their recipient", "start a consumer, or let the room remove those that are due: ",
      "dsmsg retention set --max-age 7d"},
 });
 constexpr HolderWords endpointWords{"the undelivered events of the endpoint", "mend its receiver and replay the failed ones, or give it up: ",

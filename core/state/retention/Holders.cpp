@@ -13,6 +13,13 @@ bool hasWaitedItsWeek(const Message& message, UnixTime now)
     return std::max(message.receiveTs, message.at.value_or(message.receiveTs)) + unclaimedTime <= now;
 }
 
+/// Whether a rule says that its messages need no consumer. One that only keeps them for long does not.
+bool makesHistory(const RetentionLimits& limits)
+{
+    return limits.lastValue || (limits.age > Duration{} && limits.age <= unclaimedTime) ||
+           (!limits.isQuota && (limits.messages > 0 || limits.bytes > 0));
+}
+
 /// A part of a series is needed until an end follows it. The end is needed until the parts are removed, which
 /// would otherwise look unfinished again.
 Result<bool> isNeededBySeries(MessageReader& reader, const StoredMessage& stored)
@@ -186,14 +193,20 @@ Holders::Claim Holders::ofInboxes(const StoredMessage& stored)
 
 bool Holders::isKeptHookEvent(const Message& message) const
 {
+    const auto namesIt = [&](const RetentionRule& rule) {
+        return rule.namesOneRecipient() && rule.recipient == message.recipient && makesHistory(rule.limits);
+    };
     return message.idSpace.starts_with(hookPrefix) && !hasWaitedItsWeek(message, now_) &&
-           (machine_.room().isSet() || machine_.keepsEventsOf(message.idSpace));
+           (machine_.room().isSet() || machine_.keepsEventsOf(message.idSpace)) &&
+           std::ranges::none_of(rules_, namesIt);
 }
 
 bool Holders::waitsForConsumer(const Message& message) const
 {
     const auto namesIt = [&](const RetentionRule& rule) {
-        return rule.recipient && rule.limits.removes() && rule.covers(message.recipient);
+        // A prefix bounds a whole team, whose new queues must not lose their jobs to a neighbour's traffic.
+        return rule.recipient && !rule.isPrefix && makesHistory(rule.limits) &&
+               rule.covers(message.recipient);
     };
     return message.idSpace != mqttIdSpace && !hasWaitedItsWeek(message, now_) &&
            std::ranges::none_of(rules_, namesIt);
