@@ -22,7 +22,8 @@ void Retention::handle(const SetRetention& set, AnswerTo<SetRetention> answer)
             if (!outcome->done)
                 return answer(Error{Error::Kind::Refused,
                                     "The present rule is a quota. To change it, give quota (--quota) again. "
-                                    "To remove messages at the limit instead, clear it first."});
+                                    "To remove messages at the limit instead, clear it first.",
+                                    Code::Conflict});
             ruleSet(rule);
             answer(rule);
         });

@@ -39,7 +39,7 @@ constexpr auto concernWords = std::to_array<Concern::Words>({
     {"held_room", "warning", "limit", "{%|%} of the room cannot be freed", ""},
     {"ids_in_room", "warning", "limit", "the ids of removed messages take {%|%} of the room", ""},
     {"full_quota", "warning", "limit", "the quota {name} is full with {message|messages}, and refuses senders",
-     "it counts done jobs and read messages, too; raise it or add --max-age with dsmsg retention --quota, or clear it"},
+     "it counts done jobs and read messages, too; set it again by dsmsg retention, with a higher limit or with --max-age beside it, or clear it"},
     {"near_limit", "warning", "limit", "the limit {name} is {%|%} full", ""},
     {"lost_messages", "critical", "bridge", "the bridge {name} has missed {message|messages}",
      "send them again if they are needed; then: dsmsg bridges --accept-loss NAME"},
