@@ -93,7 +93,7 @@ QString roomInWords(const QJsonObject& report)
         lines << filled("the senders of %1 %2 %3 refused", grouped(quint64(refused)),
                         refused == 1 ? "account" : "accounts", verb);
     if (flagAt(report, "refuses_new"))
-        lines << filled("messages to new recipients %1 refused", verb);
+        lines << filled("the senders to new recipients %1 refused, too", verb);
     return lines.join(u'\n');
 }
 

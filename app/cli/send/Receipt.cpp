@@ -83,7 +83,8 @@ QString failureInWords(const SendResult& result, const QString& recipient)
         return filled("stored on a majority, but on fewer nodes than asked for: %1",
                       receiptInWords(result, recipient));
     case SendOutcome::Refused:
-        return filled("refused, not stored: %1", reason);
+        return filled(result.code == Code::NoRoom ? "refused for now: %1" : "refused, not stored: %1",
+                      reason);
     case SendOutcome::Rejected:
         return filled("not stored after %1: %2", attemptsInWords(quint64(result.attempts)), reason);
     case SendOutcome::Unknown:

@@ -202,11 +202,9 @@ Failure Session::failureOf(messaging::StepRefusal refusal, const replica::Draft*
         failure = {Code::DiskFull,
                    "the disk of the cluster is full; dsmsg status names the command that helps"};
     else if (refusal == NoRoom && message != nullptr)
-        failure = {
-            Code::NoRoom,
-            "there is no room for the topic \"" + message->recipient +
-                "\": the room of the cluster or a quota is full. Publish again when its consumers have caught up; "
-                "dsmsg room names them, and dsmsg retention lists the quotas"};
+        failure = {Code::NoRoom, "there is no room for the topic \"" + message->recipient +
+                                     "\": the room of the cluster or a quota is full. Publish again later; "
+                                     "dsmsg status says what frees it"};
     client_.noted(failure);
     return failure;
 }

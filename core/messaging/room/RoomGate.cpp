@@ -21,7 +21,7 @@ std::string_view causeAndRemedy(Holder::Kind holder)
     case Holder::Kind::Retained:
         return "are retained. Clear some of those topics";
     case Holder::Kind::Result:
-        return "have results, which stay for ten minutes. Send more slowly";
+        return "are done jobs with results, which stay for ten minutes. Send again then";
     case Holder::Kind::Unclaimed:
         return "wait for their first worker or inbox. Start one, or give such messages a ttl";
     case Holder::Kind::Nobody:

@@ -324,7 +324,7 @@ Result<QueueInspector::Shown<ShowJob>> QueueInspector::answer(const ShowJob& req
     if (!stored)
         return Shown<ShowJob>{Error{
             Error::Kind::NotFound,
-            "this queue has no such job: it was not sent to it, or has been removed by its ttl, by keep_done or by retention"}};
+            "this queue has no such job: it was not sent to it, or has been removed by its ttl, by keep_done, by retention or by a full room"}};
     const Seq wanted = stored->seq;
     const auto message = std::make_shared<const messaging::StoredMessage>(std::move(*stored));
     return withQueue<ShowJob>(request.queue, [&](const TrackedQueue& queue) {
