@@ -175,7 +175,7 @@ int run(const CommandLine& line)
                 print(inWords(QJsonDocument::fromJson(answer).object(), options->endpoints.constFirst()));
             if (action == u"create" && !line.isSet("json"))
                 complain(filled(
-                    "retention spares waiting events once a worker has run, or after: dsmsg queue create %1",
+                    "events wait a week for their first worker, and without a limit after: dsmsg queue create %1",
                     printable(QJsonDocument::fromJson(answer)[u"to"].toString())));
         });
     return action == u"create" ? code : withNearest(line, nouns::hook, name, code);
