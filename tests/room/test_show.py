@@ -46,7 +46,8 @@ class WithoutRoom(Shown):
         self.assert_status(observer.ask("POST", "/cluster/room", {"bytes": MIB}), 403)
 
     def test_a_wrong_size_leaves_the_room_alone(self) -> None:
-        self.assertIn("20.0 MiB", self.dsmsg("room", "20M"))
+        for size in "20M", "20m", "20MB", "20Mi", "20.0 MiB", "20971520":
+            self.assertIn("20.0 MiB", self.dsmsg("room", size))
         for words in "20", "0", "nan", "1G 2G", "--dry-run", "none --dry-run":
             self.root.dsmsg("room", *words.split(), code=2)
         for size in None, 0, MIB - 1, "1G":
