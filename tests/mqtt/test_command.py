@@ -91,6 +91,15 @@ class ActionsTest(ClusterCommandTest):
         self.mqtt("clear", "r/a")
         self.assertEqual(self.objects("retained", "r/a"), [])
 
+    def test_all_retained_messages_of_a_filter_are_cleared(self):
+        for branch, count in ("many/a", 1000), ("many/b", 501):
+            messages = [{"topic": f"{branch}/x/{number}", "text": "on"} for number in range(count)]
+            self.root.ok("POST", "/retained", {"messages": messages})
+        self.root.ok("POST", "/retained", {"messages": [{"topic": "many/y", "text": "on"}]})
+        self.mqtt("clear", "many/+/x/#", code=1)
+        self.assertEqual(self.objects("clear", "--all", "many/+/x/#"), [{"cleared": 1501}])
+        self.assertEqual(len(self.objects("retained", "many/#")), 1)
+
     def test_a_retained_value_is_printed_as_it_was_sent_and_none_prints_nothing(self):
         sent = '{"price":19.90,"id":123456789012345678901}'
         self.admin(0).publish("exact/price", sent, retain=True)

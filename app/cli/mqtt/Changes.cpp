@@ -31,6 +31,28 @@ QJsonArray rightsGiven(const CommandLine& line)
     return QJsonArray::fromStringList(rights);
 }
 
+/// Goes page by page, because the payloads of all pages may be as large as the room.
+void clearAllRetained(const CommandLine& line, const QString& filter, Remote& remote)
+{
+    qsizetype cleared = 0;
+    const QString first = fullPage(parameter("filter", filter));
+    for (QString query = first; !query.isEmpty() && remote.ok();) {
+        const QJsonObject page = remote.ask(Method::Get, retainedRoute.path, query);
+        QJsonArray empties;
+        for (const auto& message : arrayAt(page, retainedRoute.list))
+            empties.append(
+                objectWith({{"topic", field(message.toObject(), "recipient")}, {"text", QString()}}));
+        if (!empties.isEmpty())
+            remote.post(retainedRoute, empties);
+        cleared += empties.size();
+        query = page[u"next"].isString()
+                    ? phrase("%1&%2", first, parameter(retainedRoute.cursor, field(page, "next")))
+                    : QString();
+    }
+    confirmDone(line, remote, objectWith({{"cleared", cleared}}), "retained messages cleared: %1",
+                QString::number(cleared));
+}
+
 } // namespace
 
 void setUser(const CommandLine& line, const QStringList& words, Remote& remote)
@@ -87,6 +109,8 @@ void deleteSession(const CommandLine& line, const QStringList& words, Remote& re
 
 void clearRetained(const CommandLine& line, const QStringList& words, Remote& remote)
 {
+    if (line.isSet("all"))
+        return clearAllRetained(line, words.first(), remote);
     const auto page = lookUp(line, phrase(retainedRoute.path), parameter("filter", words.first()));
     if (page && page->value(QLatin1String(retainedRoute.list)) == QJsonValue(QJsonArray()) &&
         !page->value(u"next").isString()) {

@@ -38,6 +38,7 @@ constexpr CommandLine::Option optionRows[] = {
     {"allow", "RIGHT[,RIGHT...]", "user: replaces its rights; '' for none; may be given several times"},
     {"login", "HOW", "user: password, certificate (whose common name is NAME), either or both",
      "password certificate either both"},
+    {"all", "", "clear: TOPIC is a filter; clear all retained messages that match"},
     {"dry-run", "", "import: show the users and the settings, and do not ask the cluster"},
     {"listener", "PORT[,PORT...]",
      "import: take only these listeners, and all clients that one of them admits"},

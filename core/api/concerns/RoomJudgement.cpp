@@ -33,7 +33,7 @@ constexpr auto holderWords = std::to_array<HolderWords>({
     {"the open jobs of the queue", "start workers, unless the jobs are delayed or paused, or give the jobs up: ", "dsmsg queue purge"},
     {"the dead jobs of the queue", "revive them, or give them up: ", "dsmsg queue purge --dead"},
     {"the unread messages of the inbox", "start its consumer, or give them up: ", "dsmsg inbox purge"},
-    {"retained values", "find them with dsmsg mqtt retained, and remove some: dsmsg mqtt clear TOPIC"},
+    {"retained values", "find them with dsmsg mqtt retained, and remove some: dsmsg mqtt clear --all FILTER"},
     {"the done jobs with fresh results of the queue", "wait, because each stays for ten minutes, or remove them sooner: ",
      "dsmsg queue set --keep-done 1m"},
     {"messages that wait for the first consumer of their recipient", "start a consumer, or let the room remove those that are due: ",
