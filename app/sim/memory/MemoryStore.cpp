@@ -209,7 +209,6 @@ Result<std::optional<messaging::Leaf>> MemoryStore::leafAt(std::string_view key)
 Result<void> MemoryStore::putLeaf(const messaging::Leaf& leaf)
 {
     DSMSG_ASSERT(inTransaction_, "begin() comes first");
-    change().tombstones = messaging::TombstoneForm::Marked;
     const std::uint64_t stamp = leaf.isShared() ? ++change().stamp : 0;
     change().leaves[leaf.first] = std::make_shared<const StampedLeaf>(StampedLeaf{leaf, stamp});
     return {};

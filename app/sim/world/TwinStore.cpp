@@ -170,10 +170,7 @@ Result<std::optional<messaging::Leaf>> TwinStore::leafAt(std::string_view key)
 
 Result<void> TwinStore::putLeaf(const messaging::Leaf& leaf)
 {
-    if (real_ == nullptr)
-        return MemoryStore::putLeaf(leaf);
-    (void)MemoryStore::markTombstones(); // a side effect of storing a leaf
-    return real_->state().putLeaf(leaf);
+    return real_ != nullptr ? real_->state().putLeaf(leaf) : MemoryStore::putLeaf(leaf);
 }
 
 Result<void> TwinStore::removeLeaves(std::string_view from, std::string_view end)
