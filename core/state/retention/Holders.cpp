@@ -57,9 +57,9 @@ Holders::Holders(const StateMachine& machine, MessageReader& reader, std::span<c
 Hold Holders::of(const StoredMessage& stored, const Respect& respect)
 {
     const Message& message = stored.message;
-    if (!stored.delivery)
+    if (!stored.delivery && respect.delays)
         return {{Holder::Kind::Ordering}, Hold::Later::All};
-    if (Hold bridge = respect.consumers && respect.bridges ? bridgeOf(stored.seq, message.recipient) : Hold())
+    if (Hold bridge = respect.consumers && respect.delays ? bridgeOf(stored.seq, message.recipient) : Hold())
         return bridge;
     const Claim jobs = ofQueues(stored, respect);
     if (jobs.hold || !respect.consumers)

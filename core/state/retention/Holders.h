@@ -27,7 +27,7 @@ struct Hold : Holder
     Later later = Later::Unknown;
 };
 
-/// The holders that a scan respects. All respect the ordering window and a worker's lease.
+/// The holders that a scan respects. All respect a worker's lease.
 struct Respect
 {
     bool consumers = true; ///< needed bridges, open and dead jobs, and retained values
@@ -37,7 +37,7 @@ struct Respect
     bool keepDone = false; ///< settled jobs that a queue keeps, and test events
     /// Cursors, fresh results and unclaimed messages. But a halted endpoint holds only for unclaimedTime.
     bool room = false;
-    bool bridges = true; ///< false: `consumers` leaves the bridges out
+    bool delays = true; ///< the ordering window, and with `consumers` the bridges; a preview looks past them
 };
 
 class StateMachine;

@@ -54,11 +54,11 @@ bool RetentionPreview::take(const Page& page, Holders& holders)
     for (const StoredMessage& stored : page.messages) {
         // Bridges and the ordering window only delay a removal, so their messages are counted.
         Respect respect = walk_.respect();
-        respect.bridges = false;
+        respect.delays = false;
         const bool goes = walk_.takes(stored) || last_.of(stored.message.recipient) > stored.seq;
         if (!goes && !rule_.limits.lastValue)
             return false;
-        if (!goes || walk_.sparesAsAudit(stored) || (stored.delivery && holders.of(stored, respect)))
+        if (!goes || walk_.sparesAsAudit(stored) || holders.of(stored, respect))
             continue;
         const Message& message = stored.message;
         ++effect_.messages;
