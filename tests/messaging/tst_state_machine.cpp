@@ -346,7 +346,7 @@ private Q_SLOTS:
             applied(store, entries);
             QCOMPARE(store.applied(), reference.applied());
         }
-        QCOMPARE(calls, 9); // what waits, begin, two times ids, messages and deliveries, commit
+        QCOMPARE(calls, 10); // what waits, begin, two times ids, messages and deliveries, accounts, commit
     }
 
     void replayAfterAPowerCutComesToTheSameState()

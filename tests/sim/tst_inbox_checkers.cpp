@@ -59,7 +59,7 @@ struct Watched
     {
         const auto entry = std::make_shared<const raft::Entry>(
             raft::Entry{Term(1), disk.written.lastIndex().next(), raft::EntryKind::Command,
-                        messaging::encodeBatch(messages, watermark, orders)});
+                        messaging::encodeBatch(messages, watermark, orders, formatsOf(thisRelease).command)});
         raft::Write write;
         write.entries = {entry};
         removals.onWrite(cluster, node(), write);

@@ -46,7 +46,7 @@ class TestJobSamples : public QObject
         const queues::QueueHead& queue = *ledger.find("$endpoint/shop");
         QCOMPARE(Endpoint::decoded(queue.rule.endpoint).url, "https://shop.example/events");
         QVERIFY(!queue.rule.disabled.empty());
-        QVERIFY(ledger.isOpen(*ledger.find("b"), Seq(1), ""));
+        QVERIFY(ledger.isOpen(queue, Seq(1), ""));
         QCOMPARE(queue.health.lastStatus, 410U);
         QCOMPARE(ledger.listedAttempt(queue, 1).value().first, Seq(1));
         QCOMPARE(ledger.histories().find(queue.name, Seq(1)).attempts.at(0).answer.body, "gone");

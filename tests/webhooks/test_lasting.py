@@ -79,9 +79,9 @@ class LastingTest(unittest.TestCase):
         self.assertEqual(restarted()["stored"], 0)
 
     def test_a_late_repetition_is_known_after_retention(self):
-        self.root.ok("POST", "/cluster/retention", {"max_age": 0.001})
+        self.root.ok("POST", "/cluster/retention", {"recipient": "shop", "max_age": 0.001})
         await_that(lambda: not self.ids())
-        self.root.ok("DELETE", "/cluster/retention")
+        self.root.ok("DELETE", "/cluster/retention?recipient=shop")
         self.deliver(self.root, "first")
         self.assertEqual(self.ids(), [])
 
