@@ -44,7 +44,7 @@ public:
     void receiveFormation()
     {
         replica_.received(ServerId(2),
-                          raft::AppendEntries{Term(1), {}, {}, {}, testing::threeMembers().tail});
+                          raft::AppendEntries{Term(1), {}, {}, LogIndex(1), testing::threeMembers().tail});
     }
     void tell(std::uint64_t from, const messaging::Access& access)
     {
@@ -68,6 +68,7 @@ public:
     int questions = 0;
 
 private:
+    void write(std::vector<raft::Write> writes) override { replica_.persisted(writes.back().id); }
     bool pass(ServerId, std::string parcel) override
     {
         questions += std::holds_alternative<TokensAsked>(decode(parcel).value()) ? 1 : 0;
