@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 dsmsg_layer(state WITHOUT_MOC
-  SOURCES InboxWalk.cpp InboxWalk.h StateMachine.cpp StateMachine.h StateMachineCommits.cpp StateMachineRemovals.cpp StateMachineTopics.cpp
+  SOURCES InboxWalk.cpp InboxWalk.h StateHash.cpp StateHash.h
+          StateMachine.cpp StateMachine.h StateMachineCommits.cpp StateMachineRemovals.cpp StateMachineTopics.cpp
           Tail.cpp Tail.h
           retention/AgeScan.cpp retention/AgeScan.h retention/DoneScan.cpp retention/DoneScan.h retention/ForgettingScan.cpp
           retention/ForgettingScan.h retention/LastValues.h retention/RemovalDraft.cpp retention/RemovalDraft.h
           retention/RetentionPreview.cpp retention/RetentionPreview.h retention/RetentionScan.cpp retention/RetentionScan.h
-          retention/Holders.cpp retention/Holders.h retention/RuleMatch.cpp retention/RuleMatch.h
+          retention/Holders.cpp retention/Holders.h retention/KeepingHooks.h retention/RuleMatch.cpp retention/RuleMatch.h
           room/Account.cpp room/Account.h room/AccountTrim.cpp room/AccountTrim.h room/RoomAccountRows.cpp room/RoomAccounts.cpp
           room/RoomAccounts.h room/RoomPolicy.cpp room/RoomPolicy.h room/RoomPart.h room/RoomScan.cpp room/RoomScan.h room/RoomSurvey.cpp room/RoomSurvey.h
           sessions/Retained.cpp sessions/Retained.h sessions/SessionRows.cpp sessions/SessionRows.h sessions/SessionState.cpp

@@ -5,47 +5,14 @@
 #include <bit>
 #include <iterator>
 
-#include "core/base/Cbor.h"
 #include "core/messaging/Command.h"
+#include "core/state/StateHash.h"
 #include "core/state/room/RoomPart.h"
 #include "core/state/sessions/RemovedTopics.h"
 
 namespace dsmsg::messaging {
 
 namespace {
-
-/// The hash covers what was applied (index, term, kind, data or its checksum) and the results (every seq and
-/// duplicate flag, the order of delivery, the outcome of each Order, what removals left), so that two nodes
-/// with the same hash agree on all of it.
-Bits128 nextHash(const AppliedState& state, const raft::Entry& entry, const AppliedEntry& outcome)
-{
-    CborWriter writer(64 + 10 * outcome.messages.size());
-    writer.unsignedInteger(entry.index.value);
-    writer.unsignedInteger(entry.term.value);
-    writer.unsignedInteger(static_cast<std::uint64_t>(entry.kind));
-    for (const AppliedMessage& message : outcome.messages) {
-        writer.unsignedInteger(message.seq.value);
-        writer.boolean(message.duplicate);
-    }
-    writer.unsignedInteger(state.delivery.last.value);
-    writer.unsignedInteger(state.delivery.orderHash);
-    writer.unsignedInteger(state.delivery.late);
-    for (const OrderOutcome& order : outcome.orders) {
-        writer.boolean(order.done);
-        writer.unsignedInteger(order.cursor.value);
-    }
-    if (!outcome.removed.empty()) {
-        writer.unsignedInteger(state.kept.first.value);
-        writer.unsignedInteger(state.kept.messages);
-        writer.unsignedInteger(state.kept.bytes);
-    }
-    if (state.forgetting.hasBegun())
-        writer.unsignedInteger(state.forgetting.forgotten);
-    if (entry.kind != raft::EntryKind::Command || !rulesOf(entry.data).isSummed)
-        return blake2s128({state.hash.view(), writer.buffer(), entry.data});
-    writer.unsignedInteger(crc32(entry.data));
-    return blake2s128({state.hash.view(), writer.buffer()});
-}
 
 /// Notes that the state has a field of `release`, so that earlier ones refuse it as too new.
 Result<void> markFieldsOf(Release release, Store& store)
@@ -163,11 +130,7 @@ Result<void> StateMachine::load()
     room_ = room->value_or(Room());
     isRoomDecided_ = room->has_value();
     loadTopics(*parts);
-    keepingHooks_.clear();
-    for (const StatePart& part : *parts) {
-        if (part.key.starts_with(keepingHookMark))
-            keepingHooks_.insert(part.key.substr(keepingHookMark.size()));
-    }
+    keepingHooks_.load(*parts);
     accounts_.load(store_.applied());
     if (auto health = queues_.health(); !health)
         return health;
@@ -522,13 +485,8 @@ Result<OrderOutcome> StateMachine::carryOut(const SetToken& order, AppliedState&
         return OrderOutcome{};
     if (auto set = store_.setToken(order); !set)
         return set.error();
-    const bool isNewHook = order.token && order.token->hook && !access_->hooks().contains(order.name);
-    if (order.token ? isNewHook && marksHooks_ && keepingHooks_.insert(order.name).second
-                    : keepingHooks_.erase(order.name) > 0) {
-        if (auto set = store_.setPart({std::string(keepingHookMark) + order.name, isNewHook ? "1" : ""});
-            !set)
-            return set.error();
-    }
+    if (auto marked = keepingHooks_.follow(order, *access_, marksHooks_, store_); !marked)
+        return marked.error();
     if (!changedAccess_)
         access_ = changedAccess_ = std::make_shared<Access>(*access_);
     changedAccess_->change(order);

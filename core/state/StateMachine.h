@@ -18,6 +18,7 @@
 #include "core/queues/state/QueueState.h"
 #include "core/raft/Entry.h"
 #include "core/state/Tail.h"
+#include "core/state/retention/KeepingHooks.h"
 #include "core/state/room/RoomAccounts.h"
 #include "core/state/sessions/SessionState.h"
 #include "core/state/snapshots/RecentRemovals.h"
@@ -156,7 +157,7 @@ private:
     Seq slicedBefore_;                   ///< the next entry's slices have removed its messages before this
     std::vector<RemovedMessage> sliced_; ///< those messages
     std::set<std::string> filteredInboxes_;
-    std::set<std::string> keepingHooks_;
+    KeepingHooks keepingHooks_;
     bool marksHooks_ = false; ///< of the command being applied
     UnstoredTopics unstored_;
     std::optional<std::uint64_t> unstoredAt_; ///< JobLedger::headChanges() of `unstored_`; none: it is stale
