@@ -21,8 +21,8 @@ class DrainingTest(TeamsTest):
         await_that(lambda: self.root.ask("POST", "/send", refused).status == 507)
 
     def finish(self, job: Json, send: list[Json], **more: int) -> Answer:
-        results = [{"lease": job["lease"], "do": "done", **more}]
-        return self.root.ask("POST", "/queue/jobs/settle", {"results": results, "send": send})
+        body = {"results": [{"lease": job["lease"], "do": "done", **more}]}
+        return self.root.ask("POST", "/queue/jobs/settle", body | ({"send": send} if send else {}))
 
     def test_workers_go_on_until_their_part_of_the_reserve_is_used(self) -> None:
         self.root.send_many("jobs", 2)
