@@ -6949,6 +6949,10 @@
         <source>A majority of the nodes is back.</source>
         <translation>Eine Mehrheit der Knoten ist zurück.</translation>
     </message>
+    <message>
+        <source>The new cluster gets a room of %1 bytes. When it fills, old messages that nobody needs are removed. dsmsg room changes it.</source>
+        <translation>Der neue Cluster bekommt einen Raum von %1 Bytes. Wird er voll, werden alte Nachrichten entfernt, die niemand braucht. dsmsg room ändert ihn.</translation>
+    </message>
 </context>
 <context>
     <name>NodesPage</name>

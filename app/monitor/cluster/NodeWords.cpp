@@ -55,6 +55,9 @@ constexpr std::array phrases{
                       "The wall clock of this machine jumped by %1. Cluster time goes on without a jump."),
     QT_TRANSLATE_NOOP("NodeWords", "The wall clock of this machine jumped by %1."),
     QT_TRANSLATE_NOOP("NodeWords", "The clocks are confirmed: removal by age and ttl is on time."),
+    QT_TRANSLATE_NOOP(
+        "NodeWords", "The new cluster gets a room of %1 bytes. When it fills, old messages that nobody needs "
+                     "are removed. dsmsg room changes it."),
     // the monitor's own events
     QT_TRANSLATE_NOOP("NodeWords", "The leader has stopped answering the monitor."),
     QT_TRANSLATE_NOOP("NodeWords", "The node has stopped answering the monitor."),
