@@ -6,6 +6,7 @@
 
 #include <set>
 
+#include "core/messaging/Access.h"
 #include "core/messaging/Store.h"
 
 namespace dsmsg::messaging {
