@@ -57,7 +57,7 @@ Page {
                 Layout.fillHeight: true
                 Layout.fillWidth: true
                 allowed: root.allowed
-                hasRoom: room.answer.room > 0
+                hasRoom: roomPanel.answer.room > 0
                 retention: retention
                 shell: root.shell
 
@@ -79,18 +79,20 @@ Page {
             Layout.preferredWidth: 44
 
             RoomPanel {
+                id: roomPanel
+
                 Layout.fillWidth: true
                 call: room
-            }
-            KeptPanel {
-                Layout.fillWidth: true
-                answer: root.answer
             }
             BackupPanel {
                 Layout.fillWidth: true
                 allowed: root.allowed
                 cluster: root.cluster
                 shell: root.shell
+            }
+            KeptPanel {
+                Layout.fillWidth: true
+                answer: root.answer
             }
             DisksPanel {
                 Layout.fillHeight: true
