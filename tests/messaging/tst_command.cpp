@@ -229,6 +229,21 @@ private Q_SLOTS:
         QVERIFY((batch->orders == std::vector<Order>{SetBridge{"b", lossy}}));
     }
 
+    void aStoredRoomAndQuotaStayReadable()
+    {
+        const auto ordersOf = [](const char* hex) {
+            const std::string command = QByteArray::fromHex(hex).toStdString();
+            return readBatch(command).value().orders;
+        };
+        QVERIFY(ordersOf("8613011b00066421500a1e0a8081820ea1011a002000001b000664215056694a") ==
+                std::vector<Order>{Room{2U << 20}});
+        const RetentionRule quota{
+            .recipient = "bank.*", .limits = {.messages = 5, .isQuota = true}, .isPrefix = true};
+        QVERIFY(
+            ordersOf("8613011b0006642150477d6c80818202a4016662616e6b2e2a030509f50af51b000664215093c8ad") ==
+            std::vector<Order>{quota});
+    }
+
     void aStoredMessageWithAKeyStaysReadable()
     {
         const std::string command =
