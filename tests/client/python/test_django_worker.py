@@ -2,11 +2,13 @@
 """manage.py dsmsg_worker, and the checks of the settings."""
 
 import os
+import shutil
 import signal
 import time
 
 from cluster import TIMEOUT_SECONDS, await_that
 from django_site import SiteTest
+from dsmsg import Unavailable
 
 NEW_TASK = "from .tasks import task\n@task\ndef greet():\n    return {!r}\n"
 
@@ -28,6 +30,17 @@ class TestWorker(SiteTest):
         self.site("relay.enqueue('second')")
         self.site.drain()
         self.assertEqual(self.site.notes(), ["first", "second"])
+
+    def test_the_first_worker_drains_a_full_disk(self):
+        self.site("relay.enqueue('first')")
+        self.cluster.kill(0)
+        self.addCleanup(self.cluster.restart, 0)
+        reserve = 2 * shutil.disk_usage(self.cluster.folder).free
+        self.cluster.nodes[0].start("--disk-reserve-bytes", str(reserve))
+        self.cluster.leader()
+        self.assertRaises(Unavailable, self.client.send, 1, "other", timeout=0.5)
+        self.site.drain()
+        self.assertEqual(self.site.notes(), ["first"])
 
     def test_sigterm_lets_a_task_finish(self):
         site = self.site
