@@ -216,6 +216,39 @@ private Q_SLOTS:
         QVERIFY(cluster.report().largest.at(0).oldestHolder == (Holder{Holder::Kind::Inbox, "bob"}));
     }
 
+    void onlyANeededBridgeHoldsWhatItHasNotPassed()
+    {
+        for (const bool isNeeded : {false, true}) {
+            Cluster cluster;
+            cluster.sendHistory("camera", 120);
+            const messaging::Bridge bridge{
+                .engine = "nats", .needed = isNeeded, .through = Seq(7), .trouble = {}};
+            cluster.commit({}, {messaging::SetBridge{"out", bridge}});
+            cluster.trim();
+            QCOMPARE(cluster.kept("camera") == 113, isNeeded);
+            QCOMPARE(cluster.refuses("camera"), isNeeded);
+        }
+    }
+
+    void aPausedEndpointHoldsItsEventsForAWeek()
+    {
+        for (const bool isPaused : {false, true}) {
+            Cluster cluster;
+            const messaging::QueueRule rule{.paused = isPaused,
+                                            .filter = messaging::TopicFilter::parse("orders").value(),
+                                            .endpoint =
+                                                messaging::Endpoint{"https://shop.example"}.encoded()};
+            cluster.commit({}, {messaging::SetQueue{"$endpoint/shop", rule}});
+            cluster.sendNeeded("orders", 100);
+            cluster.pass(messaging::unclaimedTime - 1s);
+            cluster.trim();
+            QVERIFY(cluster.refuses("orders") && cluster.kept("orders") == 100);
+            cluster.pass(1s);
+            cluster.trim();
+            QCOMPARE(cluster.kept("orders") < 90, isPaused);
+        }
+    }
+
     void historyIsFoundBehindManyNeededMessages()
     {
         Cluster cluster;
@@ -296,6 +329,25 @@ private Q_SLOTS:
         cluster.trim();
         cluster.trim();
         QVERIFY(!cluster.gate && cluster.report().ids == 0);
+    }
+
+    void theIdsOfAHooksRecipientStayForAWeek()
+    {
+        Cluster cluster;
+        messaging::Token token{"hook:a", "h", "", {{messaging::Act::Send, "pushes"}}, {}, {}, "hook:a"};
+        token.hook = messaging::Hook{"github", "secret"};
+        cluster.commit({}, {messaging::SetToken{token.name, token}});
+        for (const char* recipient : {"pushes", "log"})
+            cluster.sendMany(recipient, 1, [](Message& message, int) { message.ttl = 1s; });
+        const auto idsAfter = [&](Duration time) {
+            cluster.pass(time);
+            cluster.trim();
+            cluster.trim();
+            return cluster.report().ids / messaging::bytesPerRemovedId;
+        };
+        QCOMPARE(idsAfter(1s), 2U);
+        QCOMPARE(idsAfter(6 * 24h), 1U);
+        QCOMPARE(idsAfter(2 * 24h), 0U);
     }
 
     void aPreviewTellsWhatASmallerRoomWouldDo()
