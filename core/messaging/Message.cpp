@@ -22,21 +22,40 @@ const char* toString(CorrectionMethod method)
     return "hybrid";
 }
 
+namespace {
+
+/// The position of the quote that ends the JSON string which begins at `begin`; the size if none does.
+std::size_t endOfString(std::string_view text, std::size_t begin)
+{
+    for (std::size_t quote = text.find('"', begin + 1); quote != std::string_view::npos;
+         quote = text.find('"', quote + 1)) {
+        const std::size_t backslashes = quote - 1 - text.find_last_not_of('\\', quote - 1);
+        if (backslashes % 2 == 0)
+            return quote;
+    }
+    return text.size();
+}
+
+} // namespace
+
+/// Every removal marks every message, so strings are skipped and not copied.
 std::uint32_t contentMark(std::string_view sender, std::string_view recipient, std::string_view payload)
 {
-    std::string dense(payload.size(), '\0');
-    std::size_t kept = 0;
-    bool inString = false;
-    bool escaped = false;
-    for (const char c : payload) {
-        inString = inString != (c == '"' && !escaped);
-        escaped = inString && c == '\\' && !escaped;
-        dense[kept] = c;
-        kept += inString || (c != ' ' && c != '\t' && c != '\r' && c != '\n') ? 1 : 0;
+    std::string dense; // the names, and the payload before `copied` without the spaces outside its strings
+    dense.reserve(sender.size() + recipient.size() + 2);
+    dense.append(sender).append(1, '\0').append(recipient).append(1, '\0');
+    std::size_t copied = 0;
+    for (std::size_t position = 0; position < payload.size(); ++position) {
+        const char c = payload[position];
+        if (c == '"') {
+            position = endOfString(payload, position);
+        } else if (c == ' ' || c == '\t' || c == '\r' || c == '\n') {
+            dense.append(payload, copied, position - copied);
+            copied = position + 1;
+        }
     }
-    dense.resize(kept);
-    const std::string names = std::string(sender) + '\0' + std::string(recipient) + '\0';
-    return crc32(dense, crc32(names));
+    const std::uint32_t mark = crc32(dense);
+    return copied < payload.size() ? crc32(payload.substr(copied), mark) : mark;
 }
 
 } // namespace dsmsg::messaging

@@ -62,6 +62,27 @@ class TestCommand : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
+    /// Tombstones store the mark, so its value must never change.
+    void theMarkOfAContentLeavesOutSpacesOutsideStrings()
+    {
+        constexpr std::string_view letters = "\"\"\\\\ \t\r\na";
+        Random random(1);
+        for (int round = 0; round < 20'000; ++round) {
+            std::string payload;
+            std::string dense("s\0r\0", 4);
+            bool isInString = false;
+            bool isEscaped = false;
+            for (std::uint64_t left = random.below(14); left > 0; --left) {
+                const char c = payload.append(1, letters[random.below(letters.size())]).back();
+                isInString = isInString != (c == '"' && !isEscaped);
+                isEscaped = isInString && c == '\\' && !isEscaped;
+                if (isInString || c > ' ')
+                    dense += c;
+            }
+            QCOMPARE(contentMark("s", "r", payload), crc32(dense));
+        }
+    }
+
     void aBatchComesBack()
     {
         const std::vector<Message> batch = {sample("a"), sample("b", "{}"), sample("c", "")};
