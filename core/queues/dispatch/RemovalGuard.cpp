@@ -50,11 +50,27 @@ bool RemovalGuard::announceRemoval(const std::vector<messaging::SeqRange>& range
     announced_.clear();
     if (std::ranges::any_of(ranges, [&](const messaging::SeqRange& range) { return isHandedOut(range); }))
         return false;
-    for (const messaging::SeqRange& range : ranges) {
-        for (std::uint64_t offset = 0; offset < range.count; ++offset)
-            announced_.insert(announced_.end(), range.first + offset);
-    }
+    for (const messaging::SeqRange& range : ranges)
+        announced_.emplace_hint(announced_.end(), range.end(), range.first);
     return true;
+}
+
+bool RemovalGuard::isBeingRemoved(Seq seq) const
+{
+    const auto range = announced_.upper_bound(seq);
+    return range != announced_.end() && range->second <= seq;
+}
+
+void RemovalGuard::removed(Seq seq)
+{
+    const auto range = announced_.upper_bound(seq);
+    if (range == announced_.end() || range->second > seq)
+        return;
+    if (range->second < seq)
+        announced_.emplace_hint(range, seq, range->second);
+    range->second = seq.next();
+    if (range->second == range->first)
+        announced_.erase(range);
 }
 
 } // namespace dsmsg::queues

@@ -5,7 +5,7 @@
 // wins.
 #pragma once
 
-#include <set>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -31,9 +31,9 @@ public:
     /// Announces the messages that retention is about to remove, replacing the previous announcement. False:
     /// one of them is handed out, and none is removed.
     bool announceRemoval(const std::vector<messaging::SeqRange>& ranges);
-    bool isBeingRemoved(Seq seq) const { return announced_.contains(seq); }
+    bool isBeingRemoved(Seq seq) const;
     bool isRemovalAnnounced() const { return !announced_.empty(); }
-    void removed(Seq seq) { announced_.erase(seq); }
+    void removed(Seq seq);
 
 private:
     /// The messages that one batch hands out from one queue.
@@ -48,7 +48,8 @@ private:
     std::vector<HandedOut> handedOut_;
     /// The messages of the last announcement that are not removed yet, at most a messaging::RemovalQuota.
     /// None is in `handedOut_`: takes skip them, and announceRemoval() refuses the others.
-    std::set<Seq> announced_;
+    /// They are ranges: the key is the end of one, and the value its first seq.
+    std::map<Seq, Seq> announced_;
 };
 
 } // namespace dsmsg::queues
