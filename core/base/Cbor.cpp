@@ -5,6 +5,8 @@
 
 #include <array>
 
+#include <QtEndian>
+
 namespace dsmsg {
 
 // --- writing ---
@@ -19,8 +21,7 @@ void CborWriter::head(unsigned char major, std::uint64_t value)
     const int power = value <= 0xff ? 0 : value <= 0xffff ? 1 : value <= 0xffff'ffff ? 2 : 3;
     const std::size_t bytes = std::size_t(1) << power; // of the number
     std::array<char, 9> head{static_cast<char>(first | static_cast<char>(24 + power))};
-    for (std::size_t i = bytes; i > 0; --i, value >>= 8)
-        head[i] = static_cast<char>(value);
+    qToBigEndian(value << (64 - 8 * bytes), &head[1]);
     out_.append(head.data(), 1 + bytes);
 }
 

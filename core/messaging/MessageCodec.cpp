@@ -201,7 +201,7 @@ bool isTombstone(std::string_view encoded)
 std::string encodeRemnant(const MessageView& message, TombstoneForm form, std::optional<UnixTime> removedAt)
 {
     const IdHash id = message.id();
-    CborWriter writer(64);
+    CborWriter writer(96);
     const std::size_t unstamped = form == TombstoneForm::Marked ? markedFields : remnantFields;
     const std::size_t stamped = message.briefId ? briefFields : stampedFields;
     writer.array(removedAt ? stamped : unstamped);

@@ -13,7 +13,6 @@ namespace {
 /// What the messages of a row come to.
 struct Sorted
 {
-    std::vector<messaging::RemovedMessage> removed;
     std::vector<messaging::Expiry> expiries; ///< of the removed
     std::vector<std::string_view> senders;   ///< of the kept; views into the row
     std::vector<std::string_view> recipients;
@@ -25,6 +24,7 @@ Result<MessageRemover::Removed> MessageRemover::remove(std::span<const messaging
                                                        const Form& form)
 {
     Removed out;
+    out.messages.reserve(std::min<std::uint64_t>(messaging::countOf(ranges), messaging::removalsMax));
     Seq next;
     for (auto range = ranges.begin(); range != ranges.end();) {
         next = std::max(next, range->first);
@@ -62,14 +62,15 @@ Result<void> MessageRemover::rewrite(const BatchRow& row, std::span<const messag
                                      const Form& form, Removed& out)
 {
     Sorted sorted;
+    const std::size_t removedBefore = out.messages.size();
     const auto sort = [&](Seq seq, const messaging::MessageView& message) {
         if (!messaging::isAmong(ranges, seq)) {
             sorted.senders.push_back(message.sender);
             sorted.recipients.push_back(message.recipient);
             return false;
         }
-        sorted.removed.push_back({seq, std::string(message.recipient), messaging::contentBytes(message),
-                                  message.idNeededUntil(), messaging::isOwedToSessions(message)});
+        out.messages.push_back({seq, std::string(message.recipient), messaging::contentBytes(message),
+                                message.idNeededUntil(), messaging::isOwedToSessions(message)});
         if (const auto expiry = message.expiry())
             sorted.expiries.push_back({seq, *expiry});
         return true;
@@ -78,7 +79,7 @@ Result<void> MessageRemover::rewrite(const BatchRow& row, std::span<const messag
         leaveRemnants(row.firstSeq, viewOf(row.segments), sort, form.tombstones, form.removedAt);
     if (!segments)
         return segments.error();
-    if (sorted.removed.empty())
+    if (out.messages.size() == removedBefore)
         return {};
     // A row that has topic postings keeps them.
     const auto before = decodeNames(viewOf(row.names));
@@ -95,7 +96,6 @@ Result<void> MessageRemover::rewrite(const BatchRow& row, std::span<const messag
             return removed;
     }
     merger_.shrunk(row.firstSeq, static_cast<std::uint64_t>(row.segments.size()), segments->size());
-    std::ranges::move(sorted.removed, std::back_inserter(out.messages));
     out.bytes += segments->size() + names.size();
     ++out.rows;
     return {};
