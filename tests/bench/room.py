@@ -18,10 +18,16 @@ from pathlib import Path
 
 TESTS = Path(__file__).resolve().parents[1]
 PARTS = ("flow", "rate", "rest")
+LOADS = ("send:128", "ws:128", "bulk:64K", "bulk:128")
 
 
 def size(text: str) -> int:
     return int(text[:-1]) << 10 * ("KMG".index(text[-1]) + 1) if text[-1:].isalpha() else int(text)
+
+
+def load(text: str) -> tuple[str, int]:
+    way, payload = text.split(":")
+    return way, size(payload)
 
 
 def read_options() -> argparse.Namespace:
@@ -34,7 +40,8 @@ def read_options() -> argparse.Namespace:
     add("--disk", type=size, default="1G", help="flow: the disk of each node (1G)")
     add("--times", type=int, default=20, help="flow: sends so many times the disk; from 4 (20)")
     add("--room", type=size, default="512M", help="rate: the room (512M)")
-    add("--sizes", type=size, nargs="+", default=[128, 65536], help="rate: payloads (128 64K)")
+    add("--loads", type=load, nargs="+", default=list(map(load, LOADS)),
+        help=f"rate: ways of sending, with their payloads ({' '.join(LOADS)})")
     add("--rounds", type=int, default=3, help="rate: pairs of measurements (3)")
     add("--seconds", type=int, default=15, help="rate, rest: length of a measurement (15)")
     options = parser.parse_args()

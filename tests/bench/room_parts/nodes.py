@@ -29,12 +29,15 @@ class Nodes(SharedCluster):
     def kept(self) -> int:
         return self.root.ok("GET", "/cluster/retention")["kept"]["messages"]
 
-    def load(self, size: int, seconds: int = 3600, messages: int = 0) -> Json:
+    def load(self, size: int, seconds: int = 300, messages: int = 0, way: str = "bulk") -> Json:
         """The report of `dsmsg bench`, also if messages were refused."""
         window = max(2, min(1000, 2 * MB // size))
+        ways = {"send": ["--connections", 256],
+                "ws": ["--transport", "ws", "--connections", 2, "--window", 128, "--batch", 1],
+                "bulk": ["--transport", "ws", "--connections", 2, "--window", window,
+                         "--batch", window // 2]}
         command = [PROGRAMS / "dsmsg", "bench", "--node", self.addresses, "--quiet", "--json",
-                   "--transport", "ws", "--connections", 2, "--window", window,
-                   "--batch", window // 2, "--size", size, "--warmup", 0, "--duration", seconds,
+                   *ways[way], "--size", size, "--warmup", 0, "--duration", seconds,
                    *(["--messages", messages] if messages else [])]
         return json.loads(subprocess.run(list(map(str, command)), stdout=subprocess.PIPE,
                                          env=environment_in(self.folder)).stdout)

@@ -27,7 +27,7 @@ def bytes_written(nodes: Nodes) -> float:
     return sum(int(re.search(r"\bwrite_bytes: (\d+)", text)[1]) for text in files) / len(files)
 
 
-def sample(options: Namespace, size: int, room: int) -> Sample:
+def sample(options: Namespace, way: str, size: int, room: int) -> Sample:
     with Nodes(options.window) as nodes:
         nodes.find_leader()
         # The rule removes nothing here. It makes the messages history, and their ids brief.
@@ -37,7 +37,7 @@ def sample(options: Namespace, size: int, room: int) -> Sample:
             nodes.root.ok("POST", "/cluster/room", {"bytes": room})
         nodes.load(size, messages=options.room // (size + OVERHEAD))
         kept, written = nodes.kept(), bytes_written(nodes)
-        report = nodes.load(size, options.seconds)
+        report = nodes.load(size, options.seconds, way=way)
         outcomes = report["outcomes"]
         sent = outcomes["acknowledged"]
         found = Sample(rate=report["acknowledged_per_s"],
@@ -50,14 +50,15 @@ def sample(options: Namespace, size: int, room: int) -> Sample:
 
 
 def measure(options: Namespace) -> Demands:
-    for size in options.sizes:
+    for way, size in options.loads:
+        title = f"{way}, {size} bytes"
         print("payload  room MB  a second  written each      sent   trimmed  used MB")
-        pairs = [(sample(options, size, 0), sample(options, size, options.room))
+        pairs = [(sample(options, way, size, 0), sample(options, way, size, options.room))
                  for _ in range(options.rounds)]
         share = median(full.rate / free.rate for free, full in pairs)
-        yield share >= 0.8, f"{size} bytes: sending keeps 0.8 of its rate ({share:.2f})"
+        yield share >= 0.8, f"{title}: sending keeps 0.8 of its rate ({share:.2f})"
         used = max(full.used for _, full in pairs) / options.room
         yield (used <= 1.25 and all(full.trimmed > 0 for _, full in pairs),
-               f"{size} bytes: trimming keeps up (at most {used:.0%} of the room is used)")
+               f"{title}: trimming keeps up (at most {used:.0%} of the room is used)")
         failed = sum(one.failed for pair in pairs for one in pair)
-        yield failed == 0, f"{size} bytes: every message is acknowledged ({failed} are not)"
+        yield failed == 0, f"{title}: every message is acknowledged ({failed} are not)"
