@@ -226,7 +226,7 @@ bool Removals::allowedBy(const messaging::RetentionLimits& limits, const Kept& k
     const auto needs = [&](const ModelQueue& queue) {
         return queue.exists ? queue.open.contains(seq) : message.at > written.latest;
     };
-    const bool isNeeded = needs(queueOf(seq)) && needs(queueOf(seq, written.applied));
+    const bool isNeeded = needs(queueOf(seq)) && needs(queueOf(seq, written.searched));
     const auto place = kept.seqs.find(seq);
     if (isNeeded || !std::all_of(kept.seqs.begin(), place, mayStay))
         return false;
