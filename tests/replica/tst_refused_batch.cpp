@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The log refuses a batch of the queues after the dispatcher has decided it. The fixture is a single voter
-// with a real state, which works when the test says so.
+// The log refuses a batch of the queues after the dispatcher has decided it, or the term ends. The fixture is
+// a single voter with a real state, which works when the test says so.
 #include <deque>
 
 #include "tests/replica/Office.h"
@@ -20,7 +20,11 @@ public:
     QueueLeader()
         : replica_({}, {ServerId(1), "n1", "http://n1", {"http://n1"}}, {{}, {}, 0, {}}, clock_, 7, ports())
     {
-        for (const Instant end = clock_.now() + 10s; clock_.now() < end; clock_.advance(10ms)) {
+        wait(10s);
+    }
+    void wait(Duration time)
+    {
+        for (const Instant end = clock_.now() + time; clock_.now() < end; clock_.advance(10ms)) {
             replica_.timePassed();
             work();
         }
@@ -98,6 +102,22 @@ private Q_SLOTS:
         QCOMPARE(std::get<Error>(*settled).kind, Error::Kind::Busy);
 
         QCOMPARE(node.take(2), Seqs{3});
+    }
+
+    /// The worker may have extended its lease at another leader in between.
+    void aLeaderOfALaterTermRestartsTheLeases()
+    {
+        QueueLeader node;
+        node.replica().submit({{1, {{}, "1", "s", "q", "{}", {}}}});
+        node.work();
+        QCOMPARE(node.take(1), Seqs{1});
+        node.wait(20s);
+        node.replica().received(ServerId(2), raft::Heartbeat{Term(5), {}, 0});
+        node.wait(20s);
+        QVERIFY(node.replica().core().term() > Term(5));
+        QCOMPARE(node.take(1), Seqs{});
+        node.wait(20s);
+        QCOMPARE(node.take(1), Seqs{1});
     }
 
     void aStopWhileTheDispatcherDecidesAnswersOnce()
