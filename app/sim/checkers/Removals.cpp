@@ -215,10 +215,12 @@ bool Removals::allowedBy(const messaging::RetentionLimits& limits, const Kept& k
         return std::ranges::any_of(committed_.queues().all().at(recipient) | std::views::values,
                                    &ModelQueue::exists);
     };
+    // If the leader's time has just jumped ahead, it may have been behind any stamp during the search.
+    const bool hasJumped = written.latest > messages_.back().received + std::chrono::hours(1);
     const auto mayStay = [&](Seq s) {
         const Known& older = messages_[s.value - 1];
         return hadQueue(older.recipient) || older.at || retained.contains(committed_.idAt(s)) ||
-               (limits.age > Duration{} && isStampedAhead(s, written));
+               (limits.age > Duration{} && (hasJumped || isStampedAhead(s, written)));
     };
     if (const auto tenure = retained.find(committed_.idAt(seq));
         tenure != retained.end() && tenure->second.until > written.applied)
