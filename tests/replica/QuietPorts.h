@@ -12,11 +12,13 @@ class SetClock final : public Clock
 {
 public:
     Instant now() const override { return now_; }
-    UnixTime wall() const override { return UnixTime(now_.time_since_epoch()); }
+    UnixTime wall() const override { return UnixTime(now_.time_since_epoch() + ahead_); }
     void advance(Duration by) { now_ += by; }
+    void setAhead(Duration by) { ahead_ = by; }
 
 private:
     Instant now_{std::chrono::hours(1)};
+    Duration ahead_{}; ///< of the wall clock
 };
 
 inline std::string urlOf(std::uint64_t server)

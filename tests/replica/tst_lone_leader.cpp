@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Situations of a whole replica that few seeds of the simulator reach.
+#include "tests/replica/LoneLeader.h"
+#include "tests/support/Suite.h"
+
+namespace dsmsg::replica::testing {
+
+class TestLoneLeader : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    /// The worker may have extended its lease at another leader in between.
+    void aLeaderOfALaterTermRestartsTheLeases()
+    {
+        LoneLeader node;
+        node.send();
+        node.work();
+        QCOMPARE(node.take(1), Seqs{1});
+        node.wait(20s);
+        node.replica().received(ServerId(2), raft::Heartbeat{Term(5), {}, 0});
+        node.wait(20s);
+        QVERIFY(node.replica().core().term() > Term(5));
+        QCOMPARE(node.take(1), Seqs{});
+        node.wait(20s);
+        QCOMPARE(node.take(1), Seqs{1});
+    }
+
+    void anOfferOvertakesNoStoredJob()
+    {
+        LoneLeader node;
+        QCOMPARE(node.take(1), Seqs{}); // creates the queue
+        TakeJobs request;
+        request.queue = "q";
+        request.wait = 30s;
+        Seqs taken;
+        node.replica().handle(request, [&](const TakeJobs::Answer& answer) {
+            taken = seqs(std::get<TakenJobs>(answer).messages);
+        });
+        node.wait(1s);
+        node.send("{}", "a key, so that it is not offered");
+        node.send();
+        node.wait(1s);
+        QCOMPARE(taken, Seqs{1});
+    }
+
+    void aFullDiskShrinksTheLog()
+    {
+        LoneLeader node;
+        for (int sent = 0; sent < 24; ++sent) {
+            node.send('"' + std::string(500'000, 'x') + '"');
+            node.wait(100ms);
+        }
+        const auto firstEntry = [&] { return node.replica().core().status(node.clock().now()).first; };
+        QCOMPARE(firstEntry(), LogIndex(1));
+        for (int checks = 0; checks < 2; ++checks) { // the first one syncs the state
+            node.replica().spaceIs({.disk = Settings().diskReserveBytes / 2});
+            node.work();
+        }
+        QVERIFY(firstEntry() > LogIndex(1));
+    }
+
+    void aMessageFromAClockThatWasAheadIsDelivered()
+    {
+        LoneLeader node;
+        node.clock().setAhead(24h);
+        node.wait(20s);
+        node.send();
+        node.work();
+        node.clock().setAhead({});
+        QVERIFY(!node.replica().applied().delivery.last);
+        node.wait(30s);
+        QCOMPARE(node.replica().applied().delivery.last.value, 1U);
+    }
+};
+
+} // namespace dsmsg::replica::testing
+
+DSMSG_SUITE(dsmsg::replica::testing::TestLoneLeader)
+#include "tst_lone_leader.moc"
