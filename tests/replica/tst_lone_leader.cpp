@@ -30,7 +30,9 @@ private Q_SLOTS:
     void anOfferOvertakesNoStoredJob()
     {
         LoneLeader node;
-        QCOMPARE(node.take(1), Seqs{}); // creates the queue
+        node.send();
+        node.work();
+        QCOMPARE(node.take(1), Seqs{1}); // offers begin after the first lease
         TakeJobs request;
         request.queue = "q";
         request.wait = 30s;
@@ -39,10 +41,14 @@ private Q_SLOTS:
             taken = seqs(std::get<TakenJobs>(answer).messages);
         });
         node.wait(1s);
-        node.send("{}", "a key, so that it is not offered");
-        node.send();
+        for (const char* key : {"a job with a key is not offered", ""}) {
+            node.send("{}", key);
+            node.clock().advance(50ms); // each gets its own entry, and none is applied yet
+            node.replica().timePassed();
+            node.replica().endTurn();
+        }
         node.wait(1s);
-        QCOMPARE(taken, Seqs{1});
+        QCOMPARE(taken, Seqs{2});
     }
 
     void aFullDiskShrinksTheLog()
