@@ -37,8 +37,10 @@ class DelivererTest(TeamsTest):
             self.root.send(name, name)
 
     def attempt(self, name: str) -> Json:
+        """Leaves out those of a killed deliverer, whose last take may still have got the event."""
         path = f"/endpoints/{name}/attempts"
-        return await_that(lambda: self.root.ok("GET", path)["attempts"])[-1]
+        return await_that(lambda: [one for one in self.root.ok("GET", path)["attempts"]
+                                   if "its lease ended" not in (one.get("reason") or "")])[-1]
 
     def report(self) -> Json:
         bridges = self.root.ok("GET", "/bridges")["bridges"]
