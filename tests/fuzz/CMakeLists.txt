@@ -51,7 +51,8 @@ add_library(dsmsg_fuzzed STATIC ${dsmsg_fuzz_sources} ${dsmsg_pure_sources}
   ${core}/api/ws/CborFrame.cpp ${core}/api/ws/ClientFrame.cpp ${core}/api/ws/JsonFrame.cpp ${core}/http/ws/WireReader.cpp
   ${core}/http/ChunkedBody.cpp ${core}/api/json/DraftReader.cpp ${core}/api/routes/FaultOrder.cpp
   ${core}/api/json/MemberChanges.cpp ${core}/http/Query.cpp ${core}/http/TrustedProxies.cpp
-  ${core}/api/json/FilterReader.cpp ${core}/api/json/ArgumentReader.cpp ${core}/api/json/RecordJson.cpp ${core}/http/OriginPolicy.cpp ${core}/http/RequestFramer.cpp ${core}/http/Response.cpp ${core}/api/json/Seconds.cpp ${core}/api/SteeringGuard.cpp)
+  ${core}/api/json/FilterReader.cpp ${core}/api/json/ArgumentReader.cpp ${core}/api/json/RecordJson.cpp ${core}/http/OriginPolicy.cpp ${core}/http/RequestFramer.cpp ${core}/http/Response.cpp ${core}/api/json/Seconds.cpp ${core}/api/SteeringGuard.cpp
+  ${core}/messaging/room/RoomGate.cpp)
 dsmsg_merge(dsmsg_fuzzed BATCH 32 APART ${core}/net/RaftCodec.cpp ${core}/api/json/RecordJson.cpp)
 set(sanitizers address,undefined)
 target_compile_options(dsmsg_fuzzed PUBLIC
