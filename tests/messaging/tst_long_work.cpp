@@ -108,6 +108,21 @@ private Q_SLOTS:
         QCOMPARE(sender.source->read(2, 1, earlier)->removed, (std::vector<SeqRange>{{Seq(1), 1}}));
     }
 
+    /// A stamp of 0 would let the receiver forget the id at once, as soon as it leads.
+    void aRemovalBeforeForgettingBeganIsStampedWithItsBeginning()
+    {
+        Node sender({});
+        sender.send(20);
+        dsmsg::testing::MemoryStore copy;
+        SnapshotBuilder builder(copy);
+        QVERIFY(builder.add(sender.source->read(0, 100).value()).ok());
+        sender.apply({}, {Removal{{{Seq(1), 1}}}});
+        sender.apply({}, {Room{roomBytesMin}});
+        for (int pieces = 0; pieces < 40 && copy.applied() != sender.store.applied(); ++pieces)
+            QVERIFY(builder.add(sender.source->read(builder.position(), 1 << 20).value()).ok());
+        QCOMPARE(copy.tombstones({Seq(1), 1}, 1 << 20)->tombstones.at(0).removedAt, noon);
+    }
+
     void aPieceGrowsWithWhatArrives()
     {
         Node sender({});

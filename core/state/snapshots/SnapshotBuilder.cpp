@@ -265,8 +265,10 @@ Result<void> SnapshotBuilder::removeKept(std::span<const SeqRange> ranges, Appli
 /// Applies the removals and forgettings that happened after their messages were read.
 Result<void> SnapshotBuilder::catchUpRemovals(const StateChunk& chunk, AppliedState& state)
 {
+    // `lastRemoval` is not set if all removals came before forgetting began.
+    const UnixTime lastRemoval = chunk.finished ? chunk.finished->forgetting.lastRemoval : chunk.lastRemoval;
     if (state.forgetting.hasBegun())
-        store_.stampTombstones(chunk.finished ? chunk.finished->forgetting.lastRemoval : chunk.lastRemoval);
+        store_.stampTombstones(lastRemoval != UnixTime() ? lastRemoval : state.forgetting.since);
     const std::vector<SeqRange> beforeFirst{
         {Seq(1), chunk.finished ? chunk.finished->kept.first - Seq(1) : 0}};
     for (const std::vector<SeqRange>* ranges : {&beforeFirst, &chunk.removed, &chunk.forgotten}) {
