@@ -72,6 +72,7 @@ class RulesTest(TeamsTest):
         headers = {"X-Hub-Signature-256": f"sha256={signature}"}
         self.assert_status(self.root.once("POST", "/hooks/git", {}, headers=headers), 200)
         self.send("ci.log")
+        self.root.ok("POST", RULES, {"recipient": "ci.git", "max_messages": 1000})
         self.root.ok("POST", RULES, {"recipient": "ci.*", "max_age": 0.001})
         await_that(lambda: self.kept("ci.log") == 0)
         self.assertEqual(self.kept("ci.git"), 1)

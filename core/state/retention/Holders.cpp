@@ -72,7 +72,12 @@ Hold Holders::of(const StoredMessage& stored, const Respect& respect)
             own == nullptr || own->rule.filter)
             return {{Holder::Kind::Unclaimed, message.recipient}};
     }
-    const bool isHookEvent = respect.hooks && isKeptHookEvent(message);
+    // A rule with the recipient's name releases a hook's events to the room, but not to other rules.
+    const auto releasesIt = [&](const RetentionRule& rule) {
+        return rule.namesOneRecipient() && rule.recipient == message.recipient && makesHistory(rule.limits);
+    };
+    const bool isHookEvent = respect.hooks && isKeptHookEvent(message) &&
+                             (!respect.room || std::ranges::none_of(rules_, releasesIt));
     if (!respect.room && !isHookEvent)
         return {};
     const Claim inboxes = ofInboxes(stored);
@@ -193,12 +198,8 @@ Holders::Claim Holders::ofInboxes(const StoredMessage& stored)
 
 bool Holders::isKeptHookEvent(const Message& message) const
 {
-    const auto namesIt = [&](const RetentionRule& rule) {
-        return rule.namesOneRecipient() && rule.recipient == message.recipient && makesHistory(rule.limits);
-    };
     return message.idSpace.starts_with(hookPrefix) && !hasWaitedItsWeek(message, now_) &&
-           (machine_.room().isSet() || machine_.keepsEventsOf(message.idSpace)) &&
-           std::ranges::none_of(rules_, namesIt);
+           (machine_.room().isSet() || machine_.keepsEventsOf(message.idSpace));
 }
 
 bool Holders::waitsForConsumer(const Message& message) const
