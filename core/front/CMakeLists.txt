@@ -9,6 +9,7 @@ dsmsg_layer(front HEADERS dsmsg_precompiled_gateway
           feed/Feed.cpp feed/Feed.h feed/FeedNotices.cpp feed/FeedNotices.h feed/FeedRing.cpp feed/FeedRing.h feed/LongPolls.cpp feed/LongPolls.h
           shares/Accounts.cpp shares/Accounts.h shares/CursorAllowance.cpp shares/CursorAllowance.h shares/FairAdmission.cpp shares/FairAdmission.h
           shares/FairWindow.h shares/WindowEstimate.h
+          shares/Tally.h
           sessions/BriefSession.cpp sessions/Relay.cpp sessions/Relay.h sessions/Session.cpp sessions/Session.h sessions/Sessions.cpp sessions/Sessions.h
   COLD work/QueueTrends.cpp work/QueueTrends.h work/WorkSurvey.cpp work/WorkSurvey.h
   DEPENDS dsmsg_base dsmsg_messaging dsmsg_state dsmsg_node Qt6::Core)

@@ -122,7 +122,8 @@ void Client::toLeader(replica::LeaderRequest request, Then<replica::LeaderAnswer
     requests().askLeader({std::move(request),
                           {principal_->credential(), grantFor(intent, principal_->token())},
                           isForwarded()},
-                         intent.name, withFailures(intent.refused, std::move(then)));
+                         intent.name, withFailures(intent.refused, std::move(then)),
+                         account_ && !account_->token->administers() ? account_->number : 0);
 }
 
 void Client::take(queues::TakeJobs request, Then<queues::TakenJobs> then) const

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/front/PendingRequests.h"
 
+#include "core/messaging/Allowance.h"
+
 namespace dsmsg::front {
 
 namespace {
@@ -22,30 +24,35 @@ std::size_t bytesIn(const replica::LeaderRequest& request)
 } // namespace
 
 void PendingRequests::askLeader(replica::ToLeader call, const std::string& name,
-                                Then<replica::LeaderAnswer> then)
+                                Then<replica::LeaderAnswer> then, std::uint64_t account)
 {
-
     const std::size_t bytes = bytesIn(call.request);
-    const auto place = byName_.try_emplace({call.request.index(), name}).first;
-    if (place->second >= limits_.leaderRequestsPerNameMax() || forLeader_ >= limits_.leaderRequestsMax() ||
-        (bytes > 0 && bytesForLeader_ > 0 && bytesForLeader_ + bytes > limits_.pendingSubmissionBytesMax)) {
-        if (place->second == 0)
-            byName_.erase(place);
+    const Path path{call.request.index(), name};
+    const messaging::Stock ofPath{byPath_.of(path), limits_.leaderRequestsPerNameMax()};
+    const messaging::Stock space{bytesForLeader_, limits_.pendingSubmissionBytesMax};
+    const bool isFull = ofPath.free() == 0 || forLeader_ >= limits_.leaderRequestsMax() ||
+                        (bytes > 0 && bytesForLeader_ > 0 && bytes > space.free());
+    if (isFull || (account != 0 && (ofPath.refuses(byAccountAndPath_.of({account, path})) ||
+                                    (bytes > 0 && space.refuses(bytesByAccount_.of(account)))))) {
         ++refused_;
         return then(
             Failure{Code::Unavailable, "too many requests to the leader wait on this node; retry later"});
     }
-    ++place->second;
-    ++forLeader_;
-    bytesForLeader_ += bytes;
-    gateway_.ask(std::move(call), [this, alive = std::weak_ptr(alive_), place, bytes,
+    const auto count = [this, path, account, bytes](std::ptrdiff_t sign) {
+        byPath_.add(path, sign);
+        if (account != 0) {
+            byAccountAndPath_.add({account, path}, sign);
+            bytesByAccount_.add(account, sign * std::ptrdiff_t(bytes));
+        }
+        forLeader_ += std::size_t(sign);
+        bytesForLeader_ += std::size_t(sign) * bytes;
+    };
+    count(1);
+    gateway_.ask(std::move(call), [alive = std::weak_ptr(alive_), count,
                                    then = std::move(then)](replica::LeaderAnswer answer) {
         if (alive.expired())
             return;
-        if (--place->second == 0)
-            byName_.erase(place);
-        --forLeader_;
-        bytesForLeader_ -= bytes;
+        count(-1);
         then(std::move(answer));
     });
 }

@@ -9,6 +9,7 @@
 
 #include "core/front/Failure.h"
 #include "core/front/Limits.h"
+#include "core/front/shares/Tally.h"
 #include "core/node/Gateway.h"
 
 namespace dsmsg::front {
@@ -48,8 +49,9 @@ public:
 
     /// Requests for the leader may wait for a minute, so they have bounds of their own: for each kind and
     /// `name`, and in all. The idle workers of one queue leave room for its settlements, and for other
-    /// queues.
-    void askLeader(replica::ToLeader call, const std::string& name, Then<replica::LeaderAnswer> then);
+    /// queues. `account`: the Account::number that gets only its share of them; 0: none.
+    void askLeader(replica::ToLeader call, const std::string& name, Then<replica::LeaderAnswer> then,
+                   std::uint64_t account = 0);
 
     std::size_t open() const { return open_; }
     std::uint64_t refused() const { return refused_; } ///< requests refused at a bound, since start
@@ -64,7 +66,10 @@ private:
     std::size_t forLeader_ = 0;
     /// The size of the messages in pending requests for the leader.
     std::size_t bytesForLeader_ = 0;
-    std::map<std::pair<std::size_t, std::string>, std::size_t> byName_; ///< pending, by kind and name
+    using Path = std::pair<std::size_t, std::string>; ///< the kind of a request, and its name
+    Tally<Path> byPath_;
+    Tally<std::pair<std::uint64_t, Path>> byAccountAndPath_;
+    Tally<std::uint64_t> bytesByAccount_;
     const std::shared_ptr<const bool> alive_ = std::make_shared<const bool>(true);
 };
 
