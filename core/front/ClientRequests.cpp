@@ -112,8 +112,9 @@ void Client::toLeader(replica::LeaderRequest request, Then<replica::LeaderAnswer
             then(std::move(outcome));
         };
     }
-    if (const auto* show = std::get_if<queues::ShowJob>(&request);
+    if (auto* show = std::get_if<queues::ShowJob>(&request);
         show != nullptr && show->wait > Milliseconds::zero()) {
+        show->cancelled = front_.cancellations_.watch(connection_.id, principal_);
         then = [client = *this, then = std::move(then)](Outcome<replica::LeaderAnswer> outcome) {
             auto dismissal = client.dismissalAfterLeader(); // its token may have been revoked meanwhile
             then(dismissal ? std::move(*dismissal) : std::move(outcome));

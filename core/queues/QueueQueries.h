@@ -10,8 +10,13 @@
 #include "core/messaging/FromLeader.h"
 #include "core/queues/JobTypes.h"
 #include "core/queues/state/QueueHead.h"
+#include <atomic>
+#include <functional>
 
 namespace dsmsg::queues {
+
+/// Becomes true, in any thread, when the client no longer waits for the answer. Null: it always waits.
+using Cancellation = std::shared_ptr<const std::atomic<bool>>;
 
 struct HeldLease
 {
@@ -129,6 +134,9 @@ struct ShowJob
     JobName job;
     messaging::TokenPtr principal{};
     Milliseconds wait{}; ///< how long to wait for the job to be dead, cancelled or done
+    Cancellation cancelled{};
+
+    bool isCancelled() const { return cancelled != nullptr && cancelled->load(); }
 };
 
 struct JobPage

@@ -20,9 +20,6 @@ namespace dsmsg::queues {
 struct SettledJobs;
 struct JobCount;
 
-/// Becomes true, in any thread, when the client no longer waits for the answer. Null: it always waits.
-using Cancellation = std::shared_ptr<const std::atomic<bool>>;
-
 /// Identifies a lease within its queue.
 struct Lease
 {

@@ -58,6 +58,15 @@ inline Milliseconds* waitIn(LeaderRequest& request)
     return show != nullptr ? &show->wait : nullptr;
 }
 
+/// The flag by which a request that may wait learns that its client has left; null: it is of another kind.
+inline queues::Cancellation* cancellationIn(LeaderRequest& request)
+{
+    if (auto* take = std::get_if<queues::TakeJobs>(&request))
+        return &take->cancelled;
+    auto* show = std::get_if<queues::ShowJob>(&request);
+    return show != nullptr && show->wait > Milliseconds::zero() ? &show->cancelled : nullptr;
+}
+
 inline bool isSuccess(const LeaderAnswer& answer)
 {
     return !std::holds_alternative<Redirected>(answer) && !std::holds_alternative<Error>(answer);

@@ -49,10 +49,17 @@ queues::TakeJobs* takeWithin(LeaderRequest& request)
     return take ? &*take : nullptr;
 }
 
-bool isCancelledTake(const LeaderRequest& request)
+bool isGivenUp(LeaderRequest& request)
 {
-    const auto* take = std::get_if<queues::TakeJobs>(&request);
-    return take != nullptr && take->isCancelled();
+    const queues::Cancellation* cancelled = cancellationIn(request);
+    return cancelled != nullptr && *cancelled && (*cancelled)->load();
+}
+
+LeaderAnswer answerToGivenUp(const LeaderRequest& request)
+{
+    if (std::holds_alternative<queues::TakeJobs>(request))
+        return queues::TakenJobs{};
+    return Error{Error::Kind::Busy, "the wait has ended early; ask again"};
 }
 
 /// Whether the answer is a failure or has the type that the request expects. Another node is not trusted.
@@ -98,8 +105,8 @@ void RequestForwarding::handle(const ToLeader& call, AnswerTo<ToLeader> answer)
 
 void RequestForwarding::attempt(const OpenPtr& open)
 {
-    if (isCancelledTake(open->request))
-        return finish(open, queues::TakenJobs{});
+    if (isGivenUp(open->request))
+        return finish(open, answerToGivenUp(open->request));
     const Instant now = open->given = engine_.now();
     if (Milliseconds* wait = waitIn(open->request))
         *wait = std::chrono::ceil<Milliseconds>(std::max(open->waitEnds - now, Duration::zero()));
@@ -157,7 +164,7 @@ void RequestForwarding::answered(const OpenPtr& open, LeaderAnswer answer)
     if (const auto* taken = std::get_if<queues::TakenJobs>(&answer)) {
         const auto& take = std::get<queues::TakeJobs>(open->request);
         // A take with the client's id may be repeated over another connection, and then gets the same leases.
-        if (isCancelledTake(open->request) && open->hasOwnTakeId && !taken->messages.empty()) {
+        if (isGivenUp(open->request) && open->hasOwnTakeId && !taken->messages.empty()) {
             giveBack(take, *taken);
             return finish(open, queues::TakenJobs{});
         }
@@ -249,7 +256,7 @@ void RequestForwarding::expire(Instant now)
         reminded_ = now;
     std::set<ServerId> toRemind;
     for (const OpenPtr& open : openWhere([this](const Open& one) { return isAway(one); })) {
-        const bool left = isCancelledTake(open->request) && !std::exchange(open->cancelled, true);
+        const bool left = isGivenUp(open->request) && !std::exchange(open->cancelled, true);
         if (left || periodic)
             toRemind.insert(open->holder);
         watchHolder(open, now);

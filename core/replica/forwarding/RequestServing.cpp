@@ -45,8 +45,8 @@ void RequestServing::received(ServerId from, ForwardedRequest forwarded)
     engine_.wake();
     if (engine_.core().role() == raft::Role::Leader && !engine_.core().serving())
         return reply(from, forwarded.id, Leadership::notServing());
-    if (auto* take = std::get_if<queues::TakeJobs>(&forwarded.request))
-        take->cancelled = entry->second.cancelled = std::make_shared<std::atomic<bool>>(false);
+    if (queues::Cancellation* cancelled = cancellationIn(forwarded.request))
+        *cancelled = entry->second.cancelled = std::make_shared<std::atomic<bool>>(false);
     serve(std::move(forwarded.request), forwarded.requester,
           [this, from, id = forwarded.id](LeaderAnswer answer) { reply(from, id, std::move(answer)); });
 }

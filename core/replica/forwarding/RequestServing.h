@@ -43,7 +43,7 @@ private:
     struct Served
     {
         Requester requester;
-        std::shared_ptr<std::atomic<bool>> cancelled; ///< null unless the request is a take
+        std::shared_ptr<std::atomic<bool>> cancelled; ///< null unless the request may wait
     };
     struct Peer
     {

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/replica/queues/JobWaits.h"
 
+#include <algorithm>
+
 namespace dsmsg::replica {
 
-void JobWaits::add(const std::string& queue, Seq seq, Instant end, Wake wake)
+void JobWaits::add(const std::string& queue, Seq seq, Instant end, queues::Cancellation cancelled, Wake wake)
 {
-    waits_.emplace(seq, Wait{queue, end, std::move(wake)});
+    waits_.emplace(seq, Wait{queue, end, std::move(cancelled), std::move(wake)});
     firstEnd_ = std::min(firstEnd_, end);
 }
 
@@ -19,7 +21,8 @@ void JobWaits::wakeWhere(const std::function<bool(const Wait&)>& condition)
 {
     firstEnd_ = Instant::max();
     for (auto& [seq, wait] : std::exchange(waits_, {}))
-        condition(wait) ? wait.wake() : add(wait.queue, seq, wait.end, std::move(wait.wake));
+        condition(wait) ? wait.wake()
+                        : add(wait.queue, seq, wait.end, std::move(wait.cancelled), std::move(wait.wake));
 }
 
 void JobWaits::applied(const messaging::AppliedEntry& entry)
@@ -42,8 +45,14 @@ void JobWaits::applied(const messaging::AppliedEntry& entry)
 
 void JobWaits::expire(Instant now)
 {
-    if (firstEnd_ <= now)
-        wakeWhere([now](const Wait& wait) { return wait.end <= now; });
+    const auto isOver = [now](const Wait& wait) {
+        return wait.end <= now || (wait.cancelled && wait.cancelled->load());
+    };
+    if (firstEnd_ > now && nextCheck_ > now)
+        return;
+    nextCheck_ = now + Milliseconds(100);
+    if (firstEnd_ <= now || std::ranges::any_of(waits_, isOver, &decltype(waits_)::value_type::second))
+        wakeWhere(isOver);
 }
 
 } // namespace dsmsg::replica

@@ -14,16 +14,17 @@ void QueueReads::await(const queues::ShowJob& request, AnswerTo<queues::ShowJob>
     const auto look = [this, request, answer = std::move(answer), end](queues::ShowJob::Answer shown) {
         auto* job = request.wait > Milliseconds::zero() ? std::get_if<queues::JobReport>(&shown) : nullptr;
         if (job != nullptr && job->job.successor())
-            return await({request.queue, {job->job.successor()}, request.principal, request.wait}, answer,
-                         end);
+            return await(
+                {request.queue, {job->job.successor()}, request.principal, request.wait, request.cancelled},
+                answer, end);
         if (job != nullptr && job->status == messaging::JobStatus::Done && job->job.attempts == 0) {
             job->status = messaging::JobStatus::Cancelled;
             job->job.note = "no attempt is known to have succeeded: the job or its queue was purged";
         }
         if (job == nullptr || job->status >= messaging::JobStatus::Dead || engine_.now() >= end ||
-            waits_.size() >= settings_.queueRequestsWaitingMax)
+            request.isCancelled() || waits_.size() >= settings_.queueRequestsWaitingMax)
             return answer(std::move(shown));
-        waits_.add(request.queue, job->message->seq, end,
+        waits_.add(request.queue, job->message->seq, end, request.cancelled,
                    [this, request, answer, end] { await(request, answer, end); });
         engine_.wake();
     };
