@@ -49,6 +49,12 @@ std::optional<Failure> Client::refusal(const Operation& operation, std::string_v
     return std::nullopt;
 }
 
+bool Client::isViewing(const Operation& operation, std::string_view queue) const
+{
+    const messaging::TokenPtr& token = principal_->token();
+    return operation.isForViewers && token && token->mayView(queue);
+}
+
 std::optional<Failure> Client::admit(const Wording& wording, const Operation& operation,
                                      std::string_view name)
 {
@@ -61,7 +67,9 @@ std::optional<Failure> Client::admit(const Wording& wording, const Operation& op
     }
     // The right to an endpoint covers its queue. toLeader() checks whether the name stands for a queue.
     const std::string_view endpoint = messaging::endpointNameOf(name);
-    if (!failure)
+    if (!failure && isViewing(operation, name))
+        failure = refusal(operation.with(Right::Observe), {});
+    else if (!failure)
         failure = !endpoint.empty() && operation.looksAfterName()
                       ? refusal(operation.with(Right::Endpoint), endpoint)
                       : refusal(operation, name);

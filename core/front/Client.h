@@ -243,6 +243,8 @@ private:
     /// Records a refusal of access in the audit, and returns it.
     std::optional<Failure> noted(std::optional<Failure> failure) const;
     void recordRefusal(AuditEntry entry) const;
+    /// Whether the client's token may do that as a viewer of the queue.
+    bool isViewing(const Operation& operation, std::string_view queue) const;
     /// The checks of each message, which also charge it to the rate.
     std::optional<Failure> admitMessage(replica::Draft& draft) const;
     Outcome<ClaimPtr> claim(Resource resource, Bound bound = Bound::Holds) const;

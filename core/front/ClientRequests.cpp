@@ -81,7 +81,11 @@ Then<replica::LeaderAnswer> withFailures(Code refused, Then<replica::LeaderAnswe
 void Client::toLeader(replica::LeaderRequest request, Then<replica::LeaderAnswer> then) const
 {
     const Intent intent = intentOfRequest(request);
-    std::optional<Failure> failure = check(intent.operation, intent.name);
+    const std::string queue =
+        intent.subject == Subject::Endpoint ? messaging::queueOfEndpoint(intent.name) : intent.name;
+    const bool views = isViewing(intent.operation, queue);
+    std::optional<Failure> failure =
+        views ? check(intent.operation.with(Right::Observe), {}) : check(intent.operation, intent.name);
     if (!failure)
         failure = checkName(intent, front_.limits_);
     if (const messaging::TopicFilter* filter = failure ? nullptr : filterIn(request))
@@ -121,7 +125,8 @@ void Client::toLeader(replica::LeaderRequest request, Then<replica::LeaderAnswer
         };
     }
     requests().askLeader({std::move(request),
-                          {principal_->credential(), grantFor(intent, principal_->token())},
+                          {principal_->credential(), views ? messaging::Grant{messaging::Act::Read, queue}
+                                                           : grantFor(intent, principal_->token())},
                           isForwarded()},
                          intent.name, withFailures(intent.refused, std::move(then)),
                          account_ && !account_->token->administers() ? account_->number : 0);

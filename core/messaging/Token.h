@@ -155,6 +155,8 @@ struct Token
     bool mayReadSome(const TopicFilter& filter) const;
     /// Whether the token may see that queue or inbox in lists. An empty name stands for all.
     bool mayList(std::string_view what) const;
+    /// Whether it may look at the jobs of that queue without a right to consume them.
+    bool mayView(std::string_view queue) const { return may(Act::Observe, {}) && may(Act::Read, queue); }
     bool mayListSome() const
     {
         return maySome(Act::Observe) || maySome(Act::Consume) || maySome(Act::Endpoint);

@@ -18,7 +18,7 @@ bool mayFollowJobs(const messaging::Token& token, const QueueHead& queue)
                             ? token.may(Act::Endpoint, endpoint)
                             : token.may(Act::Consume, queue.name) ||
                                   (token.may(Act::Send, queue.name) && token.may(Act::Read, queue.name));
-    return mayAsk && whyNotReadJobs(token, queue.rule).empty();
+    return (mayAsk || token.mayView(queue.name)) && whyNotReadJobs(token, queue.rule).empty();
 }
 
 std::string whyNotReadJobs(const messaging::Token& token, const QueueRule& rule)

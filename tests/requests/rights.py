@@ -60,6 +60,7 @@ ANYBODY = Caller("anybody", ("administer",))  # on an open cluster
 NARROW_RIGHTS = [
     ("send:mine",), ("send",), ("as",), ("read:mine",), ("read:mine*",), ("read",),
     ("consume:mine",), ("consume",), ("observe",), ("send:mine", "as:boss", "consume:mine"),
+    ("observe", "read:mine"),
     ("send:dsmsg*", "read:dsmsg*", "consume:dsmsg*"), ("send", "as", "read", "consume", "observe"),
 ]
 
@@ -109,6 +110,9 @@ def may_use(caller, operation, segment=""):
         return caller.may_some("consume", "observe")
     if operation.path.startswith("/bridges/{"):  # its name is not that of a recipient
         return caller.has("consume", segment)
+    is_viewer = caller.may_some("observe") and caller.may("read", segment)
+    if is_viewer and name.startswith("GET /queue/{"):
+        return True
     return operation.path.startswith(("/inbox/{", "/queue/{")) and caller.may("consume", segment)
 
 

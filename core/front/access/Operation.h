@@ -45,6 +45,7 @@ struct Operation
     bool readsMessages = false; ///< refused on a joining or removed node: its state only looks complete
     bool readsSettings = false; ///< refused on a removed node
     bool needsFaults = false;   ///< only on a node with fault injection
+    bool isForViewers = false;  ///< instead of `right`, messaging::Token::mayView() suffices
 
     constexpr bool isPublic() const
     {
@@ -84,8 +85,8 @@ inline constexpr Operation read{.right = Right::Read, .effect = Effect::Reads, .
 inline constexpr Operation readInbox{.right = Right::Consume, .effect = Effect::Reads, .readsMessages = true};
 inline constexpr Operation listInboxes{.right = Right::List, .effect = Effect::Reads, .readsMessages = true};
 inline constexpr Operation listQueues{.right = Right::List, .effect = Effect::Reads, .byLeader = true, .readsMessages = true};
-inline constexpr Operation inspectQueue{.right = Right::Consume, .effect = Effect::Reads, .byLeader = true, .readsMessages = true};
-inline constexpr Operation followJob{.right = Right::Follow, .effect = Effect::Reads, .byLeader = true, .readsMessages = true};
+inline constexpr Operation inspectQueue{.right = Right::Consume, .effect = Effect::Reads, .byLeader = true, .readsMessages = true, .isForViewers = true};
+inline constexpr Operation followJob{.right = Right::Follow, .effect = Effect::Reads, .byLeader = true, .readsMessages = true, .isForViewers = true};
 inline constexpr Operation consume{.right = Right::Consume, .effect = Effect::Flows, .byLeader = true};
 inline constexpr Operation manage{.right = Right::Consume, .byLeader = true}; ///< an inbox, a queue or a bridge
 inline constexpr Operation inspectEndpoint{.right = Right::Endpoint, .effect = Effect::Reads, .byLeader = true, .readsMessages = true};
