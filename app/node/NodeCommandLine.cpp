@@ -195,6 +195,10 @@ std::string withHosts(const std::string& urls, const std::string& host)
 /// Derives what depends on several options, and checks that they fit together.
 Result<void> complete(NodeSettings& settings)
 {
+    if (!settings.server.node.faultInjection &&
+        settings.server.node.sharedLimits != messaging::usualSharedLimits())
+        return Error{Error::Kind::Invalid,
+                     "--fault-shared-limit is for tests; remove it, or add --fault-injection"};
     node::NodeOptions& node = settings.server.node;
     if (node.id.empty())
         return wrong("--id is required: give this node a name that no other node of the cluster has");

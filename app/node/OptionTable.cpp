@@ -232,6 +232,14 @@ void addOutput(std::vector<OptionSpec>& all)
     addOption(all, "fault-injection", "", "off",
               "serves /faults, by which anybody who reaches the port can break this node on purpose",
               {storeFaultInjection, Store::Type::Switch});
+    addOption(
+        all, "fault-shared-limit", "N", "0",
+        "with --fault-injection: tokens share as if the cluster had only N queues, sessions and so on; equal on all nodes. 0: the real limits",
+        whole(0, 100, [](NodeSettings& s, std::uint64_t v) {
+            s.server.node.sharedLimits = messaging::usualSharedLimits();
+            if (v != 0)
+                s.server.node.sharedLimits.fill(v);
+        }));
     addOption(all, "log-level", "LEVEL", "info", "debug, info, warning or error", storeLevel);
     addOption(all, "log-format", "FORMAT", "text", "text or json", storeFormat);
     addOption(

@@ -7,7 +7,7 @@ dsmsg_layer(front HEADERS dsmsg_precompiled_gateway
           access/Intent.cpp access/Intent.h access/Operation.h access/PasswordHash.cpp access/PasswordHash.h access/Passwords.cpp access/Passwords.h
           access/Principal.cpp access/Principal.h access/RefusalPacer.cpp access/RefusalPacer.h access/Tickets.cpp access/Tickets.h
           feed/Feed.cpp feed/Feed.h feed/FeedNotices.cpp feed/FeedNotices.h feed/FeedRing.cpp feed/FeedRing.h feed/LongPolls.cpp feed/LongPolls.h
-          shares/Accounts.cpp shares/Accounts.h shares/CursorAllowance.cpp shares/CursorAllowance.h shares/FairAdmission.cpp shares/FairAdmission.h
+          shares/Accounts.cpp shares/Accounts.h shares/FairAdmission.cpp shares/FairAdmission.h
           shares/FairWindow.h shares/WindowEstimate.h
           shares/Tally.h
           sessions/BriefSession.cpp sessions/Relay.cpp sessions/Relay.h sessions/Session.cpp sessions/Session.h sessions/Sessions.cpp sessions/Sessions.h

@@ -47,13 +47,6 @@ messaging::Grant grantFor(const Intent& intent, const messaging::TokenPtr& token
             intent.name};
 }
 
-bool placesCursor(const replica::LeaderRequest& request)
-{
-    const auto* set = std::get_if<replica::SetInbox>(&request);
-    return set != nullptr ? set->order.seq || set->toLast
-                          : std::holds_alternative<replica::AckInbox>(request);
-}
-
 /// Whether the request takes a log entry of its own, although it needs no administrator's token.
 bool isOrder(const replica::LeaderRequest& request)
 {
@@ -103,8 +96,6 @@ void Client::toLeader(replica::LeaderRequest request, Then<replica::LeaderAnswer
         if (account_)
             Accounts::chargeMessage(*account_);
     }
-    if (!failure && account_ && placesCursor(request))
-        failure = noted(front_.cursors_.admit(*account_->token, intent.name));
     if (failure)
         return then(std::move(*failure));
     if (!hold(isOrder(request) ? Resource::Orders : Resource::LeaderRequests, then))

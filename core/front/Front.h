@@ -13,7 +13,6 @@
 #include "core/front/access/Lobby.h"
 #include "core/front/access/Passwords.h"
 #include "core/front/sessions/Sessions.h"
-#include "core/front/shares/CursorAllowance.h"
 #include "core/front/shares/FairAdmission.h"
 
 namespace dsmsg::front {
@@ -95,7 +94,6 @@ private:
     const bool forwards_;
     const std::unique_ptr<AuditPassingReader> reader_;
     Accounts accounts_{clock_, limits_};
-    CursorAllowance cursors_{*reader_, clock_};
     FairAdmission admission_;
     SubmissionQueue submissions_{gateway_, limits_};
     PendingRequests requests_{gateway_, limits_};

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/messaging/jobs/Jobs.h"
+#include "core/messaging/owners/Owner.h"
 
 namespace dsmsg::messaging {
 
@@ -39,6 +40,7 @@ void Access::add(const TokenPtr& token)
     if (token->isUser())
         return users_.add(token);
     withIdSpace_ += token->idSpace.empty() || token->hook ? 0U : 1U;
+    withQueueLimit_ += token->limits.queues > 0 ? 1U : 0U;
     if (token->previous)
         byHash_.insert_or_assign(token->previous->hash, token);
     byHash_.insert_or_assign(token->secretHash, token);
@@ -63,6 +65,11 @@ TokenPtr Access::hookNamed(std::string_view name) const
 {
     const auto found = hooks_.find(std::string(hookPrefix).append(name));
     return found == hooks_.end() ? nullptr : found->second;
+}
+
+std::string Access::ownerNameOf(const TokenPtr& principal) const
+{
+    return open() ? std::string() : principal ? principal->name : std::string(nodeAdministrator);
 }
 
 TokenPtr Access::stored(std::string_view name) const
@@ -185,6 +192,7 @@ void Access::change(const SetToken& order)
         fingerprint_ ^= known->fingerprint();
         bytes_ -= known->encoded().size();
         withIdSpace_ -= known->idSpace.empty() || known->hook || known->isUser() ? 0U : 1U;
+        withQueueLimit_ -= known->limits.queues > 0 && !known->isUser() ? 1U : 0U;
         if (known->previous)
             byHash_.erase(known->previous->hash);
         byHash_.erase(known->secretHash);

@@ -53,12 +53,16 @@ public:
     /// The encoded size of all tokens, hooks and users.
     std::size_t bytes() const { return bytes_; }
     bool hasIdSpaces() const { return withIdSpace_ > 0; }
+    bool hasQueueLimits() const { return withQueueLimit_ > 0; }
     /// Ascending by name.
     const std::map<std::string, TokenPtr, std::less<>>& all() const { return byName_; }
     const std::map<std::string, TokenPtr, std::less<>>& hooks() const { return hooks_; }
     const Users& users() const { return users_; }
     /// `name`: without the hookPrefix. Null: there is none.
     TokenPtr hookNamed(std::string_view name) const;
+
+    /// The name under which a client owns what it makes; empty: the cluster is open.
+    std::string ownerNameOf(const TokenPtr& principal) const;
 
     /// A hash of all tokens, by which two sets of them are compared.
     std::uint64_t fingerprint() const { return fingerprint_; }
@@ -86,6 +90,7 @@ private:
     std::size_t bytes_ = 0;
     std::uint64_t fingerprint_ = 0;
     std::size_t withIdSpace_ = 0;
+    std::size_t withQueueLimit_ = 0;
 };
 
 } // namespace dsmsg::messaging

@@ -1,36 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/messaging/Allowance.h"
 
-#include "core/messaging/jobs/Endpoint.h"
+#include "core/messaging/Orders.h"
+#include "core/messaging/topics/TopicsFormat.h"
 
 namespace dsmsg::messaging {
 
-namespace {
-
-/// The token's grants to consume and to the queues of endpoints, without those that another one includes.
-std::vector<Grant> consumedBy(const Token& token)
+const SharedLimits& usualSharedLimits()
 {
-    if (token.may(Act::Consume, {}))
-        return {Grant{Act::Consume}};
-    std::vector<Grant> grants;
-    for (const Grant& grant : token.grants) {
-        if (grant.act == Act::Consume || grant.act == Act::Endpoint)
-            grants.push_back(
-                {Act::Consume, grant.act == Act::Consume ? grant.names : queueOfEndpoint(grant.names)});
-    }
-    // Sort by prefix, and "a*" before "a", so that a grant follows the one that includes it.
-    std::ranges::sort(grants, {}, [](const Grant& grant) {
-        return std::pair(grant.prefix(), !grant.names.ends_with('*'));
-    });
-    std::vector<Grant> distinct;
-    for (const Grant& grant : grants) {
-        if (distinct.empty() || !distinct.back().covers(grant.prefix()))
-            distinct.push_back(grant);
-    }
-    return distinct;
+    static constexpr SharedLimits limits{sessionsMax, schedulesMax,     queuesMax,
+                                         queuesMax,   cursorsMax,       bridgesMax,
+                                         retainedMax, storedFiltersMax, filteredInboxesMax};
+    return limits;
 }
-
-} // namespace
 
 std::string overLimit(const std::string& token, std::string_view limit, std::uint32_t value,
                       std::string_view remedy)
@@ -46,27 +28,21 @@ std::string overShare(const std::string& token, std::string_view things, std::st
            ", and the rest is kept for other tokens; " + std::string(remedy);
 }
 
-std::optional<Error> beyondAllowance(const Token& token, const NamedThings& things)
+std::optional<Error> beyondAllowance(const Token& token, Possession kind, Stock stock, std::size_t held)
 {
-    const std::uint32_t limit = things.limited ? token.limits.queues : 0;
-    const bool shares = things.stock.isScarce() && !token.may(Act::Consume, {}); // else it may use every name
-    if (limit == 0 && !shares)
+    constexpr std::array<std::string_view, possessionCount> nouns{
+        "sessions",        "schedules",     "endpoints",         "queues", "inbox cursors", "bridges",
+        "retained topics", "subscriptions", "filters of inboxes"};
+    const bool isLimited = hasTokenLimit(kind);
+    const bool isOverLimit = isLimited && token.limits.queues > 0 && held >= token.limits.queues;
+    if (!isOverLimit && (!stock.refuses(held) || token.administers()))
         return std::nullopt;
-
-    const std::size_t enough = std::max<std::size_t>(limit, shares ? things.stock.free() + 1 : 0);
-    std::size_t held = things.pending;
-    for (const Grant& grant : consumedBy(token))
-        held += held < enough ? things.count(grant, enough - held) : 0;
-
-    const std::string remedy = "remove " + std::string(things.noun) + " that it no longer uses";
-    if (limit > 0 && held >= limit)
-        return Error{Error::Kind::OverLimit, overLimit(token.name, "queues", limit, remedy)};
-    if (shares && things.stock.refuses(held))
-        return Error{Error::Kind::LimitReached, overShare(token.name,
-                                                          std::to_string(things.stock.max) + ' ' +
-                                                              std::string(things.noun) + " of the cluster",
-                                                          remedy)};
-    return std::nullopt;
+    const std::string noun(nouns[static_cast<std::size_t>(kind)]);
+    const std::string remedy = "remove " + noun + " that it no longer uses";
+    if (isOverLimit)
+        return Error{Error::Kind::OverLimit, overLimit(token.name, "queues", token.limits.queues, remedy)};
+    return Error{Error::Kind::LimitReached,
+                 overShare(token.name, std::to_string(stock.max) + ' ' + noun + " of the cluster", remedy)};
 }
 
 } // namespace dsmsg::messaging

@@ -66,6 +66,7 @@ struct SetBridge
 {
     std::string name;
     std::optional<Bridge> bridge;
+    std::string by{}; ///< see MoveCursor
     bool operator==(const SetBridge&) const = default;
 };
 

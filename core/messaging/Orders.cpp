@@ -9,7 +9,9 @@
 //   [5, name, token or null, fingerprint?]     [11, batch of steps]
 //   [6, queue, rule or null]                   [12, upkeep]
 //                                              [13, queue, [job ...]]
-//                                              [14, room]
+//   [15, thing, token]                         [14, room]
+//   [16, token, number, heir]                  [17, upkeep of an owner]
+//   [18, token, a cursor or a bridge that is set by it]
 #include "core/messaging/Orders.h"
 
 namespace dsmsg::messaging {
@@ -31,7 +33,11 @@ enum Kind : std::uint64_t
     Stepping = 11,
     Upkeep = 12,
     Offer = 13,
-    Budget = 14
+    Budget = 14,
+    Claiming = 15,
+    Departing = 16,
+    Winding = 17,
+    ByToken = 18
 };
 
 void writeUnlessRemoved(CborWriter& writer, const auto& record)
@@ -170,6 +176,45 @@ void write(CborWriter& writer, const JobOffer& order)
         writeJob(writer, job, {});
 }
 
+void write(CborWriter& writer, const Claim& order)
+{
+    writer.array(3);
+    writer.unsignedInteger(Claiming);
+    writeThing(writer, order.thing);
+    writer.bytes(order.token);
+}
+
+void write(CborWriter& writer, const Departure& order)
+{
+    writer.array(4);
+    writer.unsignedInteger(Departing);
+    writer.bytes(order.token);
+    writer.unsignedInteger(order.number);
+    writer.bytes(order.heir);
+}
+
+void write(CborWriter& writer, const OwnerUpkeep& order)
+{
+    writer.array(2);
+    writer.unsignedInteger(Winding);
+    writeOwnerUpkeep(writer, order);
+}
+
+/// The member `by` of an Order; null: it has none.
+template <class AnyOrder>
+auto* tokenIn(AnyOrder& order)
+{
+    using Name = std::conditional_t<std::is_const_v<AnyOrder>, const std::string, std::string>;
+    return std::visit(
+        [](auto& one) -> Name* {
+            if constexpr (requires { one.by; })
+                return &one.by;
+            else
+                return nullptr;
+        },
+        order);
+}
+
 JobOffer readJobOffer(CborReader& reader)
 {
     JobOffer order{std::string(reader.text()), {}};
@@ -196,6 +241,60 @@ SetSchedule readSetSchedule(CborReader& reader)
     order.name = reader.text();
     readUnlessRemoved(reader, order.schedule);
     return order;
+}
+
+Order readOrderOfOneValue(CborReader& reader, std::uint64_t kind)
+{
+    if (kind == Winding)
+        return readOwnerUpkeep(reader);
+    if (kind == Stepping)
+        return readSessionSteps(reader);
+    if (kind == Upkeep)
+        return readSessionUpkeep(reader);
+    if (kind == Jobs)
+        return readJobChange(reader);
+    if (kind == Retention)
+        return readRecord<RetentionRule>(reader);
+    if (kind == Budget)
+        return readRecord<Room>(reader);
+    if (kind == Forget)
+        return Forgetting{readRanges(reader, forgettingsMax)};
+    if (kind != Remove)
+        reader.fail();
+    return Removal{readRanges(reader, removalsMax)};
+}
+
+Order readOrderOf(CborReader& reader, std::uint64_t kind, std::uint64_t fields)
+{
+    if (kind == Cursor && fields == 3) {
+        std::string recipient(reader.text());
+        return MoveCursor{std::move(recipient), Seq(reader.unsignedInteger())};
+    }
+    if (kind == Place && (fields == 3 || fields == 4))
+        return readSetCursor(reader, fields == 4);
+    if (kind == Admit && (fields == 3 || fields == 4))
+        return readSetToken(reader, fields == 4);
+    if (kind == Queueing && fields == 3) {
+        SetQueue order{std::string(reader.text()), std::nullopt};
+        readUnlessRemoved(reader, order.rule);
+        return order;
+    }
+    if (kind == Bridging && fields == 3) {
+        SetBridge order{std::string(reader.text()), std::nullopt};
+        readUnlessRemoved(reader, order.bridge);
+        return order;
+    }
+    if (kind == Scheduling && fields == 4)
+        return readSetSchedule(reader);
+    if (kind == Offer && fields == 3)
+        return readJobOffer(reader);
+    if (kind == Claiming && fields == 3)
+        return Claim{readThing(reader), std::string(reader.bytes())};
+    if (kind == Departing && fields == 4)
+        return Departure{std::string(reader.bytes()), reader.unsignedInteger(), std::string(reader.bytes())};
+    if (fields != 2)
+        reader.fail();
+    return readOrderOfOneValue(reader, kind);
 }
 
 } // namespace
@@ -289,6 +388,10 @@ Need needOf(const Order& order)
         return change->hasLaterFields() ? Need{Release::V1_1, "history"} : Need();
     if (std::holds_alternative<JobOffer>(order))
         return {Release::V1_1, "offer"};
+    if (const std::string* by = tokenIn(order);
+        (by != nullptr && !by->empty()) || std::holds_alternative<Claim>(order) ||
+        std::holds_alternative<Departure>(order) || std::holds_alternative<OwnerUpkeep>(order))
+        return needOfOwners;
     const auto* steps = std::get_if<SessionSteps>(&order);
     const auto* upkeep = std::get_if<SessionUpkeep>(&order);
     if (steps != nullptr && std::ranges::any_of(steps->steps, &Step::lacksRoom))
@@ -305,6 +408,11 @@ Need needOf(const Order& order)
 
 void writeOrder(CborWriter& writer, const Order& order)
 {
+    if (const std::string* by = tokenIn(order); by != nullptr && !by->empty()) {
+        writer.array(3);
+        writer.unsignedInteger(ByToken);
+        writer.bytes(*by);
+    }
     std::visit([&](const auto& one) { write(writer, one); }, order);
 }
 
@@ -315,47 +423,18 @@ bool readsRemoval(CborReader& reader)
 
 Order readOrder(CborReader& reader)
 {
-    const std::uint64_t fields = reader.array();
+    std::uint64_t fields = reader.array();
     const std::uint64_t kind = reader.unsignedInteger();
-    if (kind == Cursor && fields == 3) {
-        std::string recipient(reader.text());
-        return MoveCursor{std::move(recipient), Seq(reader.unsignedInteger())};
-    }
-    if (kind == Place && (fields == 3 || fields == 4))
-        return readSetCursor(reader, fields == 4);
-    if (kind == Admit && (fields == 3 || fields == 4))
-        return readSetToken(reader, fields == 4);
-    if (kind == Queueing && fields == 3) {
-        SetQueue order{std::string(reader.text()), std::nullopt};
-        readUnlessRemoved(reader, order.rule);
-        return order;
-    }
-    if (kind == Bridging && fields == 3) {
-        SetBridge order{std::string(reader.text()), std::nullopt};
-        readUnlessRemoved(reader, order.bridge);
-        return order;
-    }
-    if (kind == Scheduling && fields == 4)
-        return readSetSchedule(reader);
-    if (kind == Offer && fields == 3)
-        return readJobOffer(reader);
-    if (fields != 2)
+    if (kind != ByToken || fields != 3)
+        return readOrderOf(reader, kind, fields);
+    const std::string_view token = reader.bytes();
+    fields = reader.array();
+    Order order = readOrderOf(reader, reader.unsignedInteger(), fields);
+    if (std::string* by = tokenIn(order); by != nullptr && !token.empty())
+        *by = token;
+    else
         reader.fail();
-    if (kind == Stepping)
-        return readSessionSteps(reader);
-    if (kind == Upkeep)
-        return readSessionUpkeep(reader);
-    if (kind == Jobs)
-        return readJobChange(reader);
-    if (kind == Retention)
-        return readRecord<RetentionRule>(reader);
-    if (kind == Budget)
-        return readRecord<Room>(reader);
-    if (kind == Forget)
-        return Forgetting{readRanges(reader, forgettingsMax)};
-    if (kind != Remove)
-        reader.fail();
-    return Removal{readRanges(reader, removalsMax)};
+    return order;
 }
 
 } // namespace dsmsg::messaging

@@ -21,6 +21,7 @@
 #include "core/messaging/SeqSet.h"
 #include "core/messaging/jobs/Jobs.h"
 #include "core/messaging/jobs/Schedule.h"
+#include "core/messaging/owners/Owner.h"
 #include "core/messaging/records/Record.h"
 #include "core/messaging/room/Room.h"
 #include "core/messaging/sessions/Steps.h"
@@ -40,6 +41,7 @@ struct MoveCursor
 {
     std::string recipient;
     Seq seq;
+    std::string by{}; ///< the token that is charged for a new cursor, and owns it; empty: none
     bool operator==(const MoveCursor&) const = default;
 };
 
@@ -52,6 +54,7 @@ struct SetCursor
     bool setsFilter = false;
     std::optional<TopicFilter> filter{}; ///< the inbox's new filter; none: it gets the messages to its name
 
+    std::string by{}; ///< see MoveCursor
     bool operator==(const SetCursor&) const = default;
 };
 
@@ -136,7 +139,8 @@ struct Forgetting
 };
 
 using Order = std::variant<MoveCursor, RetentionRule, Removal, SetCursor, SetToken, SetQueue, JobChange,
-                           SetBridge, SetSchedule, Forgetting, SessionSteps, SessionUpkeep, JobOffer, Room>;
+                           SetBridge, SetSchedule, Forgetting, SessionSteps, SessionUpkeep, JobOffer, Room,
+                           Claim, Departure, OwnerUpkeep>;
 
 /// What came of an order.
 struct OrderOutcome
@@ -144,7 +148,13 @@ struct OrderOutcome
     bool done = false; ///< false: `full`, a cursor beyond the last seq, or a rule that would replace a quota
     Seq cursor{};      ///< MoveCursor, SetCursor: the cursor afterwards
     bool full = false; ///< not done, because a bound of the state is reached
-    bool operator==(const OrderOutcome&) const = default;
+    std::optional<Error> refusal{}; ///< why it is not done, where only the state can say that
+
+    static OrderOutcome refused(Error why) { return {.refusal = std::move(why)}; }
+    bool operator==(const OrderOutcome& other) const
+    {
+        return done == other.done && cursor == other.cursor && full == other.full;
+    }
 };
 
 /// A message that an entry removed.

@@ -285,10 +285,12 @@ public:
     virtual Result<std::vector<HeldMessage>> undelivered() = 0;
 };
 
+inline constexpr std::uint32_t pageMessagesMax = 1000;
+
 struct PageQuery
 {
     std::optional<Seq> after;             ///< exclusive; none: from the first
-    std::uint32_t limit = 50;             ///< 1 to 1000
+    std::uint32_t limit = 50;             ///< 1 to pageMessagesMax
     std::optional<std::string> sender;    ///< exact match
     std::optional<std::string> recipient; ///< exact match
     /// Of the payloads: the page ends, with `more`, after the message that reaches it.

@@ -90,6 +90,22 @@ bool Grant::reaches(std::string_view name, std::string_view principal) const
            names.starts_with(privateReplyPrefix);
 }
 
+bool Grant::namesFirstLevel() const
+{
+    const std::string_view first = std::string_view(names).substr(0, names.find('/'));
+    return first != "#" && first != "+" && first.find("%c") == std::string_view::npos;
+}
+
+bool Grant::includes(const Grant& other) const
+{
+    if (act != other.act || names == other.names)
+        return act == other.act;
+    if (hasFilter()) // a placeholder may stand for several levels, or for a name that begins with "$"
+        return other.names.find('%') == std::string::npos && names.find('%') == std::string::npos &&
+               filterIncludes(names, other.names);
+    return names.ends_with('*') && reaches(other.prefix(), {});
+}
+
 std::optional<std::string_view> ownerOfReplyAddress(std::string_view name)
 {
     const std::size_t colon = name.starts_with(privateReplyPrefix) ? name.rfind(':') : std::string_view::npos;
@@ -206,6 +222,11 @@ bool Token::mayRead(std::string_view recipient) const
     if (recipient == everybody && std::ranges::any_of(grants, readsNames))
         return administers() || !anyFilter(*this, Act::Deny, filterMatches, recipient, clientId);
     return may(Act::Read, recipient) || (!isUser() && may(Act::Consume, recipient));
+}
+
+std::string Token::filterOf(const Grant& grant, std::string_view client) const
+{
+    return filled(grant, userName(), client);
 }
 
 /// Rights that depend on the client id (%c) do not count here, because a queue outlives a connection.

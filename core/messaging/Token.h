@@ -66,6 +66,10 @@ struct Grant
     std::string names = "*"; ///< one name, or a prefix followed by *; or a filter, with %u and %c
 
     bool hasFilter() const { return act >= Act::Publish && act <= Act::Deny; }
+    /// Whether the first level of its filter is no wildcard, and not the client's choice.
+    bool namesFirstLevel() const;
+    /// Whether it is of the same kind as `other`, and covers all that `other` does.
+    bool includes(const Grant& other) const;
     /// The common prefix of all names that it covers.
     std::string_view prefix() const
     {
@@ -96,7 +100,7 @@ struct TokenLimits
     std::uint32_t rate = 0;          ///< requests and messages a second, on each node
     std::uint32_t connections = 0;   ///< on each node
     std::uint32_t subscriptions = 0; ///< streams and long polls, on each node
-    std::uint32_t queues = 0;        ///< queues that it may consume; also limits inbox cursors and bridges
+    std::uint32_t queues = 0;        ///< queues that it owns; also limits its inbox cursors and bridges
 
     bool operator==(const TokenLimits&) const = default;
 };
@@ -150,6 +154,8 @@ struct Token
     /// Whether it may read the messages to `recipient`. The right to the inbox suffices, and any reader may
     /// read the messages to all.
     bool mayRead(std::string_view recipient) const;
+    /// The filter of one of its grants, with %u and %c filled in. Empty: it matches nothing.
+    std::string filterOf(const Grant& grant, std::string_view client) const;
     /// Why it may not read everything that `filter` matches; empty: it may.
     std::string whyNotReadAll(const TopicFilter& filter) const;
     bool mayReadSome(const TopicFilter& filter) const;

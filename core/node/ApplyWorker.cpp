@@ -76,9 +76,11 @@ Result<ApplyReport> ApplyWorker::openState(const LostTail& lostTail)
         return reader.error();
     store_ = std::move(*opened);
     reader_ = std::move(*reader);
-    state_ = std::make_unique<replica::State>(
-        *store_, *reader_, queues::QueueLimits{.pages = {}, .removalBytes = brake_.sliceBytes()},
-        settings_.answerBudget, &directory_.tail());
+    state_ = std::make_unique<replica::State>(*store_, *reader_,
+                                              queues::QueueLimits{.pages = {},
+                                                                  .removalBytes = brake_.sliceBytes(),
+                                                                  .shared = settings_.sharedLimits},
+                                              settings_.answerBudget, &directory_.tail());
     if (auto loaded = state_->load(); !loaded)
         return loaded.error();
     if (lostTail) {

@@ -58,6 +58,7 @@ public:
         std::uint64_t reserveBytes = 0;
         Milliseconds scrubInterval{};
         std::shared_ptr<AnswerBudget> answerBudget;
+        messaging::SharedLimits sharedLimits = messaging::usualSharedLimits();
     };
 
     ApplyWorker(const storage::DataDirectory& directory, Settings settings, Callbacks callbacks);

@@ -117,7 +117,9 @@ Result<void> Node::startUp()
                 toDriver([why = std::move(why)](RaftDriver& driver) { driver.failed(why); });
             }});
     apply_ = std::make_unique<ApplyWorker>(
-        *directory_, ApplyWorker::Settings{options_.diskReserveBytes, options_.scrubInterval, answerBudget_},
+        *directory_,
+        ApplyWorker::Settings{options_.diskReserveBytes, options_.scrubInterval, answerBudget_,
+                              options_.sharedLimits},
         ApplyWorker::Callbacks{
             [this, toDriver](ApplyReport report) {
                 access_.set(report.access);

@@ -8,6 +8,7 @@
 #include <QString>
 
 #include "core/base/Clock.h"
+#include "core/messaging/Allowance.h"
 #include "core/net/PeerHub.h"
 #include "core/replica/Settings.h"
 
@@ -26,6 +27,8 @@ struct NodeOptions : replica::Settings
     bool hasOthers() const { return !peerUrls.empty() || !joinUrl.empty(); }
     QString dataDirectory;
     bool faultInjection = false; ///< /faults is there, and the databases go through a FaultVfs
+    messaging::SharedLimits sharedLimits =
+        messaging::usualSharedLimits(); ///< lower ones are a fault to inject
     std::string secret;          ///< empty: peer links are not authenticated, the raft JSON routes refuse
     std::string oldSecret;       ///< also accepted while the cluster changes its secret; empty: none
 

@@ -136,6 +136,6 @@ using AnyRequest =
           replica::CompactLog, GetOrdering, replica::GetBridges, replica::FindRetained, replica::FindSessions,
           GetRetention, ReadState, FindId, replica::GetTime, replica::SyncTime, replica::ResetTimeFigures,
           replica::CorrectTime, ObserveWish, HistoryQuery, TraceQuery, GetFaults, InjectFault, HealFault,
-          replica::FindMessages, replica::FindLosses>;
+          replica::FindMessages, replica::FindLosses, replica::FindOwners>;
 
 } // namespace dsmsg::node

@@ -4,6 +4,7 @@ dsmsg_layer(queues WITHOUT_MOC
           dispatch/Attendance.h dispatch/Changes.cpp dispatch/Changes.h dispatch/Decision.cpp dispatch/Decision.h dispatch/FollowUps.cpp
           dispatch/FollowUps.h dispatch/JobLookup.cpp dispatch/JobPicker.cpp dispatch/JobPicker.h dispatch/JobTerms.h
           dispatch/LeaseClock.cpp dispatch/LeaseClock.h dispatch/OpenBatch.cpp dispatch/OpenBatch.h dispatch/QueueDispatcher.cpp
+          dispatch/Leavers.cpp dispatch/Leavers.h
           dispatch/QueueDispatcher.h dispatch/QueueInspector.cpp dispatch/QueueInspector.h dispatch/QueueKind.h dispatch/RemovalGuard.cpp
           dispatch/RemovalGuard.h dispatch/Replays.cpp dispatch/Replays.h dispatch/Retiming.cpp dispatch/Retiming.h
           dispatch/RunningLeases.cpp dispatch/RunningLeases.h dispatch/ScheduleTicks.h dispatch/Scheduler.cpp dispatch/Scheduler.h
@@ -17,6 +18,7 @@ dsmsg_layer(queues WITHOUT_MOC
           state/DoneTimes.cpp state/DoneTimes.h state/JobHistories.cpp state/JobHistories.h state/JobIndex.cpp state/JobIndex.h
           state/JobIndexLists.cpp state/JobIndexQueues.cpp state/JobLedger.cpp state/JobLedger.h state/JobOptionTable.cpp
           state/JobOptionTable.h state/QueueHead.cpp state/QueueHead.h state/QueueLimits.h state/QueueRows.cpp state/QueueRows.h
+          state/OwnerLedger.cpp state/OwnerLedger.h
           state/QueueState.cpp state/QueueState.h state/QueueUpkeep.cpp state/ScheduleTable.cpp state/ScheduleTable.h state/UniqueJobs.cpp
           state/compat/LegacyQueues.cpp state/compat/LegacyQueues.h
   DEPENDS dsmsg_base dsmsg_messaging)

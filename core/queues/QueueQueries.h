@@ -192,6 +192,7 @@ struct QueueTime
     UnixTime stamp;       ///< in the cluster's time
     bool maySend = false; ///< the batch may send the messages of schedules
     UnixTime certain{};   ///< the true time is at least this, so a ttl may end by it
+    bool keepsOwners = true; ///< all members know the OwnerLedger
 };
 
 } // namespace dsmsg::queues

@@ -3,13 +3,6 @@
 
 namespace dsmsg::queues {
 
-bool isOwnQueue(const messaging::Token& token, std::string_view queue)
-{
-    const std::string_view endpoint = messaging::endpointNameOf(queue);
-    return endpoint.empty() ? token.may(messaging::Act::Consume, queue)
-                            : token.may(messaging::Act::Endpoint, endpoint);
-}
-
 bool mayFollowJobs(const messaging::Token& token, const QueueHead& queue)
 {
     using messaging::Act;
@@ -40,6 +33,12 @@ std::string whyNotOwn(const messaging::Access& access, const std::string& owner,
     return token ? whyNotReadJobs(*token, rule) : "its token \"" + owner + "\" is revoked";
 }
 
+bool isHiddenOrphan(const QueueState& queues, std::string_view queue, const messaging::TokenPtr& principal)
+{
+    return queues.owners().hasLeavers() && principal && !principal->may(messaging::Act::Observe, {}) &&
+           queue.starts_with(messaging::endpointPrefix) && queues.owners().isOrphan(Thing::queue(queue));
+}
+
 Error noSuchEndpoint(std::string_view queue)
 {
     return {Error::Kind::NotFound, "there is no endpoint of the name \"" +
@@ -47,11 +46,12 @@ Error noSuchEndpoint(std::string_view queue)
                                        "\"; see dsmsg endpoint list"};
 }
 
-std::optional<Error> filterDenial(const JobLedger& ledger, const std::string& queue,
+std::optional<Error> filterDenial(const QueueState& queues, const std::string& queue,
                                   const messaging::TokenPtr& principal)
 {
-    const QueueHead* head = ledger.find(queue);
-    if (head == nullptr && queue.starts_with(messaging::endpointPrefix))
+    const QueueHead* head = queues.ledger().find(queue);
+    if (queue.starts_with(messaging::endpointPrefix) &&
+        (head == nullptr || isHiddenOrphan(queues, queue, principal)))
         return noSuchEndpoint(queue);
     std::string why = head != nullptr && principal ? whyNotReadJobs(*principal, head->rule) : "";
     return why.empty() ? std::nullopt : std::optional(Error{Error::Kind::Forbidden, std::move(why)});

@@ -30,6 +30,7 @@ struct QueueTraits
     bool keepsJobsOnNewFilter = false; ///< otherwise the queue begins anew
     bool rerunEndsBackoff = false;     ///< otherwise a rerun leaves a job alone that awaits a retry
     bool warnsOfExpiry = true;         ///< the operator is told when an open job reaches its ttl
+    bool namesOwner = false;           ///< its rule names the token by whose rights it works
 
     bool isPooled() const { return !pool.empty(); }
 };
@@ -42,7 +43,8 @@ inline constexpr QueueTraits endpointTraits{.noun = "endpoint",
                                             .pool = messaging::endpointPool,
                                             .listsAttempts = true,
                                             .keepsJobsOnNewFilter = true,
-                                            .rerunEndsBackoff = true};
+                                            .rerunEndsBackoff = true,
+                                            .namesOwner = true};
 
 inline bool isPool(std::string_view name)
 {

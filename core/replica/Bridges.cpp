@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/replica/Bridges.h"
 
-#include "core/messaging/Allowance.h"
-
 namespace dsmsg::replica {
 
 namespace {
@@ -39,19 +37,6 @@ void Bridges::handle(const NoteBridge& note, AnswerTo<NoteBridge> answer)
     if (order.bridge && order.bridge->acceptsLoss && !bridges_->contains(order.name))
         return answer(
             Error{Error::Kind::NotFound, "there is no bridge " + order.name + "; dsmsg bridges lists them"});
-    if (order.bridge && note.principal && !bridges_->contains(order.name)) {
-        const messaging::NamedThings bridges{"bridges",
-                                             {bridges_->size() + arriving_.size(), messaging::bridgesMax},
-                                             messaging::countingIn(*bridges_),
-                                             arriving_.count(note.principal->name)};
-        if (auto why = messaging::beyondAllowance(*note.principal, bridges))
-            return answer(std::move(*why));
-        answer = [this, place = arriving_.insert(note.principal->name),
-                  answer = std::move(answer)](NoteBridge::Answer told) {
-            arriving_.erase(place);
-            answer(std::move(told));
-        };
-    }
     if (order.bridge && order.bridge->needed)
         order.bridge->holds = readableBy(note.principal);
     if (order.bridge)
@@ -62,7 +47,9 @@ void Bridges::handle(const NoteBridge& note, AnswerTo<NoteBridge> answer)
             if (!outcome)
                 answer(outcome.error());
             else if (outcome->done)
-                answer(order);
+                answer(messaging::SetBridge{order.name, order.bridge});
+            else if (outcome->refusal)
+                answer(*outcome->refusal);
             else
                 answer(
                     Error{Error::Kind::LimitReached,

@@ -31,7 +31,6 @@ private:
     Leadership& leadership_;
     Orders& orders_;
     std::shared_ptr<const messaging::BridgeRegistry::Bridges> bridges_;
-    std::multiset<std::string> arriving_; ///< the token of each new bridge that is not applied yet
 };
 
 } // namespace dsmsg::replica

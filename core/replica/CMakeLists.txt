@@ -9,6 +9,7 @@ dsmsg_layer(replica WITHOUT_MOC HEADERS dsmsg_precompiled_gateway
           Retention.cpp Retention.h RetentionPacer.cpp RetentionPacer.h Screening.cpp Screening.h Settings.h SpaceGauge.cpp SpaceGauge.h
           QuotaGate.cpp QuotaGate.h RoomWatch.cpp RoomWatch.h
           Stamping.cpp Stamping.h State.cpp State.h Submission.h TimeStatus.h Timekeeper.cpp Timekeeper.h TokenKnowledge.h TokenWatch.cpp
+          TokenOwners.cpp
           TokenWatch.h Tokens.cpp Tokens.h Writes.cpp Writes.h
           FirstRoom.cpp FirstRoom.h
           compat/RecordPlaces.h

@@ -59,7 +59,8 @@ std::vector<messaging::Order> InboxAcks::takeEntry()
     std::vector<messaging::Order> orders;
     orders.reserve(taken_.size());
     for (const Taken& taken : taken_)
-        orders.emplace_back(messaging::MoveCursor{taken.waiting.front().wish.recipient, taken.seq});
+        orders.emplace_back(messaging::MoveCursor{taken.waiting.front().wish.recipient, taken.seq,
+                                                  taken.waiting.front().wish.by});
     return orders;
 }
 
@@ -75,16 +76,19 @@ void InboxAcks::settled(EntryWaits::Fate fate, const messaging::AppliedEntry* en
 
 void InboxAcks::settleOne(Taken& taken, const messaging::OrderOutcome& outcome)
 {
+    const std::string charged = taken.waiting.front().wish.by;
     for (auto waiting = taken.waiting.rbegin(); waiting != taken.waiting.rend(); ++waiting) {
         const Seq seq = waiting->wish.seq;
         if (outcome.done || seq <= outcome.cursor)
             answer(*waiting, outcome.cursor);
-        else if (outcome.full)
+        else if (outcome.refusal && waiting->wish.by == charged)
+            answer(*waiting, *outcome.refusal);
+        else if (!outcome.refusal && outcome.full)
             answer(*waiting, noMoreCursors());
-        else if (seq == taken.seq)
+        else if (!outcome.refusal && seq == taken.seq)
             answer(*waiting, beyondLast(seq));
-        else
-            queue_.push_front(std::move(*waiting)); // only the greatest is known to lie beyond it
+        else // the outcome speaks only of the greatest seq, and of the charged token
+            queue_.push_front(std::move(*waiting));
     }
 }
 

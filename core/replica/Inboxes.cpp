@@ -28,6 +28,8 @@ void Inboxes::handle(const SetInbox& set, AnswerTo<SetInbox> answer)
                 answer(outcome.error());
             else if (outcome->done)
                 answer(outcome->cursor);
+            else if (outcome->refusal)
+                answer(*outcome->refusal);
             else if (outcome->full && filters)
                 answer(Error{Error::Kind::LimitReached, noMoreCursors().text + " Of these, " +
                                                             std::to_string(messaging::filteredInboxesMax) +

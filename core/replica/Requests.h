@@ -19,6 +19,7 @@
 #include "core/replica/Submission.h"
 #include "core/replica/TimeStatus.h"
 #include "core/replica/sessions/SessionRequests.h"
+#include "core/state/owners/OwnerReport.h"
 #include "core/state/retention/RetentionPreview.h"
 
 namespace dsmsg::replica {
@@ -157,6 +158,33 @@ struct ChangeToken
     Need need() const { return messaging::needOfRecord(order); }
     /// The command with its times counted from `now`, or why it is refused.
     Result<messaging::SetToken> resolved(const messaging::Access& access, UnixTime now) const;
+};
+
+/// Revokes a token or takes up its orphans, and hands over or purges what it owns. That work goes on after
+/// the answer. Errors as for ChangeToken.
+struct RemoveOwner
+{
+    using Answer = FromLeader<messaging::Departure>;
+    static constexpr bool isUnrepeatable = true;
+    messaging::Departure order;
+
+    static Need need() { return messaging::needOfOwners; }
+};
+
+/// Asks this node what a token owns, or what revoked ones have left. NotFound: there is no such owner.
+struct FindOwners
+{
+    struct Page
+    {
+        std::vector<messaging::OwnerReport> owners{};
+        messaging::TokenPtr token{};
+        bool more = false;
+    };
+    using Answer = Result<Page>;
+    std::optional<std::string> token{};
+    std::optional<std::uint64_t> leaver{}; ///< by its number
+    std::uint64_t after = 0;               ///< without those two: the leavers with higher numbers
+    std::size_t limit = 100;               ///< of the things of each kind, or of leavers
 };
 
 /// Changes a token, or rotates its secret. What is left out stays as it is. Errors as for ChangeToken.

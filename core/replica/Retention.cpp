@@ -178,6 +178,8 @@ bool Retention::propose(const messaging::RetentionScan::Found& found)
     std::vector<messaging::Order> orders = messaging::removalsOf(found.ranges);
     if (!found.forgotten.empty())
         orders.emplace_back(messaging::Forgetting{found.forgotten});
+    if (found.purged != 0)
+        orders.emplace_back(messaging::OwnerUpkeep{found.purged, messaging::Owner::Work::Messages, {}, true});
     const auto at = leadership_.cannotOrder() ? std::nullopt : leadership_.propose(orders);
     if (at)
         pacer_.proposed(*at);

@@ -24,7 +24,7 @@ bool RetentionPacer::found(Ticket ticket, const messaging::RetentionScan::Found&
         return false;
     more_ = found.more;
     const bool isVoid = lastRule_ > seen;
-    if (!isVoid && (!found.ranges.empty() || !found.forgotten.empty()))
+    if (!isVoid && (!found.ranges.empty() || !found.forgotten.empty() || found.purged != 0))
         return true;
     // The rule may wait for a quorum: no reason to look again at once.
     rest(now, more_ && !isVoid ? now - begun_ : interval_);

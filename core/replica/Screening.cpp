@@ -4,6 +4,7 @@
 #include <map>
 
 #include "core/messaging/Command.h"
+#include "core/replica/Levels.h"
 
 namespace dsmsg::replica {
 
@@ -113,6 +114,15 @@ void Screening::bind(LeaderRequest& request, const messaging::Credential& creden
     for (Draft& draft : draftsIn(request))
         placeId(draft, credential);
     const messaging::TokenPtr principal = principalOf(credential);
+    const std::string by = isMetBy(messaging::needOfOwners, engine_.core().configuration())
+                               ? access_->ownerNameOf(principal)
+                               : std::string();
+    if (auto* ack = std::get_if<AckInbox>(&request))
+        ack->cursor.by = by;
+    else if (auto* set = std::get_if<SetInbox>(&request))
+        set->order.by = by;
+    else if (auto* note = std::get_if<NoteBridge>(&request))
+        note->order.by = note->order.bridge && !note->order.bridge->acceptsLoss ? by : std::string();
     if (!principal)
         return;
     std::visit(

@@ -76,6 +76,8 @@ StateReport State::report() const
     report.held = machine_.order().held();
     report.oldestHeld = machine_.order().oldest();
     report.hasQueues = !machine_.queues().ledger().all().empty();
+    report.hasLeaversToHandle =
+        machine_.queues().owners().leaverAfter(0, messaging::Owner::Work::Things).number != 0;
     report.sessions = machine_.sessions().outlook();
     report.room = machine_.room();
     report.isRoomUrgent = room_.isUrgent();
@@ -106,18 +108,20 @@ Result<messaging::RetentionScan::Found> State::findRemovals(messaging::Holders& 
                 return messaging::RetentionScan::Found();
             return aged_.find(holders, now - mqttKeep, quota, stamp);
         case 2:
+            return purged_.find(holders, quota);
+        case 3:
             return scan_.find(holders, now, quota, stamp);
         default:
             return room_.find(holders, now, quota);
         }
     };
-    const std::size_t lastCause = machine_.room().isSet() ? 3 : 2;
+    const std::size_t lastCause = machine_.room().isSet() ? 4 : 3;
     while (nextCause_ < lastCause) {
         auto found = search(nextCause_++);
         if (!found)
             return found;
         moreIsLeft_ = std::exchange(found->more, true) || moreIsLeft_;
-        if (!found->ranges.empty())
+        if (!found->ranges.empty() || found->purged != 0)
             return found;
     }
     nextCause_ = 0;

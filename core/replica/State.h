@@ -13,6 +13,7 @@
 #include "core/replica/Admission.h"
 #include "core/replica/Settings.h"
 #include "core/state/StateMachine.h"
+#include "core/state/owners/PurgeScan.h"
 #include "core/state/retention/AgeScan.h"
 #include "core/state/retention/DoneScan.h"
 #include "core/state/retention/ForgettingScan.h"
@@ -40,6 +41,7 @@ struct StateReport
     bool isRoomUrgent = false;  ///< see messaging::RoomScan::isUrgent()
     bool isRoomDecided = false; ///< a room was ever set or taken away
     bool hasQueues = false;
+    bool hasLeaversToHandle = false;      ///< see queues::Leavers
     std::vector<std::string> queueNews{}; ///< queues that may have a message for a waiting taker
     std::string expiredIn{};              ///< a queue in which an open job has expired; empty: none
     std::shared_ptr<const messaging::Access> access = std::make_shared<const messaging::Access>();
@@ -130,6 +132,7 @@ private:
     messaging::RetentionScan scan_;
     messaging::DoneScan done_;
     messaging::AgeScan aged_;
+    messaging::PurgeScan purged_{machine_.queues().owners(), reader_};
     messaging::RoomScan room_{machine_, reader_};
     messaging::RoomSurvey survey_{machine_, reader_};
     messaging::ForgettingScan forgetting_;

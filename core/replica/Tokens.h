@@ -22,6 +22,8 @@ public:
     void handle(const AmendToken& amend, AnswerTo<AmendToken> answer);
     void handle(const ChangeHook& change, AnswerTo<ChangeHook> answer);
     void handle(const ChangeUsers& change, AnswerTo<ChangeUsers> answer);
+    void handle(const RemoveOwner& remove, AnswerTo<RemoveOwner> answer);
+    void handle(const FindOwners& request, AnswerTo<FindOwners> answer);
     /// The tokens and their rights, as applied here.
     const std::shared_ptr<const messaging::Access>& access() const { return access_; }
 

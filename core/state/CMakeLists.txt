@@ -1,8 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 dsmsg_layer(state WITHOUT_MOC
   SOURCES InboxWalk.cpp InboxWalk.h StateHash.cpp StateHash.h
+  Cursors.cpp Cursors.h
           StateMachine.cpp StateMachine.h StateMachineCommits.cpp StateMachineRemovals.cpp StateMachineTopics.cpp
           Tail.cpp Tail.h
+          owners/OwnerReport.cpp owners/OwnerReport.h owners/Ownership.cpp owners/Ownership.h owners/PurgeScan.cpp owners/PurgeScan.h
           retention/AgeScan.cpp retention/AgeScan.h retention/DoneScan.cpp retention/DoneScan.h retention/ForgettingScan.cpp
           retention/ForgettingScan.h retention/LastValues.h retention/RemovalDraft.cpp retention/RemovalDraft.h
           retention/RetentionPreview.cpp retention/RetentionPreview.h retention/RetentionScan.cpp retention/RetentionScan.h
@@ -10,7 +12,9 @@ dsmsg_layer(state WITHOUT_MOC
           room/Account.cpp room/Account.h room/AccountTrim.cpp room/AccountTrim.h room/RoomAccountRows.cpp room/RoomAccounts.cpp
           room/RoomAccounts.h room/RoomPolicy.cpp room/RoomPolicy.h room/RoomPart.h room/RoomScan.cpp room/RoomScan.h room/RoomSurvey.cpp room/RoomSurvey.h
           sessions/Retained.cpp sessions/Retained.h sessions/SessionRows.cpp sessions/SessionRows.h sessions/SessionState.cpp
+          sessions/SessionOwners.cpp
           sessions/SessionState.h sessions/RemovedTopics.cpp sessions/RemovedTopics.h
+          sessions/compat/CoveredQueues.cpp sessions/compat/CoveredQueues.h
           snapshots/RecentRemovals.cpp snapshots/RecentRemovals.h snapshots/Snapshot.cpp snapshots/Snapshot.h snapshots/SnapshotBuilder.cpp
           snapshots/SnapshotPieces.h snapshots/SnapshotSource.cpp snapshots/SnapshotSource.h snapshots/SnapshotTally.cpp
           snapshots/SnapshotTally.h

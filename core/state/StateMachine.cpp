@@ -131,6 +131,7 @@ Result<void> StateMachine::load()
     isRoomDecided_ = room->has_value();
     loadTopics(*parts);
     keepingHooks_.load(*parts);
+    ownership_.load();
     accounts_.load(store_.applied());
     if (auto health = queues_.health(); !health)
         return health;
@@ -211,7 +212,8 @@ Result<void> StateMachine::beginCommand(const Batch& batch)
     if (auto opened = needsStore(batch) ? openStore() : Result<void>(); !opened)
         return opened;
     marksHooks_ = batch.rules.marksHooks;
-    queues_.beginCommand(batch.rules, batch.stamp);
+    queues_.beginCommand(batch.rules, batch.stamp, *access_);
+    ownership_.beginCommand(batch.rules, batch.stamp);
     if (auto indexed = batch.rules.indexesTopics && isStoreOpen_ ? store_.indexTopics() : Result<void>();
         !indexed)
         return indexed;
@@ -328,8 +330,8 @@ Result<void> StateMachine::addMessages(const Batch& batch, const SessionState::E
         queues_.added(message, state.lastSeq);
         if (!message.job.empty())
             queues_.takeName(message, state.lastSeq, batch.orders, out.jobs);
-        if (effect != nullptr && effect->retains[position])
-            sessions_.retain(message, state.lastSeq);
+        if (const std::string* owner = effect != nullptr ? effect->retainerOf(position) : nullptr)
+            sessions_.retain(message, state.lastSeq, *owner, *access_);
         if (const auto expiry = message.expiry())
             record.expiries.push_back({state.lastSeq, *expiry});
         added.messages.push_back(messages[position]);
@@ -360,56 +362,14 @@ Result<void> StateMachine::applyOrders(std::vector<Order> orders, AppliedState& 
     return {};
 }
 
-Result<OrderOutcome> StateMachine::carryOut(const MoveCursor& order, AppliedState& state, AppliedEntry&)
+Result<OrderOutcome> StateMachine::carryOut(const MoveCursor& order, AppliedState& state, AppliedEntry& out)
 {
-    auto cursor = store_.findCursor(order.recipient);
-    if (!cursor)
-        return cursor.error();
-    const Seq before = cursor->value_or(Seq());
-    if (order.seq > state.lastSeq)
-        return OrderOutcome{false, before};
-    if (*cursor && order.seq <= before)
-        return OrderOutcome{true, before};
-    return placeCursor({order.recipient, order.seq}, *cursor);
+    return cursors_.carryOut(order, {*access_, state.lastSeq, out.stamp});
 }
 
-Result<OrderOutcome> StateMachine::carryOut(const SetCursor& order, AppliedState& state, AppliedEntry&)
+Result<OrderOutcome> StateMachine::carryOut(const SetCursor& order, AppliedState& state, AppliedEntry& out)
 {
-    if (!order.seq) {
-        Result<void> removed = store_.removeCursors(order.recipient);
-        if (removed)
-            removed = setInboxFilter(order.recipient, std::nullopt);
-        if (!removed)
-            return removed.error();
-        return OrderOutcome{true, Seq()};
-    }
-    const auto cursor = store_.findCursor(order.recipient);
-    if (!cursor)
-        return cursor.error();
-    if (*order.seq > state.lastSeq)
-        return OrderOutcome{false, cursor->value_or(Seq())};
-    if (order.filter && filteredInboxes_.size() >= filteredInboxesMax &&
-        !filteredInboxes_.contains(order.recipient))
-        return OrderOutcome{false, Seq(), true};
-    auto placed = placeCursor({order.recipient, *order.seq}, *cursor);
-    const auto set = placed && placed->done && order.setsFilter
-                         ? setInboxFilter(order.recipient, order.filter)
-                         : Result<void>();
-    return set ? placed : set.error();
-}
-
-Result<OrderOutcome> StateMachine::placeCursor(const InboxCursor& cursor, std::optional<Seq> before)
-{
-    if (!before) {
-        const auto count = store_.cursorCount();
-        if (!count)
-            return count.error();
-        if (*count >= cursorsMax)
-            return OrderOutcome{false, Seq(), true};
-    }
-    if (auto set = store_.setCursor(cursor); !set)
-        return set.error();
-    return OrderOutcome{true, cursor.seq};
+    return cursors_.carryOut(order, {*access_, state.lastSeq, out.stamp});
 }
 
 Result<OrderOutcome> StateMachine::carryOut(const RetentionRule& order, AppliedState&, AppliedEntry&)
@@ -487,15 +447,37 @@ Result<OrderOutcome> StateMachine::carryOut(const SetToken& order, AppliedState&
         return set.error();
     if (auto marked = keepingHooks_.follow(order, *access_, marksHooks_, store_); !marked)
         return marked.error();
+    const TokenPtr revoked = order.token ? nullptr : access_->named(order.name);
     if (!changedAccess_)
         access_ = changedAccess_ = std::make_shared<Access>(*access_);
     changedAccess_->change(order);
+    if (revoked)
+        ownership_.revoked(*revoked);
     return OrderOutcome{true};
+}
+
+Result<OrderOutcome> StateMachine::carryOut(const Claim& order, AppliedState&, AppliedEntry&)
+{
+    return OrderOutcome{ownership_.claim(order)};
+}
+
+Result<OrderOutcome> StateMachine::carryOut(const Departure& order, AppliedState& state, AppliedEntry& out)
+{
+    if (auto why = ownership_.depart(order))
+        return OrderOutcome::refused(std::move(*why));
+    return order.token.empty() ? OrderOutcome{true}
+                               : carryOut(SetToken{order.token, std::nullopt}, state, out);
+}
+
+Result<OrderOutcome> StateMachine::carryOut(const OwnerUpkeep& order, AppliedState& state, AppliedEntry& out)
+{
+    const auto done = ownership_.upkeep(order, state.lastSeq, out.jobs);
+    return done ? Result<OrderOutcome>(OrderOutcome{true}) : done.error();
 }
 
 Result<OrderOutcome> StateMachine::carryOut(const SetQueue& order, AppliedState&, AppliedEntry& out)
 {
-    const bool done = queues_.carryOut(order);
+    const bool done = ownership_.setQueue(order);
     if (!order.rule)
         out.jobs.push_back({order.queue, {}, true, {}, {}, {}});
     return OrderOutcome{done, {}, !done};
@@ -543,12 +525,7 @@ Result<OrderOutcome> StateMachine::carryOut(const SetSchedule& order, AppliedSta
 
 Result<OrderOutcome> StateMachine::carryOut(const SetBridge& order, AppliedState&, AppliedEntry&)
 {
-    const auto part = bridges_.set(order);
-    if (!part)
-        return OrderOutcome{false, {}, true};
-    if (auto set = store_.setPart(*part); !set)
-        return set.error();
-    return OrderOutcome{true};
+    return ownership_.setBridge(order);
 }
 
 } // namespace dsmsg::messaging

@@ -18,6 +18,7 @@
 #include "core/queues/state/QueueState.h"
 #include "core/raft/Entry.h"
 #include "core/state/Tail.h"
+#include "core/state/owners/Ownership.h"
 #include "core/state/retention/KeepingHooks.h"
 #include "core/state/room/RoomAccounts.h"
 #include "core/state/sessions/SessionState.h"
@@ -107,6 +108,9 @@ private:
     Result<OrderOutcome> carryOut(const SetBridge& order, AppliedState& state, AppliedEntry& out);
     Result<OrderOutcome> carryOut(const SetSchedule& order, AppliedState& state, AppliedEntry& out);
 
+    Result<OrderOutcome> carryOut(const Claim& order, AppliedState& state, AppliedEntry& out);
+    Result<OrderOutcome> carryOut(const Departure& order, AppliedState& state, AppliedEntry& out);
+    Result<OrderOutcome> carryOut(const OwnerUpkeep& order, AppliedState& state, AppliedEntry& out);
     // applySessions() has already applied these two.
     static Result<OrderOutcome> carryOut(const SessionSteps&, AppliedState&, AppliedEntry&)
     {
@@ -132,13 +136,9 @@ private:
     // --- StateMachineTopics.cpp ---
     void loadTopics(const std::vector<StatePart>& parts);
     Result<void> markTopics();
-    Result<void> setInboxFilter(const std::string& inbox, const std::optional<TopicFilter>& filter);
     /// Applies the command's Order for MQTT sessions. None: it has no such Order.
     std::optional<SessionState::Effect> applySessions(const Batch& batch, const AppliedState& state,
                                                       AppliedEntry& out);
-
-    /// Stores a cursor, unless that would exceed the limit of cursors. `before` is its current position.
-    Result<OrderOutcome> placeCursor(const InboxCursor& cursor, std::optional<Seq> before);
 
     Store& store_;
     SharedTail* const shown_;
@@ -151,12 +151,13 @@ private:
     SessionState sessions_{queues_};
     RoomAccounts accounts_{queues_};
     BridgeRegistry bridges_;
+    Cursors cursors_{store_, queues_.owners()};
+    Ownership ownership_{store_, access_, queues_, sessions_, cursors_, bridges_};
     Room room_;
     RecentRemovals recentRemovals_;
     const std::size_t removalBytes_;
     Seq slicedBefore_;                   ///< the next entry's slices have removed its messages before this
     std::vector<RemovedMessage> sliced_; ///< those messages
-    std::set<std::string> filteredInboxes_;
     KeepingHooks keepingHooks_;
     bool marksHooks_ = false; ///< of the command being applied
     UnstoredTopics unstored_;

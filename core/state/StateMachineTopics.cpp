@@ -7,13 +7,8 @@ namespace dsmsg::messaging {
 
 void StateMachine::loadTopics(const std::vector<StatePart>& parts)
 {
-    hasTopicsMark_ = false;
-    filteredInboxes_.clear();
-    for (const StatePart& part : parts) {
-        hasTopicsMark_ = hasTopicsMark_ || part.key == topicsMark;
-        if (part.key.starts_with(inboxFilterMark))
-            filteredInboxes_.insert(part.key.substr(inboxFilterMark.size()));
-    }
+    hasTopicsMark_ = std::ranges::count(parts, topicsMark, &StatePart::key) > 0;
+    cursors_.load(parts);
     unstoredAt_.reset();
     sessions_.load();
 }
@@ -51,23 +46,18 @@ Result<void> StateMachine::markTopics()
                                                : store_.setPart({std::string(topicsMark), "1"});
 }
 
-Result<void> StateMachine::setInboxFilter(const std::string& inbox, const std::optional<TopicFilter>& filter)
-{
-    if (filter)
-        filteredInboxes_.insert(inbox);
-    else if (filteredInboxes_.erase(inbox) == 0)
-        return {};
-    return store_.setPart({std::string(inboxFilterMark) + inbox, filter ? filter->text() : std::string()});
-}
-
 std::optional<SessionState::Effect> StateMachine::applySessions(const Batch& batch, const AppliedState& state,
                                                                 AppliedEntry& out)
 {
     if (batch.orders.size() != 1)
         return std::nullopt;
-    const SessionState::Context context{
-        *access_,      state.lastSeq, batch.messages, batch.rules.checksShares, batch.rules.sparesWills,
-        room().isSet()};
+    const SessionState::Context context{*access_,
+                                        state.lastSeq,
+                                        batch.messages,
+                                        batch.rules.checksShares,
+                                        batch.rules.sparesWills,
+                                        room().isSet(),
+                                        batch.rules.keepsOwners};
     std::optional<SessionState::Effect> effect;
     if (const auto* steps = std::get_if<SessionSteps>(&batch.orders.front()))
         effect = sessions_.apply(*steps, context);

@@ -37,8 +37,9 @@ endif()
 set(core ${CMAKE_SOURCE_DIR}/core)
 file(GLOB dsmsg_pure_sources CONFIGURE_DEPENDS ${core}/base/*.cpp ${core}/raft/*.cpp ${core}/messaging/*.cpp
   ${core}/messaging/compat/*.cpp ${core}/messaging/records/*.cpp ${core}/messaging/jobs/*.cpp ${core}/messaging/sessions/*.cpp
-  ${core}/messaging/topics/*.cpp ${core}/mqtt/codec/*.cpp ${core}/signing/*.cpp
-  ${core}/queues/state/*.cpp ${core}/queues/state/compat/*.cpp ${core}/state/*.cpp ${core}/state/*/*.cpp)
+  ${core}/messaging/topics/*.cpp ${core}/messaging/owners/*.cpp ${core}/mqtt/codec/*.cpp ${core}/signing/*.cpp
+  ${core}/queues/state/*.cpp ${core}/queues/state/compat/*.cpp ${core}/state/*.cpp ${core}/state/*/*.cpp
+  ${core}/state/sessions/compat/*.cpp)
 # It needs moc, and nothing that is attacked needs it.
 list(FILTER dsmsg_pure_sources EXCLUDE REGEX "/HostAddresses.cpp$")
 add_library(dsmsg_fuzzed STATIC ${dsmsg_fuzz_sources} ${dsmsg_pure_sources}

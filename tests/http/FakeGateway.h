@@ -177,6 +177,14 @@ private:
         answer(std::get<std::variant_alternative_t<0, typename Request::Answer>>(told));
     }
     void handle(const replica::PreviewRetention& preview, To<replica::PreviewRetention> answer);
+    static void handle(const replica::FindOwners&, const To<replica::FindOwners>& answer)
+    {
+        answer(Error{Error::Kind::NotFound, "no owners here"});
+    }
+    static void handle(const replica::RemoveOwner& remove, const To<replica::RemoveOwner>& answer)
+    {
+        answer(remove.order);
+    }
     void handle(const replica::SetRoom& set, To<replica::SetRoom> answer) { answer(set.room); }
     void handle(const replica::ShowRoom&, To<replica::ShowRoom> answer) { answer(messaging::RoomReport()); }
     void handle(const node::GetRetention&, To<node::GetRetention> answer) { answer(retention); }

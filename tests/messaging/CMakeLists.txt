@@ -8,6 +8,7 @@ dsmsg_test(state_machine SOURCES tst_state_machine.cpp DEPENDS dsmsg_messaging d
 dsmsg_test(snapshot SOURCES tst_snapshot.cpp DEPENDS dsmsg_messaging dsmsg_memory_store)
 dsmsg_test(long_work SOURCES tst_long_work.cpp DEPENDS dsmsg_messaging dsmsg_memory_store)
 dsmsg_test(orders SOURCES tst_orders.cpp OrderSubject.h APART DEPENDS dsmsg_messaging dsmsg_memory_store)
+dsmsg_test(owners SOURCES tst_owners.cpp OrderSubject.h APART DEPENDS dsmsg_messaging dsmsg_memory_store)
 dsmsg_test(retention SOURCES tst_retention.cpp OrderSubject.h APART DEPENDS dsmsg_messaging dsmsg_memory_store)
 dsmsg_test(inbox_walk SOURCES tst_inbox_walk.cpp DEPENDS dsmsg_messaging dsmsg_memory_store)
 dsmsg_test(paged_map SOURCES tst_paged_map.cpp DEPENDS dsmsg_messaging dsmsg_memory_store)

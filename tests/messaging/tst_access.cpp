@@ -103,17 +103,17 @@ private Q_SLOTS:
 
     void aTokenLeavesTheLastTenthToOthers()
     {
-        std::map<std::string, int> names;
+        Stock queues{0, 100};
         const auto fill = [&](const Token& token) {
             std::size_t made = 0;
-            for (; !beyondAllowance(token, {"queues", {names.size(), 100}, countingIn(names)}); ++made)
-                names[token.name + std::to_string(made)];
+            for (; !beyondAllowance(token, Possession::Queue, queues, made); ++made)
+                ++queues.used;
             return made;
         };
-        Token limited = tokenOf("a", {"consume:a*", "consume:a1*", "consume:a"});
+        Token limited = tokenOf("a", {"consume:a*"});
         limited.limits.queues = 20;
         QCOMPARE(fill(limited), std::size_t(20));
-        QCOMPARE(fill(tokenOf("b", {"consume:b*"})), std::size_t(70));
+        QCOMPARE(fill(tokenOf("b", {"consume"})), std::size_t(70));
         QCOMPARE(fill(tokenOf("c", {"consume:c*"})), std::size_t(5));
         QCOMPARE(fill(tokenOf("d", {"consume:d*"})), std::size_t(3));
     }

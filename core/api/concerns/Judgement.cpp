@@ -34,7 +34,14 @@ bool judgeEndpoint(const queues::QueueSummary& queue, std::vector<Concern>& all)
         all.push_back({Trouble::FailedEvents, name, queue.dead});
     if (queue.totals.expired > 0 && (queue.rule.paused || !queue.rule.disabled.empty()))
         all.push_back({Trouble::LostEvents, name, queue.totals.expired});
-    if (!queue.rule.disabled.empty())
+    if (queue.rule.disabled.ends_with(messaging::adviceForOrphan))
+        all.push_back({Trouble::DisabledEndpoint,
+                       name,
+                       open,
+                       {},
+                       queue.rule.disabled,
+                       "dsmsg endpoint remove NAME, or dsmsg token orphans ID with --to or --purge"});
+    else if (!queue.rule.disabled.empty())
         all.push_back({Trouble::DisabledEndpoint, name, open, {}, queue.rule.disabled});
     else if (!queue.rule.paused && open > 0 && health.failures >= endpointFailuresMin)
         all.push_back({Trouble::FailingEndpoint,

@@ -5,6 +5,7 @@
 #include <QMessageAuthenticationCode>
 
 #include "core/front/access/Tickets.h"
+#include "core/messaging/owners/Owner.h"
 
 namespace dsmsg::front {
 
@@ -25,8 +26,13 @@ bool sameSecret(std::string_view a, std::string_view b)
 std::shared_ptr<const messaging::Token> administratorWith(const std::string& secret)
 {
     const messaging::Grant everything{messaging::Act::Administer};
-    return std::make_shared<const messaging::Token>(messaging::Token{
-        "--admin-token-file", secretHashOf(secret), ticketKeyOf(secret), {everything}, {}, {}});
+    return std::make_shared<const messaging::Token>(
+        messaging::Token{std::string(messaging::nodeAdministrator),
+                         secretHashOf(secret),
+                         ticketKeyOf(secret),
+                         {everything},
+                         {},
+                         {}});
 }
 
 constexpr const char* tokensUnknown =

@@ -119,6 +119,7 @@ constexpr const Operation& operationOf(const replica::FindRetained&) { return op
 constexpr const Operation& operationOf(const replica::FindLosses&) { return operations::identify; } // not passed to the client
 constexpr const Operation& operationOf(const replica::FindMessages&) { return operations::read; } // filtered by the token
 constexpr const Operation& operationOf(const replica::FindSessions&) { return operations::listSessions; }
+constexpr const Operation& operationOf(const replica::FindOwners&) { return operations::listSessions; }
 constexpr const Operation& operationOf(const replica::GetBridges&) { return operations::observeCluster; }
 constexpr const Operation& operationOf(const node::GetRetention&) { return operations::showRetention; }
 constexpr const Operation& operationOf(const node::ReadState&) { return operations::backUp; }

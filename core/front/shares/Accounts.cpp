@@ -78,7 +78,7 @@ void Accounts::tokensChanged(const messaging::Access& access)
     for (const auto& [name, account] : byName_) {
         const messaging::TokenPtr before = std::exchange(account->token, access.named(name));
         if (account->token->limits.rate != before->limits.rate)
-            account->refilled = {};
+            account->credit.refilled = {};
     }
 }
 
@@ -132,16 +132,14 @@ std::optional<Failure> Accounts::chargeRequest(Account& account, Bound bound) co
     if (limit == 0)
         return std::nullopt;
     const double rate = limit;
-    const Instant now = clock_.now();
-    const Instant last = std::exchange(account.refilled, now);
-    account.balance =
-        last == Instant() ? rate : std::min(rate, account.balance + rate * toSeconds(now - last));
-    account.prepaid = account.balance >= (bound == Bound::Waived ? 1 - rate : 1);
+    account.credit.refill(rate, clock_.now());
+    account.prepaid = account.credit.balance >= (bound == Bound::Waived ? 1 - rate : 1);
     if (account.prepaid) {
-        account.balance -= 1;
+        account.credit.balance -= 1;
         return std::nullopt;
     }
-    const std::chrono::seconds wait(static_cast<std::int64_t>(std::ceil((1 - account.balance) / rate)));
+    const std::chrono::seconds wait(
+        static_cast<std::int64_t>(std::ceil((1 - account.credit.balance) / rate)));
     return Failure{Code::OverLimit,
                    messaging::overLimit(account.token->name, "rate", limit,
                                         "wait " + std::to_string(wait.count()) + " s"),
@@ -151,7 +149,7 @@ std::optional<Failure> Accounts::chargeRequest(Account& account, Bound bound) co
 void Accounts::chargeMessage(Account& account)
 {
     if (account.token->limits.rate > 0 && !std::exchange(account.prepaid, false))
-        account.balance -= 1;
+        account.credit.balance -= 1;
 }
 
 } // namespace dsmsg::front

@@ -11,6 +11,7 @@
 
 #include "core/front/Failure.h"
 #include "core/front/Limits.h"
+#include "core/messaging/Allowance.h"
 
 namespace dsmsg::front {
 
@@ -45,8 +46,7 @@ struct Account
     Usage held{};
     std::shared_ptr<Usage> ofAll;
 
-    double balance = 0; ///< the credit left of its rate limit; negative after a large batch
-    Instant refilled{};
+    messaging::RateCredit credit{};
     bool prepaid = false; ///< the last request has paid for its first message
 };
 /// Null: the client has no token, and no limits.

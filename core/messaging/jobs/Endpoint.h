@@ -16,6 +16,9 @@ inline constexpr std::string_view endpointPrefix = "$endpoint/";
 inline constexpr std::string_view endpointPool = "$endpoints";
 /// The recipient of the messages about disabled endpoints.
 inline constexpr std::string_view endpointNotices = "dsmsg.endpoints";
+/// Ends the reason for which the endpoint of a revoked token is disabled.
+inline constexpr std::string_view adviceForOrphan =
+    "remove the endpoint, or hand it over (dsmsg token orphans)";
 /// The group of test events.
 inline constexpr std::string_view testGroup = "$test";
 /// How many of its last attempts an endpoint lists.

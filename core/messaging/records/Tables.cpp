@@ -120,7 +120,7 @@ constexpr Field token[]{
     {8, "limits.rate", member<&Token::limits, &TokenLimits::rate>, tokenLimit, Both, V1_0, "requests and messages a second, on each node"},
     {9, "limits.connections", member<&Token::limits, &TokenLimits::connections>, tokenLimit, Both, V1_0, "on each node"},
     {10, "limits.subscriptions", member<&Token::limits, &TokenLimits::subscriptions>, tokenLimit, Both, V1_0, "on each node"},
-    {11, "limits.queues", member<&Token::limits, &TokenLimits::queues>, tokenLimit, Both, V1_0, "also inbox cursors and bridges"},
+    {11, "limits.queues", member<&Token::limits, &TokenLimits::queues>, tokenLimit, Both, V1_0, "that it owns, with its endpoints; also inbox cursors and bridges"},
     {12, "previous", member<&Token::previous>, plain, Nothing, V1_0},
     {13, "hook", member<&Token::hook>, plain, Nothing, V1_0},
     {14, "login", member<&Token::login>, plain, Nothing, V1_1},

@@ -47,6 +47,9 @@ struct Decision
     /// applied.
     bool isExclusive = false;
 
+    /// The token that makes or uses the queue, if the OwnerLedger must learn of that.
+    std::string claimant;
+
     const std::string& queue() const { return change.queue; }
     const QueueRule& rule() const;
     const QueueTraits& traits() const { return traitsOf(queue(), rule()); }

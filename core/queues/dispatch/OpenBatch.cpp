@@ -48,6 +48,15 @@ Decision& OpenBatch::decision(const std::string& queue)
     return decision;
 }
 
+const Decision* OpenBatch::lastDecision(const std::string& queue) const
+{
+    for (const auto* batch : {&decisions_, &previous_}) {
+        if (const auto found = batch->find(queue); found != batch->end())
+            return &found->second;
+    }
+    return nullptr;
+}
+
 Result<bool> OpenBatch::prepare(Decision& decision)
 {
     if (decision.tracked == nullptr) {
@@ -152,35 +161,61 @@ std::optional<Error> OpenBatch::whyNotCreate(const std::string& queue) const
     const JobLedger& ledger = queues_.ledger();
     if (ledger.find(queue) != nullptr)
         return std::nullopt;
-    const QueueTraits& traits = traitsOf(queue);
-    messaging::NamedThings queues{
-        traits.plural,
-        {ledger.all().size() + previous_.size() + decisions_.size(), messaging::queuesMax},
-        messaging::countingIn(ledger.all())};
-    if (!queues.stock.isScarce() && (!principal_ || principal_->limits.queues == 0))
+    const Thing thing = Thing::queue(queue);
+    const bool isScarce = messaging::Stock{ledger.all().size() + previous_.size() + decisions_.size(),
+                                           queues_.owners().limitOf(thing.kind)}
+                              .isScarce();
+    if (!isScarce && (!principal_ || principal_->limits.queues == 0))
         return std::nullopt;
 
-    std::set<std::string_view> arriving;
+    const std::string token = ownerName();
+    std::map<std::string_view, std::string_view> arriving; // with their claimants
     for (const auto* batch : {&previous_, &decisions_}) {
         for (const auto& [name, decision] : *batch) {
             if (name != queue && ledger.find(name) == nullptr)
-                arriving.insert(name);
+                arriving.try_emplace(name, decision.claimant);
         }
     }
-    queues.stock.used = ledger.all().size() + arriving.size();
-    if (principal_) {
-        const auto isOwn = [this](std::string_view name) { return isOwnQueue(*principal_, name); };
-        queues.pending = static_cast<std::size_t>(std::ranges::count_if(arriving, isOwn));
-        // Clients repeat a request after OverLimit, as a worker should. But a person awaits this answer.
-        if (auto why = messaging::beyondAllowance(*principal_, queues))
-            return traits.origin == QueueTraits::Origin::Request ? Error{Error::Kind::Forbidden, why->text}
-                                                                 : why;
-    }
-    if (queues.stock.free() > 0)
+    const std::size_t used = ledger.all().size() + arriving.size();
+    const auto own = std::ranges::count_if(arriving, [&](const auto& one) { return one.second == token; });
+    // Clients repeat a request after OverLimit, as a worker should. But a person awaits an endpoint.
+    if (auto why = queues_.owners().refusal(*machine_.access(), token, thing.kind, used,
+                                            static_cast<std::size_t>(own)))
+        return traitsOf(queue).origin == QueueTraits::Origin::Request
+                   ? Error{Error::Kind::Forbidden, why->text}
+                   : why;
+    if (used < messaging::queuesMax)
         return std::nullopt;
     return Error{Error::Kind::LimitReached, "The cluster knows " + std::to_string(messaging::queuesMax) +
                                                 " queues and takes no more. Forget those that nobody uses "
                                                 "(dsmsg queue NAME --forget)."};
+}
+
+std::string OpenBatch::ownerName() const
+{
+    return time_.keepsOwners ? machine_.access()->ownerNameOf(principal_) : std::string();
+}
+
+/// Workers and schedules use a queue. To inspect or configure it does not make a token its deputy.
+void OpenBatch::claim(const QueueRequest& request)
+{
+    const auto found = machine_.access()->open() ? decisions_.end() : decisions_.find(queueOf(request));
+    if (found == decisions_.end() || !found->second.claimant.empty() || !time_.keepsOwners)
+        return;
+    Decision& decision = found->second;
+    const Thing thing = Thing::queue(decision.queue());
+    if (traitsOf(thing.name).namesOwner)
+        return;
+    const auto* schedule = std::get_if<ChangeSchedule>(&request);
+    const auto* change = std::get_if<ChangeQueue>(&request);
+    const bool uses =
+        std::holds_alternative<TakeJobs>(request) || (schedule != nullptr && schedule->schedule);
+    if (decision.head == nullptr || (uses && queues_.owners().lacksUse(thing, ownerName()))) {
+        decision.claimant = ownerName();
+    } else if (change != nullptr && change->setsFilter()) { // that makes the queue anew
+        const std::string keeper = queues_.owners().keeperOf(thing);
+        decision.claimant = keeper.empty() ? ownerName() : keeper;
+    }
 }
 
 /// Moves the position up to the first message that no operation has touched, so that the ledger needs no
@@ -206,9 +241,14 @@ void OpenBatch::movePosition(Decision& decision)
 void OpenBatch::finish(DecidedBatch& decided)
 {
     guard_.dropApplied(queues_.ledger());
+    std::vector<messaging::Claim> claims = std::exchange(claims_, {});
     for (auto& [name, decision] : decisions_) {
         decided.isExclusive = decided.isExclusive || decision.isExclusive;
         decided.handedOut += decision.handedOut;
+        const bool exists = decision.head != nullptr || decision.creates || !decision.operations.empty() ||
+                            !decision.change.empty();
+        if (!decision.claimant.empty() && exists)
+            claims.push_back({Thing::queue(name), decision.claimant});
         std::ranges::move(std::exchange(decision.operations, {}), std::back_inserter(decided.operations));
         if (!decision.touched.empty() &&
             (decision.head == nullptr || ledger().withLines(*decision.head) == nullptr))
@@ -224,6 +264,7 @@ void OpenBatch::finish(DecidedBatch& decided)
         JobChange kept{name, decision.change.through, false, {}, {}, {}};
         decided.operations.emplace_back(std::exchange(decision.change, std::move(kept)));
     }
+    std::ranges::move(claims, std::back_inserter(decided.operations));
     if (!decided.operations.empty())
         previous_ = std::move(decisions_);
     decided.ranDry = used_.ranDry;

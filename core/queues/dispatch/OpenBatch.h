@@ -41,6 +41,11 @@ public:
     /// Begins a batch. `previous`: the entry of the batch before. The entries of earlier batches are applied.
     void begin(const QueueTime& time, LogIndex previous);
     void beginRequest(const QueueRequest& request) { principal_ = principalOf(request); }
+    /// Notes who has made or used the queue of a request that was not refused.
+    void claim(const QueueRequest& request);
+    /// Makes the principal the owner of a schedule that this batch sets.
+    void claim(Thing schedule) { claims_.push_back({std::move(schedule), ownerName()}); }
+    const std::vector<messaging::Claim>& claimedSchedules() const { return claims_; }
     /// Starts the timers of inherited leases in the queues that no request has prepared.
     Result<void> adoptLeases();
     bool hasLeasesToAdopt() const { return !unadopted_.empty(); }
@@ -51,6 +56,8 @@ public:
 
     const QueueTime& time() const { return time_; }
     const messaging::TokenPtr& principal() const { return principal_; }
+    /// The name under which the principal owns what it makes; empty: nothing gets an owner.
+    std::string ownerName() const;
     const StateView& machine() const { return machine_; }
     QueueState& state() { return queues_; }
     const JobLedger& ledger() const { return queues_.ledger(); }
@@ -75,6 +82,8 @@ public:
 
     /// This batch's decision on the queue. The reference is valid until finish().
     Decision& decision(const std::string& queue);
+    /// This batch's decision on the queue, or else that of the batch in the log; null: neither has one.
+    const Decision* lastDecision(const std::string& queue) const;
     /// Advances the index of the queue by one step, and adopts its leases. False: the index still lacks some
     /// jobs that operations have touched, so nothing can be handed out.
     Result<bool> prepare(Decision& decision);
@@ -103,6 +112,8 @@ private:
     /// The token of the request that is being served. Null: its client has none.
     messaging::TokenPtr principal_;
     Used used_;
+    /// The schedules that requests have set in this batch. Empty between batches.
+    std::vector<messaging::Claim> claims_;
     /// The decisions of this batch, by queue. Empty between batches.
     std::map<std::string, Decision> decisions_;
     /// The decisions of the last batch that had operations. begin() drops them once its entry is applied, so

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/queues/dispatch/Changes.h"
+#include "core/queues/dispatch/Leavers.h"
 #include "core/queues/dispatch/Retiming.h"
 #include "core/queues/dispatch/Scheduler.h"
 #include "core/queues/dispatch/Settlements.h"
@@ -50,6 +51,7 @@ struct QueueDispatcher::Deciders
     LegacyLines legacy{batch};
     QueueKinds kinds;
     UnusedQueues unused;
+    Leavers leavers{batch, kinds};
 };
 
 QueueDispatcher::QueueDispatcher(const StateView& machine, QueueState& queues, messaging::Store& store,
@@ -81,6 +83,7 @@ Result<DecidedBatch> QueueDispatcher::serve(const std::vector<QueueRequest>& req
     attendance_.tidy(queues_.ledger());
 
     DecidedBatch decided;
+    deciders_->leavers.advance(decided); // first, or busy workers would keep it from their queues
     decided.replies.reserve(requests.size());
     for (const QueueRequest& request : requests) {
         auto reply = decide(request);
@@ -104,11 +107,19 @@ Result<Reply> QueueDispatcher::decide(const QueueRequest& request)
     const std::string& queue = queueOf(request);
     QueueKind& kind = deciders_->kinds.of(queue);
     deciders_->batch.beginRequest(request);
+    // What it makes would otherwise belong to the next token of that name.
+    if (const messaging::TokenPtr& principal = principalOf(request);
+        principal && !machine_.access()->open() && !machine_.access()->withHash(principal->secretHash))
+        return Reply{When::Now,
+                     Error{Error::Kind::Unauthenticated, "this token was revoked while its request waited"}};
     if (auto why = kind.denial(request))
         return Reply{When::Now, std::move(*why)};
     if (deciders_->legacy.hasLines(queue))
         return Reply{When::NextBatch};
-    return std::visit([&](const auto& typed) { return deciders_->serve(typed, kind); }, request);
+    auto reply = std::visit([&](const auto& typed) { return deciders_->serve(typed, kind); }, request);
+    if (reply && (reply->when != When::Now || !std::holds_alternative<Error>(reply->answer)))
+        deciders_->batch.claim(request);
+    return reply;
 }
 
 /// The work that no request asks for. It gets the room that the requests have left.
@@ -134,7 +145,8 @@ void QueueDispatcher::planNextBatch(DecidedBatch& decided)
     const QueueTime& time = deciders_->batch.time();
     UnixTime wake = deciders_->wakeups.wakeDue(time.stamp);
     decided.news = deciders_->wakeups.takeNews();
-    if (deciders_->batch.hasLeasesToAdopt() || !deciders_->legacy.isIdle() || !deciders_->retiming.isIdle())
+    if (deciders_->batch.hasLeasesToAdopt() || !deciders_->legacy.isIdle() || !deciders_->retiming.isIdle() ||
+        !deciders_->leavers.isIdle())
         wake = time.stamp;
     if (decided.nextTick > time.stamp)
         wake = std::min(wake, *decided.nextTick);

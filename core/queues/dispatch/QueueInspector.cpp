@@ -81,16 +81,14 @@ Error stillReading()
 template <class Request, class With>
 Result<QueueInspector::Shown<Request>> QueueInspector::withQueue(const std::string& name, const With& with)
 {
-    TrackedQueue* queue = queues_.tryToTrack(name);
-    if (queue == nullptr)
-        return Shown<Request>{
-            Error{Error::Kind::LimitReached,
-                  "The leader counts the jobs of no more recipients without a queue. Create this "
-                  "queue first, by a take or by giving it settings."}};
+    // Others may have used up the places for recipients without a queue. This one is then read anew each
+    // time.
+    const bool staysTracked = queues_.tryToTrack(name) != nullptr;
+    TrackedQueue* queue = &queues_.track(name);
     if (auto advanced = queues_.advance(*queue, reader_, time_.stamp, budget_); !advanced)
         return advanced.error();
     Result<Shown<Request>> shown = with(*queue);
-    queues_.release(name);
+    staysTracked ? queues_.release(name) : queues_.index().drop(name);
     if (auto written = queues_.writeIfOverdue(); !written)
         return written.error();
     return shown;
@@ -182,7 +180,7 @@ Result<QueueInspector::Shown<ShowQueues>> QueueInspector::answer(const ShowQueue
         return list(request);
     if (isPool(*request.queue))
         return Shown<ShowQueues>{sumOfPool(*request.queue)};
-    const auto denial = filterDenial(queues_.ledger(), *request.queue, request.principal);
+    const auto denial = filterDenial(queues_, *request.queue, request.principal);
     if (denial && denial->kind == Error::Kind::NotFound)
         return Shown<ShowQueues>{*denial};
     const bool shows = !denial; // its details name the keys of messages
@@ -221,7 +219,7 @@ Result<std::vector<const std::string*>> QueueInspector::listed(const ShowQueues&
 {
     std::vector<const std::string*> names;
     for (const auto& [name, head] : queues_.ledger().all()) {
-        if (isAskedFor(request, name))
+        if (isAskedFor(request, name) && !isHiddenOrphan(queues_, name, request.principal))
             names.push_back(&name);
     }
     for (const auto& [hook, token] : machine_.access()->hooks()) {
@@ -315,7 +313,7 @@ JobReport QueueInspector::report(const TrackedQueue& queue, Seq seq) const
 
 Result<QueueInspector::Shown<ShowJob>> QueueInspector::answer(const ShowJob& request)
 {
-    if (auto why = filterDenial(queues_.ledger(), request.queue, request.principal))
+    if (auto why = filterDenial(queues_, request.queue, request.principal))
         return Shown<ShowJob>{std::move(*why)};
     auto found = find(request);
     if (!found)
@@ -422,7 +420,7 @@ Result<JobPage> QueueInspector::settledPage(const TrackedQueue& queue, const Sho
 
 Result<QueueInspector::Shown<ShowJobs>> QueueInspector::answer(const ShowJobs& request)
 {
-    if (auto why = filterDenial(queues_.ledger(), request.queue, request.principal))
+    if (auto why = filterDenial(queues_, request.queue, request.principal))
         return Shown<ShowJobs>{std::move(*why)};
     return withQueue<ShowJobs>(request.queue, [&](const TrackedQueue& queue) -> Result<Shown<ShowJobs>> {
         if (!queue.isExact())

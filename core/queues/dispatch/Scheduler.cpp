@@ -48,14 +48,13 @@ std::optional<Error> Scheduler::noRoomFor(const SetSchedule& operation) const
     for (const auto& [name, known] : others)
         bytes += name != operation.name ? known.bytes : 0;
     const bool isNew = !others.contains(operation.name);
-    const auto count = [this](const messaging::Grant& grant, std::size_t enough) {
-        return messaging::countCovered(batch_.state().schedules().byQueue(), grant, enough,
-                                       [](const auto& names) { return names.size(); });
-    };
-    const messaging::NamedThings schedules{
-        "schedules", {batch_.state().schedules().count(), messaging::schedulesMax}, count, 0, false};
-    if (auto why = isNew && batch_.principal() ? messaging::beyondAllowance(*batch_.principal(), schedules)
-                                               : std::nullopt)
+    const std::string token = batch_.ownerName();
+    const auto& arriving = batch_.claimedSchedules();
+    const auto own = static_cast<std::size_t>(std::ranges::count(arriving, token, &messaging::Claim::token));
+    if (auto why =
+            isNew ? batch_.state().owners().refusal(*batch_.machine().access(), token, Possession::Schedule,
+                                                    batch_.state().schedules().count() + arriving.size(), own)
+                  : std::nullopt)
         return why;
     if (bytes <= messaging::scheduleBytesPerQueueMax &&
         (!isNew || (others.size() < messaging::schedulesPerQueueMax &&
@@ -105,6 +104,8 @@ Result<Reply> Scheduler::serve(const ChangeSchedule& request)
         operation.schedule = std::move(schedule);
         if (auto why = noRoomFor(operation))
             return Reply{When::Now, std::move(*why)};
+        if (!batch_.ownerName().empty())
+            batch_.claim(Thing::schedule(request.queue, request.name));
     }
     stuck_.erase({request.queue, request.name});
     decision.isExclusive = true;

@@ -5,6 +5,8 @@
 
 #include "core/messaging/PagedMap.h"
 
+#include "core/messaging/Allowance.h"
+
 namespace dsmsg::queues {
 
 struct QueueLimits
@@ -18,6 +20,8 @@ struct QueueLimits
     std::size_t recentRemovals = 100'000;
     /// Stored bytes that one transaction of a removal rewrites, about.
     std::size_t removalBytes = std::size_t{4} << 20;
+    /// The exception: these decide what tokens may make, and differ from the usual ones only in tests.
+    messaging::SharedLimits shared = messaging::usualSharedLimits();
 };
 
 } // namespace dsmsg::queues

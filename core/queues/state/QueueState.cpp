@@ -3,6 +3,21 @@
 
 namespace dsmsg::queues {
 
+bool isKeptFromWorkers(const messaging::Message& message, const QueueHead* queue)
+{
+    return message.idSpace == messaging::mqttIdSpace &&
+           (queue == nullptr || !queue->rule.filter || traitsOf(queue->name).isPooled()) &&
+           std::ranges::count(message.headers, messaging::mqttOnlyHeader,
+                              &messaging::Headers::value_type::first) > 0;
+}
+
+bool isKeptFromWorkers(const messaging::MessageView& message, const QueueHead* queue)
+{
+    return message.idSpace == messaging::mqttIdSpace &&
+           message.encoded.find(messaging::mqttOnlyHeader) != std::string_view::npos &&
+           isKeptFromWorkers(message.toMessage(), queue);
+}
+
 Result<void> QueueState::load(const std::vector<messaging::StatePart>& parts)
 {
     if (auto loaded = ledger_.load(parts); !loaded)
@@ -12,6 +27,7 @@ Result<void> QueueState::load(const std::vector<messaging::StatePart>& parts)
     if (auto loaded = index_.load(); !loaded)
         return loaded;
     options_.load();
+    owners_.load();
     hasLaterMark_ = std::ranges::count(parts, messaging::laterFieldsMark, &messaging::StatePart::key) > 0;
     if (hasLaterMark_)
         index_.keepExpiries();
@@ -20,7 +36,8 @@ Result<void> QueueState::load(const std::vector<messaging::StatePart>& parts)
     return {};
 }
 
-void QueueState::beginCommand(const messaging::CommandRules& rules, UnixTime stamp)
+void QueueState::beginCommand(const messaging::CommandRules& rules, UnixTime stamp,
+                              const messaging::Access& access)
 {
     rules_ = rules;
     stamp_ = stamp;
@@ -44,7 +61,7 @@ void QueueState::added(const messaging::MessageView& message, Seq seq)
     });
     TrackedQueue* queue = trackedByName(message.recipient);
     if (queue != nullptr && queue->current)
-        index_.add(*queue, indexedJobOf(message, seq, message.priority));
+        index_.add(*queue, indexedJobOf(message, seq, message.priority, nullptr));
     else if (queue == nullptr && rules_.pagesJobs && isMeantForQueue(message))
         tryToTrack(std::string(message.recipient));
 }
@@ -84,7 +101,7 @@ void QueueState::reopen(QueueHead& head, const messaging::Reopening& job)
     const messaging::Message& message = job.message;
     if (!ledger_.reopen(head, job.seq))
         return;
-    IndexedJob indexed = indexedJobOf(message, job.seq, message.priority.value_or(0));
+    IndexedJob indexed = indexedJobOf(message, job.seq, message.priority.value_or(0), &head);
     indexed.bytes = job.bytes;
     if (TrackedQueue& queue = track(head.name); queue.covers(job.seq))
         index_.add(queue, std::move(indexed));
@@ -121,6 +138,8 @@ bool QueueState::carryOut(const SetSchedule& operation)
         if (ledger_.open(operation.queue, rules_.pagesJobs) == nullptr)
             return false;
         track(operation.queue);
+    } else {
+        owners_.release(Thing::schedule(operation.queue, operation.name));
     }
     schedules_.set(operation);
     return true;

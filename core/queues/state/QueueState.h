@@ -11,6 +11,7 @@
 #include "core/queues/state/JobIndex.h"
 #include "core/queues/state/JobLedger.h"
 #include "core/queues/state/JobOptionTable.h"
+#include "core/queues/state/OwnerLedger.h"
 #include "core/queues/state/QueueLimits.h"
 #include "core/queues/state/ScheduleTable.h"
 
@@ -46,6 +47,8 @@ public:
     const JobLedger& ledger() const { return ledger_; }
     const ScheduleTable& schedules() const { return schedules_; }
     const JobOptionTable& options() const { return options_; }
+    OwnerLedger& owners() { return owners_; }
+    const OwnerLedger& owners() const { return owners_; }
     JobIndex& index() { return index_; }
     const JobIndex& index() const { return index_; }
     /// The replicated rows. Those of the number 0 belong to no queue.
@@ -60,7 +63,7 @@ public:
     std::vector<Job> outdatedNamesakes(const QueueHead* queue, Seq seq, UnixTime now) const;
 
     // --- applying, within a transaction ---
-    void beginCommand(const messaging::CommandRules& rules, UnixTime stamp);
+    void beginCommand(const messaging::CommandRules& rules, UnixTime stamp, const messaging::Access& access);
     /// The open job that has the message's unique name, and so keeps it from being stored; 0: none.
     /// `operations` are those of the command that carries the message.
     Seq holderOfName(const messaging::MessageView& message, std::span<const messaging::Order> operations);
@@ -136,11 +139,13 @@ private:
     JobLedger ledger_{replicated_};
     ScheduleTable schedules_{replicated_};
     JobOptionTable options_{replicated_};
+    OwnerLedger owners_{replicated_, limits_.shared};
     JobIndex index_{local_};
     /// See voided(). Valid after carryOut() of a JobChange has returned true.
     std::vector<Seq> voided_;
     /// The rules of the command being applied, from beginCommand().
     messaging::CommandRules rules_{false, false, false, false, false, false};
+    std::size_t ownerlessRoom_ = 0; ///< up to this many queues, one may be made that nobody is charged for
     /// The leader's time of that command. No replicated row depends on any other clock.
     UnixTime stamp_{};
     /// See holdWrites(). It keeps the stored rows from getting ahead of the stored messages.

@@ -121,9 +121,9 @@ void QueueState::takeName(const messaging::MessageView& message, Seq seq,
     const std::size_t first = cancelled.size();
     for (const QueueHead* queue : namesakes.queues) {
         // A cancelled job needs a queue. A sender must not take the last free queues from the workers.
-        if (queue != nullptr ? queue->number == 0
-                             : ledger_.find(message.recipient) != nullptr ||
-                                   messaging::Stock{ledger_.all().size(), messaging::queuesMax}.isScarce())
+        if (queue != nullptr
+                ? queue->number == 0
+                : ledger_.find(message.recipient) != nullptr || ledger_.all().size() >= ownerlessRoom_)
             continue;
         const std::string_view name = queue != nullptr ? queue->name : message.recipient;
         if (const Seq holder = options.replace ? Seq() : holderIn(queue, namesakes, operations))

@@ -18,14 +18,14 @@ using LeaderRequest =
                  PreviewRetention, RemoveMessage, ChangeToken, NoteBridge, ForceDelivery, ChangeMembers,
                  TransferLeadership, queues::ShowJob, queues::ChangeJob, queues::ShowSchedules,
                  queues::ChangeSchedule, AmendToken, ChangeHook, ExchangeSessions, ChangeUsers, SetRoom,
-                 ShowRoom>;
+                 ShowRoom, RemoveOwner>;
 using LeaderAnswer =
     std::variant<Redirected, Error, queues::TakenJobs, queues::SettledJobs, messaging::QueueRule,
                  queues::JobCount, queues::QueueReport, queues::JobPage, Seq, messaging::RetentionRule,
                  messaging::RetentionEffect, RemoveMessage::Outcome, messaging::SetToken,
                  messaging::SetBridge, ForcedDelivery, raft::Configuration, queues::JobReport,
                  queues::Schedules, ExchangedSessions, ChangeUsers::Count, messaging::Room,
-                 messaging::RoomReport>;
+                 messaging::RoomReport, messaging::Departure>;
 
 /// The answer to such a request when it succeeds.
 template <class Request>

@@ -50,6 +50,7 @@ void parts(auto& io, A<SetRoom> auto& v) { record(io, v.room); }
 void parts(auto& io, A<ShowRoom> auto& v) { record(io, v.previewed); }
 void parts(auto& io, A<RemoveMessage> auto& v) { record(io, v.seq); }
 void parts(auto& io, A<ChangeToken> auto& v) { record(io, v.order, v.lifetime, v.mayOpen); }
+void parts(auto& io, A<RemoveOwner> auto& v) { record(io, v.order); }
 void parts(auto& io, A<messaging::Grant> auto& v) { record(io, v.act, v.names); }
 void parts(auto& io, A<AmendToken::Secret> auto& v) { record(io, v.hash, v.ticketKey); }
 void parts(auto& io, A<NoteBridge> auto& v) { record(io, v.order); }

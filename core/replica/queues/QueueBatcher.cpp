@@ -323,7 +323,11 @@ void QueueBatcher::wakeIfDue()
 
 void QueueBatcher::applied(const StateReport& report)
 {
-    hasQueues_ = report.hasQueues;
+    hasQueues_ = report.hasQueues || report.hasLeaversToHandle;
+    if (report.hasLeaversToHandle && leadership_.leads()) {
+        isBatchDue_ = true;
+        wakeIfDue();
+    }
     for (const messaging::AppliedEntry& entry : report.entries) {
         reads_.waits().applied(entry);
         if (offers_.applied(entry)) {

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/replica/queues/QueueReads.h"
 
+#include "core/replica/Levels.h"
+
 namespace dsmsg::replica {
 
 queues::QueueTime queueTime(const Engine& engine, const Leadership& leadership)
 {
-    return {engine.now(), leadership.stamp(), false, leadership.certainNow()};
+    return {engine.now(), leadership.stamp(), false, leadership.certainNow(),
+            isMetBy(messaging::needOfOwners, engine.core().configuration())};
 }
 
 /// If too many requests wait already, this one is answered at once, as if its time were over.

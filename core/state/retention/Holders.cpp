@@ -69,7 +69,7 @@ Hold Holders::of(const StoredMessage& stored, const Respect& respect)
         return {{Holder::Kind::Retained}};
     if (message.at > respect.dueAfter) {
         if (const queues::QueueHead* own = ledger_.find(message.recipient);
-            own == nullptr || own->rule.filter)
+            own == nullptr || own->rule.filter || isOrphan(Thing::queue(own->name)))
             return {{Holder::Kind::Unclaimed, message.recipient}};
     }
     // A rule with the recipient's name releases a hook's events to the room, but not to other rules.
@@ -117,11 +117,16 @@ Holders::Claim Holders::ofQueues(const StoredMessage& stored, const Respect& res
 {
     Claim claim;
     ledger_.forEachQueueOf(stored.message.recipient, [&](const queues::QueueHead& queue) {
-        claim.isTaken = claim.isTaken || stored.seq > queue.beganAfter;
+        const bool isLeft = machine_.queues().owners().hasLeavers() && isOrphan(Thing::queue(queue.name));
+        claim.isTaken = claim.isTaken || (stored.seq > queue.beganAfter && !isLeft);
         if (claim.hold && claim.hold.kind != Holder::Kind::Result)
             return;
         const bool isOpen = ledger_.isOpen(queue, stored.seq, stored.message.key);
-        if (Hold hold = isOpen ? ofOpenJob(queue, stored, respect) : ofSettledJob(queue, stored, respect))
+        // A job that was sent to an orphan by name may wait for the next worker, as it does for the first.
+        Respect own = respect;
+        own.consumers =
+            respect.consumers && (!isLeft || (!queue.rule.filter && waitsForConsumer(stored.message)));
+        if (Hold hold = isOpen ? ofOpenJob(queue, stored, own) : ofSettledJob(queue, stored, respect))
             claim.hold = std::move(hold);
     });
     return claim;
@@ -164,8 +169,15 @@ Hold Holders::ofSettledJob(const queues::QueueHead& queue, const StoredMessage& 
 
 std::vector<InboxCursor> Holders::readCursorsOf(const std::string& recipient)
 {
-    if (recipient == everybody)
-        return checked(reader_.inboxes(1)).behind;
+    const auto isLeft = [this](const InboxCursor& cursor) {
+        return isOrphan({Possession::Cursor, cursor.recipient});
+    };
+    if (recipient == everybody) {
+        auto lowest =
+            checked(reader_.inboxes(machine_.queues().owners().hasLeavers() ? cursorsMax : 1)).behind;
+        const auto first = std::ranges::find_if_not(lowest, isLeft);
+        return first != lowest.end() ? std::vector{*first} : std::vector<InboxCursor>();
+    }
     if (!inboxFilters_) {
         inboxFilters_.emplace();
         for (const InboxFilter& one : checked(reader_.inboxFilters("", "\xff"))) {
@@ -181,6 +193,7 @@ std::vector<InboxCursor> Holders::readCursorsOf(const std::string& recipient)
     if (!filteredInboxes_.contains(recipient))
         add(recipient);
     inboxFilters_->match(recipient, add);
+    std::erase_if(cursors, isLeft);
     return cursors;
 }
 
@@ -194,6 +207,12 @@ Holders::Claim Holders::ofInboxes(const StoredMessage& stored)
             return {{{Holder::Kind::Inbox, cursor.recipient}, Hold::Later::OfRecipient}, true};
     }
     return {{}, !known->second.empty()};
+}
+
+/// In an open cluster anybody may use an orphan, and nothing notes that.
+bool Holders::isOrphan(const Thing& thing) const
+{
+    return !machine_.access()->open() && machine_.queues().owners().isOrphan(thing);
 }
 
 bool Holders::isKeptHookEvent(const Message& message) const

@@ -71,6 +71,7 @@ private:
                       const Respect& respect) const;
     Claim ofInboxes(const StoredMessage& stored);
     std::vector<InboxCursor> readCursorsOf(const std::string& recipient);
+    bool isOrphan(const Thing& thing) const;
     bool isKeptHookEvent(const Message& message) const;
     bool waitsForConsumer(const Message& message) const;
     /// The value of a read. After a failure it is empty, and health() says why.

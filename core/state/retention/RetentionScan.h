@@ -27,6 +27,7 @@ public:
         std::vector<SeqRange> ranges;      ///< for removalsOf()
         bool more = false;                 ///< ask again at once
         std::vector<SeqRange> forgotten{}; ///< for a Forgetting
+        std::uint64_t purged = 0;          ///< an owner whose purge has no message left to remove
     };
 
     /// Along the messages of a rule, oldest first.

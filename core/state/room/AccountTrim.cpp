@@ -49,12 +49,11 @@ AccountTrim::Step AccountTrim::consider(const StoredMessage& stored)
 Result<AccountTrim::Step> AccountTrim::step(Seq& position, Seq end)
 {
     constexpr std::uint64_t workOfQuery = 16;
-    constexpr std::uint32_t largestPage = 1000; // a node's reader gives no more
     if (position >= end)
         return Step::AtEnd;
     PageQuery query = account_.pageAfter(position);
     query.limit =
-        taken_ > 0 ? largestPage : query.limit; // amid history, larger pages read each row fewer times
+        taken_ > 0 ? pageMessagesMax : query.limit; // amid history, larger pages read each row fewer times
     const auto page = search_.reader.page(query);
     if (!page)
         return page.error();

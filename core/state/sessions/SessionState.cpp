@@ -3,6 +3,7 @@
 
 #include "core/messaging/Allowance.h"
 #include "core/state/sessions/Retained.h"
+#include "core/state/sessions/compat/CoveredQueues.h"
 
 namespace dsmsg::messaging {
 
@@ -176,7 +177,12 @@ bool SessionState::takeOver(Pass& pass, SessionHead& before, const steps::Connec
         goOffline(pass, before);
     }
     // A session created while the cluster was open goes to the first token that connects.
-    const bool isOwn = before.owner == step.owner || before.owner == SessionOwner();
+    // That of a leaver goes only to its heir, and not to a new token of its name.
+    const Owner owner = queues_.owners().hasLeavers()
+                            ? queues_.owners().ownerOf({Possession::Session, before.client})
+                            : Owner();
+    const bool isOwn = owner.left ? !owner.heir.empty() && owner.heir == step.owner.token
+                                  : before.owner == step.owner || before.owner == SessionOwner();
     const bool resumes = !step.clean && isOwn && !pass.hasEnded(before);
     const bool moves = pass.context.sparesWills && run != 0 && isOwn && (resumes || rows_.stopOf(run) != 0);
     if (!moves && (!resumes || before.due() <= pass.at))
@@ -197,14 +203,16 @@ bool SessionState::hasMovedOn(const SessionHead& head) const
            succeeded >= (stop != 0 ? stop : rows_.run(head.link.run).value_or(RunReport()).number);
 }
 
-SessionState::StepResult SessionState::displace(Pass& pass, std::uint64_t filtersMin)
+SessionState::StepResult SessionState::displace(Pass& pass, std::uint64_t filtersMin,
+                                                const SessionOwner* owner)
 {
     constexpr std::size_t passedOverMax = 20'000;
     // A session whose will is delayed is due soon, although its client may just have left.
     std::optional<SessionHead> first;
     for (auto head = pass.context.hasRoom ? rows_.firstDue() : std::nullopt; head;
          head = rows_.dueAfter(*head)) {
-        if (head->filters >= filtersMin && (!first || head->ends() < first->ends()))
+        if (head->filters >= filtersMin && (owner == nullptr || head->owner == *owner) &&
+            (!first || head->ends() < first->ends()))
             first = head;
         if ((first && first->ends() <= head->due()) || ++pass.passedOver > passedOverMax)
             break;
@@ -229,6 +237,9 @@ SessionState::StepResult SessionState::connect(Pass& pass, SessionLink link, con
     if (!holds(access, step.owner, [](const Token&) { return true; }) ||
         (before && !mayTakeOver(access, before->owner, step.owner)))
         return StepRefusal::Forbidden;
+    if (const StepResult why =
+            !before ? chargeOrDisplace(pass, step.owner, Possession::Session, counts.sessions) : std::nullopt)
+        return why;
     if (const StepResult why = !before && counts.sessions >= sessionsMax ? displace(pass, 0) : std::nullopt)
         return why;
     if (before && before->willDelay && !pass.hasRoomForWill())
@@ -248,6 +259,8 @@ SessionState::StepResult SessionState::connect(Pass& pass, SessionLink link, con
             rows_.listWill(head, *step.will);
     }
     rows_.put(head);
+    if (pass.context.keepsOwners)
+        noteOwner(head, access, pass.at);
     return std::nullopt;
 }
 
@@ -262,10 +275,17 @@ SessionState::StepResult SessionState::store(Pass& pass, const SessionHead& head
     if (retains && !message->payload.empty() && !retainedOf(queues_.rows(), message->recipient)) {
         if (outlook_.counts.retained + pass.newlyRetained >= retainedMax)
             return StepRefusal::LimitReached;
+        std::size_t& arriving = pass.newlyRetainedBy[head.owner.token];
+        if (const StepResult why = charge(pass, head.owner, Possession::Retained,
+                                          outlook_.counts.retained + pass.newlyRetained, arriving))
+            return why;
         ++pass.newlyRetained;
+        ++arriving;
     }
+    if (retains)
+        pass.effect.retainers[pass.effect.messages.size()] =
+            pass.context.keepsOwners ? head.owner.token : std::string();
     pass.effect.messages.push_back(encoded);
-    pass.effect.retains.push_back(retains);
     return std::nullopt;
 }
 
@@ -287,22 +307,18 @@ SessionState::StepResult SessionState::carryOut(Pass&, SessionHead& head, const 
 }
 
 /// Checks that the owner may use or create a shared subscription's queue, by the rules for workers.
-SessionState::StepResult SessionState::admitShare(const Access& access, const SessionOwner& owner,
+SessionState::StepResult SessionState::admitShare(const Pass& pass, const SessionOwner& owner,
                                                   const std::string& queue) const
 {
+    const Access& access = pass.context.access;
     if (!holds(access, owner, [&](const Token& token) { return token.may(Act::Consume, queue); }))
         return StepRefusal::Forbidden;
     const queues::JobLedger::Heads& known = queues_.ledger().all();
     const TokenPtr token = owner.vouched || known.contains(queue) ? nullptr : access.named(owner.token);
-    // A user's rights name no queues, so its usage cannot be counted. The last free queues are kept for
-    // tokens.
-    if (token && token->isUser() && Stock{known.size(), queuesMax}.isScarce())
-        return StepRefusal::LimitReached;
-    const auto why = token ? beyondAllowance(*token, {"queues", {known.size(), queuesMax}, countingIn(known)})
-                           : std::nullopt;
-    if (!why)
+    if (!token)
         return std::nullopt;
-    return why->kind == Error::Kind::OverLimit ? StepRefusal::OverLimit : StepRefusal::LimitReached;
+    return pass.context.keepsOwners ? charge(pass, owner, Possession::Queue, known.size())
+                                    : refusalByCoveredQueues(*token, known);
 }
 
 bool SessionState::openQueue(const std::string& name, Seq after)
@@ -327,10 +343,15 @@ SessionState::StepResult SessionState::carryOut(Pass& pass, SessionHead& head, c
     if ((!before && head.filters >= sessionFiltersMax) || (isOneTooMany && !pass.context.hasRoom))
         return StepRefusal::LimitReached;
     if (const StepResult why = step.isShared() && pass.context.checksShares
-                                   ? admitShare(pass.context.access, head.owner, step.name)
+                                   ? admitShare(pass, head.owner, step.name)
                                    : std::nullopt)
         return why;
-    if (const StepResult why = isOneTooMany ? displace(pass, 1) : std::nullopt)
+    if (const StepResult why =
+            !before ? chargeOrDisplace(pass, head.owner, Possession::Subscription, outlook_.counts.filters)
+                    : std::nullopt)
+        return why;
+    if (const StepResult why =
+            !before && outlook_.counts.filters >= storedFiltersMax ? displace(pass, 1) : std::nullopt)
         return why;
     if (step.isShared() && !openQueue(step.name, pass.context.lastSeq))
         return StepRefusal::LimitReached;
@@ -341,8 +362,10 @@ SessionState::StepResult SessionState::carryOut(Pass& pass, SessionHead& head, c
         return std::nullopt;
     if (step.isShared())
         rows_.addMembers(step.name, 1);
+    if (step.isShared() && pass.context.keepsOwners)
+        queues_.owners().noteUse(Thing::queue(step.name), head.owner.token, pass.context.access, pass.at);
     ++outlook_.counts.filters;
-    ++head.filters;
+    queues_.owners().setParts({Possession::Session, head.client}, ++head.filters);
     rows_.put(head);
     return std::nullopt;
 }
@@ -362,6 +385,7 @@ SessionState::StepResult SessionState::carryOut(Pass& pass, SessionHead& head, c
 {
     if (const auto subscription = rows_.subscription(head.client, step.name)) {
         unsubscribe(pass, head, *subscription);
+        queues_.owners().setParts({Possession::Session, head.client}, head.filters);
         rows_.put(head);
     }
     return std::nullopt;
@@ -394,7 +418,9 @@ void SessionState::goOffline(const Pass& pass, SessionHead& head)
 void SessionState::publishWill(Pass& pass, SessionHead& head)
 {
     auto will = std::exchange(head.willDelay, std::nullopt) ? rows_.takeWill(head) : std::nullopt;
-    if (!will)
+    // A new token of a leaver's name would lend the will its rights.
+    if (!will ||
+        (queues_.owners().hasLeavers() && queues_.owners().ownerOf({Possession::Session, head.client}).left))
         return;
     will->message.originalTs = will->message.receiveTs = pass.at;
     CborWriter writer;
@@ -413,6 +439,7 @@ void SessionState::end(Pass& pass, SessionHead& head)
          head.filters > 0 ? rows_.subscriptions(head.client) : std::vector<Subscription>())
         unsubscribe(pass, head, subscription);
     rows_.erase(head);
+    queues_.owners().release({Possession::Session, head.client});
     --outlook_.counts.sessions;
 }
 
@@ -471,24 +498,33 @@ SessionState::Effect SessionState::apply(const SessionUpkeep& order, const Conte
 }
 
 /// An empty payload clears the retained message of its topic.
-void SessionState::retain(const MessageView& message, Seq seq)
+void SessionState::retain(const MessageView& message, Seq seq, const std::string& token, const Access& access)
 {
-    const bool had = bool(retainedOf(queues_.rows(), message.recipient));
-    const bool has = !message.payload.empty();
-    setRetained(queues_.rows(), message.recipient, has ? seq : Seq());
-    if (had == has)
+    const std::string topic(message.recipient);
+    if (message.payload.empty())
+        return clearRetained(topic);
+    if (!retainedOf(queues_.rows(), topic)) {
+        ++outlook_.counts.retained;
+        rows_.put(outlook_.counts);
+    }
+    setRetained(queues_.rows(), topic, seq);
+    queues_.owners().give({Possession::Retained, topic}, token, access, message.receiveTs);
+}
+
+void SessionState::clearRetained(const std::string& topic)
+{
+    queues_.owners().release({Possession::Retained, topic});
+    if (!retainedOf(queues_.rows(), topic))
         return;
-    has ? ++outlook_.counts.retained : --outlook_.counts.retained;
+    setRetained(queues_.rows(), topic, Seq());
+    --outlook_.counts.retained;
     rows_.put(outlook_.counts);
 }
 
 void SessionState::removed(const RemovedMessage& message)
 {
-    if (outlook_.counts.retained == 0 || retainedOf(queues_.rows(), message.recipient) != message.seq)
-        return;
-    setRetained(queues_.rows(), message.recipient, Seq());
-    --outlook_.counts.retained;
-    rows_.put(outlook_.counts);
+    if (outlook_.counts.retained > 0 && retainedOf(queues_.rows(), message.recipient) == message.seq)
+        clearRetained(message.recipient);
 }
 
 } // namespace dsmsg::messaging

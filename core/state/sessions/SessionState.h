@@ -54,19 +54,37 @@ public:
         bool checksShares = true;                   ///< see CommandRules
         bool sparesWills = true;                    ///< same
         bool hasRoom = false;                       ///< the cluster has a room, so offline sessions give way
+        bool keepsOwners = true;                    ///< see CommandRules
     };
     struct Effect
     {
         std::vector<std::string_view> messages; ///< to be stored: views into the command, or into `wills`
-        std::vector<bool> retains;              ///< for each of them
+        std::map<std::size_t, std::string>
+            retainers; ///< the token of each one that is retained, by its position
         std::deque<std::string> wills;
         std::vector<std::string> forgottenQueues;
+
+        /// Null: that message is not retained.
+        const std::string* retainerOf(std::size_t position) const
+        {
+            const auto found = retainers.find(position);
+            return found != retainers.end() ? &found->second : nullptr;
+        }
     };
     Effect apply(const SessionSteps& order, const Context& context);
     Effect apply(const SessionUpkeep& order, const Context& context);
-    /// Call when a message with the retain flag has got its seq.
-    void retain(const MessageView& message, Seq seq);
+    /// Call when a message with the retain flag has got its seq. `token` then owns the topic.
+    void retain(const MessageView& message, Seq seq, const std::string& token, const Access& access);
+    void clearRetained(const std::string& topic);
     void removed(const RemovedMessage& message);
+
+    // --- SessionOwners.cpp ---
+    /// Enters all sessions into the OwnerLedger.
+    void noteOwners(const Access& access, UnixTime now);
+    /// Gives the session of a leaver to the token `heir`, or ends it if that is empty. No will is published.
+    /// Returns the queues of the shared subscriptions that have ended.
+    std::vector<std::string> handOver(const std::string& client, const std::string& heir,
+                                      const Access& access, UnixTime now);
 
 private:
     /// The working state while one Order is applied.
@@ -78,6 +96,7 @@ private:
         bool diskFull = false;
         std::string_view message{}; ///< of the step; empty: it has none
         std::uint64_t newlyRetained = 0;
+        std::map<std::string, std::size_t> newlyRetainedBy{}; ///< by token
         std::size_t willBytes = 0;
         std::size_t passedOver = 0; ///< sessions that displace() has read in vain
         Effect effect{};
@@ -105,7 +124,14 @@ private:
     /// Gives the session `before` to a new connection, or ends it. True: it is resumed.
     bool takeOver(Pass& pass, SessionHead& before, const steps::Connect& step);
     /// Ends the offline session that expires first, of those with `filtersMin` subscriptions. It may refuse.
-    StepResult displace(Pass& pass, std::uint64_t filtersMin);
+    /// With an `owner`, only its sessions count.
+    StepResult displace(Pass& pass, std::uint64_t filtersMin, const SessionOwner* owner = nullptr);
+    /// Why the owner may not have one more of that kind; none: it may.
+    StepResult charge(const Pass& pass, const SessionOwner& owner, Possession kind, std::size_t used,
+                      std::size_t arriving = 0) const;
+    /// As charge(), for a session or a subscription. At its share, the owner's own sessions give way.
+    StepResult chargeOrDisplace(Pass& pass, const SessionOwner& owner, Possession kind, std::size_t used);
+    void noteOwner(const SessionHead& head, const Access& access, UnixTime now);
     /// Whether the client of a session has connected elsewhere since the session's node stopped or died.
     bool hasMovedOn(const SessionHead& head) const;
     // These four need a head that SessionRows::unlist() has taken out of the indexes.
@@ -115,7 +141,7 @@ private:
     /// Publishes the will of an offline session, or ends it, if that is due. A surviving session is indexed.
     void settle(Pass& pass, SessionHead& head);
     void unsubscribe(Pass& pass, SessionHead& head, const Subscription& subscription);
-    StepResult admitShare(const Access& access, const SessionOwner& owner, const std::string& queue) const;
+    StepResult admitShare(const Pass& pass, const SessionOwner& owner, const std::string& queue) const;
     bool openQueue(const std::string& name, Seq after);
     Effect finish(Pass& pass);
 

@@ -99,7 +99,7 @@ inline constexpr std::string_view tokenCreation = R"rules(
   for. Refusing costs a node time, too, so also limit `connections`.
 - `connections`: a refused one is closed. Behind a trusted proxy only WebSockets count.
 - `subscriptions`: streams, long polls and subscriptions of WebSockets; not the takes of workers.
-- `queues`: those whose names the token may consume. Its inbox cursors and its bridges are each bounded by the
+- `queues`: the queues and endpoints that the token owns. Its inbox cursors and its bridges are each bounded by the
   same number.
 )rules";
 

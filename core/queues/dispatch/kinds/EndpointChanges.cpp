@@ -103,6 +103,16 @@ Result<Reply> EndpointChanges::serve(Decision& decision, const ChangeQueue& requ
 {
     if (request.applied)
         return hastenRetries(decision, request);
+    if (batch_.state().owners().isOrphan(Thing::queue(request.queue))) {
+        if (!request.endpoint || request.endpoint->firstSecret.empty())
+            return Reply{
+                When::Now,
+                Error{
+                    Error::Kind::Refused,
+                    "the token of this endpoint is revoked, so it has ended; remove it, or hand it over (dsmsg token orphans)"}};
+        batch_.setRule(decision, std::nullopt); // the new endpoint inherits nothing but the name
+        return Reply{When::Applied, {}, request};
+    }
     const auto rule = ruleOfEndpoint(decision, request);
     if (!rule)
         return Reply{When::Now, rule.error()};

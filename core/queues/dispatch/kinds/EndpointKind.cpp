@@ -33,7 +33,7 @@ std::optional<Error> EndpointKind::denial(const QueueRequest& request) const
     const auto* change = std::get_if<ChangeQueue>(&request);
     const auto* settle = std::get_if<SettleJobs>(&request);
     const QueueHead* head = batch_.ledger().find(queue);
-    if (head == nullptr)
+    if (head == nullptr || isHiddenOrphan(batch_.state(), queue, batch_.principal()))
         return change != nullptr && change->endpoint && !change->endpoint->firstSecret.empty()
                    ? std::nullopt
                    : std::optional(noSuchEndpoint(queue));
@@ -45,7 +45,7 @@ std::optional<Error> EndpointKind::denial(const QueueRequest& request) const
     // A token that has lost a right can still narrow its endpoint, or remove it.
     return change != nullptr || std::holds_alternative<PurgeQueue>(request)
                ? std::nullopt
-               : filterDenial(batch_.ledger(), queue, batch_.principal());
+               : filterDenial(batch_.state(), queue, batch_.principal());
 }
 
 Job EndpointKind::afterFailure(Decision& decision, const Job& job, const JobResult& result,

@@ -79,7 +79,7 @@ Result<Reply> EndpointPool::take(const TakeJobs& request)
             line_.add(head->name, std::max(*next, batch_.time().stamp + Duration(1)));
     }
     if (request.wait > Milliseconds::zero() || wakeups_.isAwaited(request.queue))
-        wakeups_.await(request.queue, line_.nextDue());
+        wakeups_.await(request.queue, std::min(line_.nextDue(), shares_.nextStep()));
     batch_.used().ranDry = batch_.used().ranDry || taken.messages.size() < request.max;
     attendance_.note(request.queue,
                      batch_.time().now + (taken.messages.empty() ? request.wait : Milliseconds()));
@@ -116,6 +116,7 @@ Result<UnixTime> EndpointPool::takeFromEndpoint(const QueueHead& head, const Tak
     const std::size_t allowed = std::min(isThrottled ? 1 : request.max - taken.messages.size(),
                                          takes_.allowance(decision, concurrencyOf(head), wake));
     for (LeasedMessage& leased : takes_.handOut(decision, request, allowed).messages) {
+        shares_.handedOut(decision, leased.lease.seq);
         leased.lease.endpoint = messaging::endpointNameOf(head.name);
         leased.endpoint = head.rule.endpoint;
         batch_.used().messageBytes += leased.endpoint.size();

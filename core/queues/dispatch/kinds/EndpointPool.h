@@ -25,6 +25,8 @@ public:
     /// Lines up the endpoints among the `changed` queues, and replaces their names by that of the pool.
     void lineUp(std::vector<std::string>& changed);
     Result<Reply> take(const TakeJobs& request);
+    /// Has disableEndpoints() look at one that may have no job.
+    void disableSoon(const std::string& queue) { disabling_.insert(queue); }
     void disableEndpoints(DecidedBatch& decided);
 
 private:

@@ -8,7 +8,7 @@ namespace dsmsg::queues {
 
 std::optional<Error> PlainKind::denial(const QueueRequest& request) const
 {
-    return filterDenial(batch_.ledger(), queueOf(request), batch_.principal());
+    return filterDenial(batch_.state(), queueOf(request), batch_.principal());
 }
 
 Job PlainKind::afterFailure(Decision& decision, const Job& job, const JobResult& result, std::string reason)

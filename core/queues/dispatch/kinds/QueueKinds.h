@@ -30,6 +30,18 @@ public:
     void restart() { pool_.lineUpAll(); }
     /// Adds what the kinds decide without a request.
     void endBatch(DecidedBatch& decided) { pool_.disableEndpoints(decided); }
+    /// The owner of that endpoint has left it to nobody.
+    void orphaned(const std::string& endpoint) { pool_.disableSoon(endpoint); }
+    /// The rule of an endpoint, naming `owner`. None: the endpoint is gone.
+    static std::optional<QueueRule> handedOver(QueueRule rule, std::string owner)
+    {
+        if (!rule.isEndpoint())
+            return std::nullopt;
+        auto endpoint = messaging::Endpoint::decoded(rule.endpoint);
+        endpoint.owner = std::move(owner);
+        rule.endpoint = endpoint.encoded();
+        return rule;
+    }
     /// Entries have changed these queues. Replaces each name by the one at which its workers wait.
     void applied(std::vector<std::string>& changed) { pool_.lineUp(changed); }
 

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Carries out the Orders for the cursors and filters of inboxes.
+#pragma once
+
+#include <set>
+
+#include "core/messaging/Store.h"
+#include "core/queues/state/OwnerLedger.h"
+
+namespace dsmsg::messaging {
+
+class Cursors
+{
+public:
+    /// Both arguments outlive this. It writes only while the store has a transaction open.
+    Cursors(Store& store, queues::OwnerLedger& owners)
+        : store_(store)
+        , owners_(owners)
+    {
+    }
+
+    struct Context
+    {
+        const Access& access;
+        Seq lastSeq;
+        UnixTime stamp;
+    };
+
+    void load(const std::vector<StatePart>& parts);
+    Result<OrderOutcome> carryOut(const MoveCursor& order, const Context& context);
+    Result<OrderOutcome> carryOut(const SetCursor& order, const Context& context);
+    Result<void> remove(const std::string& inbox);
+
+private:
+    /// Stores a cursor for the token `by`, unless that would exceed a limit.
+    Result<OrderOutcome> place(const InboxCursor& cursor, bool isNew, const std::string& by,
+                               const Context& context);
+    Result<void> setFilter(const std::string& inbox, const std::optional<TopicFilter>& filter);
+
+    Store& store_;
+    queues::OwnerLedger& owners_;
+    std::set<std::string> filtered_;
+};
+
+} // namespace dsmsg::messaging
