@@ -5,6 +5,7 @@
 
 #include "core/front/Drafts.h"
 #include "core/front/Front.h"
+#include "core/messaging/ReservedNames.h"
 
 namespace dsmsg::front {
 
@@ -109,13 +110,29 @@ std::optional<Failure> Client::check(const Operation& operation, std::string_vie
     return noted(std::move(failure));
 }
 
+std::optional<Failure> Client::reservation(std::string_view recipient) const
+{
+    std::string why =
+        messaging::whyReserved(front_.authenticator_.access(), principal_->token().get(), recipient);
+    return why.empty() ? std::nullopt : std::optional(Failure{Code::Forbidden, std::move(why)});
+}
+
+std::optional<Failure> Client::admitDraft(replica::Draft& draft) const
+{
+    std::optional<Failure> failure = completeDraft(front_.limits_, draft);
+    // Earlier releases could retain a value under $SYS, which an empty message clears.
+    if (!failure && !(draft.payload.empty() && draft.recipient.starts_with(messaging::systemPrefix)))
+        failure = reservation(draft.recipient);
+    return failure ? failure : principal_->sendRefusal(draft);
+}
+
 std::optional<Failure> Client::admitMessage(replica::Draft& draft) const
 {
     // For a token, admitDraft() names the right that is missing.
     std::optional<Failure> failure =
         principal_->token() ? std::nullopt : principal_->refusal(operations::publish, {});
     if (!failure)
-        failure = admitDraft(front_.limits_, *principal_, draft);
+        failure = admitDraft(draft);
     if (account_)
         Accounts::chargeMessage(*account_);
     return noted(std::move(failure));

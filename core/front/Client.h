@@ -245,6 +245,10 @@ private:
     void recordRefusal(AuditEntry entry) const;
     /// Whether the client's token may do that as a viewer of the queue.
     bool isViewing(const Operation& operation, std::string_view queue) const;
+    /// messaging::whyReserved() as a failure.
+    std::optional<Failure> reservation(std::string_view recipient) const;
+    /// Completes a message, and checks that the client may send it.
+    std::optional<Failure> admitDraft(replica::Draft& draft) const;
     /// The checks of each message, which also charge it to the rate.
     std::optional<Failure> admitMessage(replica::Draft& draft) const;
     Outcome<ClaimPtr> claim(Resource resource, Bound bound = Bound::Holds) const;

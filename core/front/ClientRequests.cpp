@@ -92,7 +92,7 @@ void Client::toLeader(replica::LeaderRequest request, Then<replica::LeaderAnswer
     }
     for (replica::Draft& draft : replica::draftsIn(request)) {
         if (!failure)
-            failure = noted(admitDraft(front_.limits_, *principal_, draft));
+            failure = noted(admitDraft(draft));
         if (account_)
             Accounts::chargeMessage(*account_);
     }

@@ -100,13 +100,6 @@ std::optional<Failure> completeDraft(const Limits& limits, replica::Draft& draft
     return std::nullopt;
 }
 
-std::optional<Failure> admitDraft(const Limits& limits, const Principal& sender, replica::Draft& draft)
-{
-    if (auto failure = completeDraft(limits, draft))
-        return failure;
-    return sender.sendRefusal(draft);
-}
-
 std::optional<Failure> checkUnit(std::string_view name, UnixTime time)
 {
     const std::string why = whyNotSeconds(toSeconds(time.time_since_epoch()));

@@ -14,9 +14,6 @@ namespace dsmsg::front {
 /// Checks sizes and times, and gives the draft an id if it has none.
 std::optional<Failure> completeDraft(const Limits& limits, replica::Draft& draft);
 
-/// Completes the draft, and checks that `sender` may send it.
-std::optional<Failure> admitDraft(const Limits& limits, const Principal& sender, replica::Draft& draft);
-
 /// Refuses a time after the year 9999, which must have been given in milliseconds or finer. `name`: the
 /// field's name, for the error.
 std::optional<Failure> checkUnit(std::string_view name, UnixTime time);

@@ -39,6 +39,8 @@ void Access::add(const TokenPtr& token)
     bytes_ += encoded.size();
     if (token->isUser())
         return users_.add(token);
+    if (token->hook && token->hook->isExclusive)
+        exclusiveHooks_.emplace(token->grants.front().names, token);
     withIdSpace_ += token->idSpace.empty() || token->hook ? 0U : 1U;
     withQueueLimit_ += token->limits.queues > 0 ? 1U : 0U;
     if (token->previous)
@@ -65,6 +67,12 @@ TokenPtr Access::hookNamed(std::string_view name) const
 {
     const auto found = hooks_.find(std::string(hookPrefix).append(name));
     return found == hooks_.end() ? nullptr : found->second;
+}
+
+TokenPtr Access::exclusiveHookOf(std::string_view recipient) const
+{
+    const auto found = exclusiveHooks_.find(recipient);
+    return found == exclusiveHooks_.end() ? nullptr : found->second;
 }
 
 std::string Access::ownerNameOf(const TokenPtr& principal) const
@@ -191,6 +199,8 @@ void Access::change(const SetToken& order)
     if (const TokenPtr known = stored(order.name)) {
         fingerprint_ ^= known->fingerprint();
         bytes_ -= known->encoded().size();
+        if (known->hook)
+            std::erase_if(exclusiveHooks_, [&](const auto& entry) { return entry.second == known; });
         withIdSpace_ -= known->idSpace.empty() || known->hook || known->isUser() ? 0U : 1U;
         withQueueLimit_ -= known->limits.queues > 0 && !known->isUser() ? 1U : 0U;
         if (known->previous)

@@ -61,6 +61,8 @@ public:
     /// `name`: without the hookPrefix. Null: there is none.
     TokenPtr hookNamed(std::string_view name) const;
 
+    /// A hook that is the only sender to `recipient`; null: there is none.
+    TokenPtr exclusiveHookOf(std::string_view recipient) const;
     /// The name under which a client owns what it makes; empty: the cluster is open.
     std::string ownerNameOf(const TokenPtr& principal) const;
 
@@ -86,6 +88,7 @@ private:
     std::map<std::string, TokenPtr, std::less<>> byName_;
     std::map<std::string, TokenPtr, std::less<>> hooks_;
     std::map<std::string, TokenPtr, std::less<>> byHash_;
+    std::multimap<std::string, TokenPtr, std::less<>> exclusiveHooks_; ///< by their recipients
     Users users_;
     std::size_t bytes_ = 0;
     std::uint64_t fingerprint_ = 0;

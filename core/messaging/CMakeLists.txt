@@ -3,6 +3,7 @@ dsmsg_layer(messaging WITHOUT_MOC
   SOURCES Access.cpp Access.h Allowance.cpp Allowance.h AppliedEntry.h Bridges.cpp Bridges.h Command.cpp Command.h DeliveryOrder.cpp
           DeliveryOrder.h Draft.cpp Draft.h FromLeader.h Hook.cpp Hook.h KeyNumbers.h Leaf.h Lineage.cpp Lineage.h Message.cpp Message.h
           MessageCodec.cpp MessageCodec.h Orders.cpp Orders.h PagedMap.cpp PagedMap.h Payload.cpp Payload.h Properties.cpp Properties.h
+          ReservedNames.cpp ReservedNames.h
           SeqSet.cpp SeqSet.h StatePart.h Store.h Token.cpp Token.h Users.cpp Users.h
           compat/ArrayForms.h compat/ChunkVersions.h compat/CommandVersions.h
           jobs/Endpoint.cpp jobs/Endpoint.h jobs/JobHistory.h jobs/JobOptions.h jobs/JobStatus.h jobs/Jobs.cpp jobs/Jobs.h jobs/Schedule.h

@@ -29,6 +29,7 @@ struct Hook
     std::string keyFrom{}; ///< a place; empty: its messages have no key
     std::string url{};     ///< the public URL, for a kind that signs it; empty: taken from the request
     std::string verifyToken{}; ///< for a kind that checks the address with a GET
+    bool isExclusive = false;  ///< only hooks may send to its recipient
 
     bool operator==(const Hook&) const = default;
     static const Table table;

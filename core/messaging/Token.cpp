@@ -284,8 +284,6 @@ std::string Token::lacks(Act act, std::string_view what) const
 std::string Token::whyNotSend(std::string_view sender, std::string_view recipient,
                               std::string_view space) const
 {
-    if (recipient == auditRecipient)
-        return "nobody may send to " + std::string(recipient) + ", where the cluster notes who changed what";
     if (!may(Act::Send, recipient))
         return lacks(Act::Send, recipient);
     if (!space.empty() && space != idSpace && !administers())

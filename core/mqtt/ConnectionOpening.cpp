@@ -74,9 +74,6 @@ std::optional<Connection::Refusal> Connection::checkTopic(std::string_view topic
                        "a topic has at most " + std::to_string(most) +
                            " bytes, and is not \"all\", which is in every inbox",
                        true};
-    if (topic.starts_with(systemPrefix) && !messaging::filterMatches(bridgeStates, topic))
-        return Refusal{Reason::NotAuthorized, "the topics under $SYS are the broker's own; choose another",
-                       true};
     return std::nullopt;
 }
 

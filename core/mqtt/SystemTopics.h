@@ -5,13 +5,13 @@
 
 #include <functional>
 
+#include "core/messaging/ReservedNames.h"
 #include "core/mqtt/Broker.h"
 
 namespace dsmsg::mqtt {
 
-inline constexpr std::string_view systemPrefix = "$SYS/";
-/// The topics at which bridges publish their state. Although under $SYS, they are ordinary topics.
-inline constexpr std::string_view bridgeStates = "$SYS/broker/connection/+/state";
+using messaging::bridgeStates;
+using messaging::systemPrefix;
 
 struct SystemFigures
 {

@@ -3,6 +3,8 @@
 // Turns a request about a hook into the command that sets its token.
 #include "core/replica/Requests.h"
 
+#include "core/messaging/ReservedNames.h"
+
 namespace dsmsg::replica {
 
 namespace {
@@ -56,6 +58,8 @@ Result<messaging::SetToken> ChangeHook::resolved(const messaging::Access& access
     if (std::string flaw = messaging::flawOf(*token.hook); !flaw.empty())
         return Error{Error::Kind::Invalid, std::move(flaw)};
     const std::string& recipient = token.grants.front().names;
+    if (std::string why = messaging::whyReserved(access, &token, recipient); !why.empty())
+        return Error{Error::Kind::Invalid, std::move(why)};
     if (std::string why = token.whyNotSend(token.name, recipient); !why.empty())
         return Error{Error::Kind::Invalid, std::move(why)};
     if (creates && known) {

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "core/messaging/Command.h"
+#include "core/messaging/ReservedNames.h"
 #include "core/replica/Levels.h"
 
 namespace dsmsg::replica {
@@ -13,15 +14,29 @@ void Screening::applied(const StateReport& report)
     access_ = report.access;
 }
 
+std::string Screening::whyReserved(const messaging::Credential& credential, const Draft& draft) const
+{
+    if (credential.kind == messaging::Credential::Kind::Vouched)
+        return {};
+    const messaging::TokenPtr token = principalOf(credential);
+    return messaging::whyReserved(*access_, token.get(), draft.recipient);
+}
+
 std::optional<Denied> Screening::denial(const Submission& submission) const
 {
-    if (access_->open() || submission.credential.kind == messaging::Credential::Kind::Vouched)
+    if (access_->open()) {
+        std::string why = whyReserved(submission.credential, submission.draft);
+        return why.empty() ? std::nullopt : std::optional(Denied{Denied::Cause::Forbidden, std::move(why)});
+    }
+    if (submission.credential.kind == messaging::Credential::Kind::Vouched)
         return std::nullopt;
     const auto token = access_->authenticate(submission.credential, engine_.wall());
     if (!token)
         return Denied{Denied::Cause::Unauthenticated, token.error().text};
-    std::string why =
-        (*token)->whyNotSend(submission.draft.sender, submission.draft.recipient, submission.draft.idSpace);
+    std::string why = messaging::whyReserved(*access_, token->get(), submission.draft.recipient);
+    if (why.empty())
+        why = (*token)->whyNotSend(submission.draft.sender, submission.draft.recipient,
+                                   submission.draft.idSpace);
     return why.empty() ? std::nullopt : std::optional(Denied{Denied::Cause::Forbidden, std::move(why)});
 }
 
@@ -29,6 +44,10 @@ std::optional<Error> Screening::denial(const Requester& requester, std::span<con
 {
     using Kind = messaging::Credential::Kind;
     const Kind kind = requester.credential.kind;
+    for (const Draft& draft : sent) {
+        if (std::string why = whyReserved(requester.credential, draft); !why.empty())
+            return Error{Error::Kind::Forbidden, std::move(why)};
+    }
     // The rights of Vouched and Node do not depend on tokens, so the forwarding node has checked them fully.
     if (access_->open() || kind == Kind::Vouched || kind == Kind::Node)
         return std::nullopt;

@@ -63,6 +63,8 @@ public:
 private:
     messaging::TokenPtr principalOf(const messaging::Credential& credential) const;
     std::optional<Denied> denial(const Submission& submission) const;
+    /// messaging::whyReserved() for a client. The nodes' own messages pass.
+    std::string whyReserved(const messaging::Credential& credential, const Draft& draft) const;
 
     const Engine& engine_;
     QuotaGate& quotas_;

@@ -45,7 +45,7 @@ CommandLine commandLine()
             .toUtf8();
     static const CommandLine::Page page{
         "hook", "ACTION [OPTIONS]", text.constData(),
-        "  dsmsg hook create payments --from standard --secret-file payments.secret\n"
+        "  dsmsg hook create payments --from standard --secret-file payments.secret --exclusive\n"
         "  dsmsg hook create tickets --from hmac --header X-Signature --id-from body:id --secret-file desk.secret\n"
         "  dsmsg hook rotate payments --secret-file new.secret\n"
         "  dsmsg hook list",
@@ -56,6 +56,8 @@ CommandLine commandLine()
         {"secret-file", "FILE",
          "the secret that the source signs with, or its public key; -: standard input"},
         {"to", "NAME", "the recipient of its messages (the name of the hook)"},
+        {"exclusive", "", "nobody but hooks may send to that recipient, so all its jobs are signed"},
+        {"not-exclusive", "", "change: others may send to it again"},
         {"id-from", "PLACE", "where the id of an event is (the usual place for that kind)"},
         {"key-from", "PLACE", "where the key is, within which a queue keeps the order"},
         {"header", "NAME", "hmac: the header with the signature"},
@@ -94,6 +96,8 @@ std::optional<QJsonObject> settingsIn(const CommandLine& line)
         if (line.isSet(option))
             body[QLatin1String(option)] = line.choice(option, "");
     }
+    if (line.isSet("exclusive") || line.isSet("not-exclusive"))
+        body[u"exclusive"] = line.isSet("exclusive");
     std::optional<double> overlap;
     if (!line.duration("overlap", overlap))
         return std::nullopt;
@@ -133,6 +137,8 @@ QString inWords(const QJsonObject& hook, const QUrl& node)
                        .arg(node.adjusted(QUrl::RemoveUserInfo | QUrl::StripTrailingSlash).toString() +
                                 hook[u"path"].toString(),
                             hook[u"from"].toString(), hook[u"to"].toString());
+    if (hook[u"exclusive"].toBool())
+        text += QLatin1String(", where nobody else may send");
     if (hook[u"overlap_ends"].isDouble())
         text += QLatin1String(". Its previous secret is valid until ") +
                 localTime(hook[u"overlap_ends"].toDouble());

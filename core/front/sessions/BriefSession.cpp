@@ -45,7 +45,7 @@ void Client::withBriefSession(const std::string& clientId, std::vector<replica::
 {
     for (replica::Draft& draft : drafts) {
         draft.sender = messaging::unnamedSender;
-        if (auto failure = noted(admitDraft(front_.limits_, *principal_, draft)))
+        if (auto failure = noted(admitDraft(draft)))
             return then(std::move(*failure));
     }
     if (front_.sessions_.isCongested())

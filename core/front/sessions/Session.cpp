@@ -81,7 +81,7 @@ Outcome<std::size_t> Session::publish(replica::Draft&& draft, messaging::steps::
 
 bool Session::isUnstored(std::string_view topic) const
 {
-    return sessions_.relay_ && sessions_.relay_->isUnstored(topic) && topic != messaging::auditRecipient;
+    return sessions_.relay_ && sessions_.relay_->isUnstored(topic) && !client_.reservation(topic);
 }
 
 bool Session::hasRoomToRelay() const

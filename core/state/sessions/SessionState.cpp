@@ -272,6 +272,8 @@ SessionState::StepResult SessionState::store(Pass& pass, const SessionHead& head
             return token.may(Act::Send, message->recipient, head.client);
         }))
         return StepRefusal::Forbidden;
+    if (pass.context.access.exclusiveHookOf(message->recipient)) // a will can be older than the hook
+        return StepRefusal::Forbidden;
     if (retains && !message->payload.empty() && !retainedOf(queues_.rows(), message->recipient)) {
         if (outlook_.counts.retained + pass.newlyRetained >= retainedMax)
             return StepRefusal::LimitReached;

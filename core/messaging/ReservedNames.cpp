@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/messaging/ReservedNames.h"
+
+#include <algorithm>
+
+#include "core/messaging/jobs/Endpoint.h"
+
+namespace dsmsg::messaging {
+
+std::string whyReserved(const Access& access, const Token* token, std::string_view recipient)
+{
+    if (recipient == auditRecipient)
+        return "nobody may send to " + std::string(recipient) + ", where the cluster notes who changed what";
+    if (recipient.starts_with(systemPrefix) && !filterMatches(bridgeStates, recipient))
+        return "the topics under $SYS are the broker's own; choose another";
+    const auto namesIt = [recipient](const Grant& grant) {
+        return grant.act == Act::Administer ||
+               ((grant.act == Act::Send || grant.act == Act::Publish) && grant.names == recipient);
+    };
+    if (recipient == endpointNotices && token != nullptr && std::ranges::none_of(token->grants, namesIt))
+        return "the cluster reports on its endpoints to " + std::string(recipient) +
+               "; to send there, a right must have exactly that name";
+    const TokenPtr hook = token != nullptr && token->hook ? nullptr : access.exclusiveHookOf(recipient);
+    if (!hook)
+        return {};
+    return "only the hook \"" + std::string(hook->hookName()) + "\" may send to " + std::string(recipient) +
+           "; choose another recipient, or ask an administrator (dsmsg hook change)";
+}
+
+} // namespace dsmsg::messaging
