@@ -10,6 +10,7 @@ dsmsg_layer(queues WITHOUT_MOC
           dispatch/RunningLeases.cpp dispatch/RunningLeases.h dispatch/ScheduleTicks.h dispatch/Scheduler.cpp dispatch/Scheduler.h
           dispatch/Settlements.cpp dispatch/Settlements.h dispatch/StateView.h dispatch/Sweeps.cpp dispatch/Sweeps.h dispatch/Takes.cpp
           dispatch/Takes.h dispatch/Transitions.h dispatch/UnusedQueues.cpp dispatch/UnusedQueues.h dispatch/Wakeups.cpp dispatch/Wakeups.h
+          dispatch/TickGate.cpp dispatch/TickGate.h
           dispatch/compat/LegacyLines.cpp dispatch/compat/LegacyLines.h
           dispatch/kinds/EndpointChanges.cpp dispatch/kinds/EndpointChanges.h dispatch/kinds/EndpointKind.cpp dispatch/kinds/EndpointKind.h
           dispatch/kinds/EndpointLine.h dispatch/kinds/EndpointPool.cpp dispatch/kinds/EndpointPool.h dispatch/kinds/Listing.cpp

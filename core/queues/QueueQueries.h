@@ -49,6 +49,7 @@ struct QueueSummary
     Duration idle{};               ///< see Attendance; 0 while a job is leased
     messaging::EndpointHealth health{};
     std::uint64_t failedAttempts = 0; ///< of its next few delayed jobs; only with ShowQueues::onlyBusy
+    std::uint64_t lateSchedules = 0;  ///< whose ticks have been due for a while; likewise
 
     /// The number of jobs that were sent to the queue: each of them is open, done or dropped.
     std::uint64_t sent() const
@@ -97,8 +98,8 @@ struct ShowQueues
     std::optional<Duration> idle{};
     messaging::TokenPtr principal{};
     bool onlyEndpoints = false; ///< only endpoints that the client may change and that match `search`
-    /// Only queues with open or dead jobs, disabled endpoints, and paused queues that have lost jobs.
-    /// A leader before release 1.2 ignores it.
+    /// Only queues with open or dead jobs, late schedules, disabled endpoints, and paused queues that have
+    /// lost jobs. A leader before release 1.2 ignores it.
     bool onlyBusy = false;
 };
 
@@ -193,6 +194,9 @@ struct QueueTime
     bool maySend = false; ///< the batch may send the messages of schedules
     UnixTime certain{};   ///< the true time is at least this, so a ttl may end by it
     bool keepsOwners = true; ///< all members know the OwnerLedger
+    /// Counts a schedule's message of so many bytes towards its quotas, or says why there is no room for it.
+    /// Null: there is room.
+    std::function<std::string(std::string_view recipient, std::size_t bytes)> admitTick{};
 };
 
 } // namespace dsmsg::queues

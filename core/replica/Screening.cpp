@@ -14,6 +14,18 @@ void Screening::applied(const StateReport& report)
     access_ = report.access;
 }
 
+std::function<std::string(std::string_view, std::size_t)> Screening::copyOfGates() const
+{
+    return [quotas = quotas_, room = roomGate_](std::string_view recipient, std::size_t bytes) mutable {
+        std::string why = quotas.refusal(recipient);
+        if (why.empty() && room)
+            why = room->refusal(recipient);
+        if (why.empty())
+            quotas.accepted(recipient, bytes);
+        return why;
+    };
+}
+
 std::string Screening::whyReserved(const messaging::Credential& credential, const Draft& draft) const
 {
     if (credential.kind == messaging::Credential::Kind::Vouched)

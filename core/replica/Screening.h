@@ -41,6 +41,8 @@ public:
         if (!quotas_.empty())
             quotas_.accepted(draft.recipient, messaging::contentBytes(draft));
     }
+    /// whyNoRoom() and charge() in one, on a copy of the gates, for another thread.
+    std::function<std::string(std::string_view recipient, std::size_t bytes)> copyOfGates() const;
     bool hasTokens() const { return !access_->open(); }
     /// Whether Draft::fromJob counts for this client.
     bool isWorker(const messaging::Credential& credential) const;

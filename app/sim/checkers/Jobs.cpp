@@ -182,6 +182,12 @@ void Jobs::checkLeases(const Step& step)
     }
 }
 
+bool Jobs::hasSchedules() const
+{
+    return std::ranges::any_of(
+        model().all(), [](const auto& queue) { return !queue.second.rbegin()->second.schedules.empty(); });
+}
+
 std::string Jobs::unfinished(UnixTime now) const
 {
     for (const auto& [name, history] : model().all()) {

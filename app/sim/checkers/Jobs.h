@@ -18,6 +18,7 @@ class Jobs final : public JobChecker
 public:
     using JobChecker::JobChecker;
     std::string name() const override { return "Jobs"; }
+    bool hasSchedules() const;
     void onWrite(const ClusterView&, const NodeView& node, const raft::Write& write) override;
     void onTakeAnswered(const ClusterView&, const std::string& queue) override;
     void onLeaseTold(const ClusterView& cluster, const LeaseTold& lease) override;

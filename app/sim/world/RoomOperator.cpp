@@ -78,10 +78,22 @@ void RoomOperator::start()
 {
     lab_.events.after(Milliseconds(random_.between(100, 5000)), [this] {
         if (finished_)
-            return;
+            return makeRoomForTicks();
         const std::uint64_t bytes = 4000 + usedAtMost() * (20 + random_.below(110)) / 100;
         command(&SimProcess::setRoom, {random_.chance(1, 6) ? 0 : bytes});
         start();
+    });
+}
+
+/// A schedule waits in a full room, and the run cannot end before it has caught up.
+void RoomOperator::makeRoomForTicks()
+{
+    lab_.events.after(std::chrono::seconds(15), [this] {
+        if (!lab_.judge.jobs().hasSchedules())
+            return;
+        if (lab_.judge.removals().room().bytesAt(lab_.judge.committed().last()) != 0)
+            command(&SimProcess::setRoom, {4 * usedAtMost() + 1'000'000});
+        makeRoomForTicks();
     });
 }
 

@@ -40,6 +40,7 @@ private:
         Trimming
     };
 
+    void makeRoomForTicks();
     int leader() const;
     std::uint64_t usedAtLeast() const;
     std::uint64_t usedAtMost() const;

@@ -67,6 +67,8 @@ constexpr auto concernWords = std::to_array<Concern::Words>({
      "start more workers"},
     {"old_jobs", "warning", "queue", "the oldest job of {name} has been due for {time}, and {job waits|jobs wait}",
      "dsmsg queue NAME shows its workers, and the keys that block"},
+    {"late_schedules", "warning", "queue", "{name} has {late schedule|late schedules}",
+     "the leader's log says whether they wait for their token's rate, for a right, or for room"},
     {"refused_devices", "warning", "device", "{MQTT client is|MQTT clients are} refused again and again",
      "dsmsg mqtt why says which, and why"},
     {"denied_devices", "warning", "device", "the messages or subscriptions of {MQTT client|MQTT clients} are refused",

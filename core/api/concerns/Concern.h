@@ -49,6 +49,7 @@ struct Concern
         NoWorker,
         GrowingBacklog,
         OldJobs,
+        LateSchedules,
         RefusedDevices,
         DeniedDevices,
         ReconnectingDevices,

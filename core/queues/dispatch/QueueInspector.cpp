@@ -257,7 +257,7 @@ Result<QueueInspector::Shown<ShowQueues>> QueueInspector::list(const ShowQueues&
         exact = exact && queue.isExact();
         const QueueHead* head = queues_.ledger().find(*name);
         if ((request.idle && !lacksWorkers(queue, *request.idle)) ||
-            (request.onlyBusy && !isBusy(queue, head)))
+            (request.onlyBusy && !isBusy(queue, head) && queues_.schedules().late(*name, time_.stamp) == 0))
             continue;
         addTo(report, queue, head);
         if (request.after.empty() || *name > request.after)
@@ -273,6 +273,8 @@ Result<QueueInspector::Shown<ShowQueues>> QueueInspector::list(const ShowQueues&
             return one.error();
         if (request.onlyBusy && !traitsOf(one->queue, one->rule).listsAttempts)
             one->failedAttempts = failedAttempts(*found[next]);
+        if (request.onlyBusy)
+            one->lateSchedules = queues_.schedules().late(one->queue, time_.stamp);
         report.queues.push_back(std::move(*one));
     }
     report.more = next < found.size();

@@ -11,6 +11,7 @@ namespace {
 
 /// A tick that is later than this counts as missed. An election or a restart takes less.
 constexpr Duration tickGrace = std::chrono::seconds(60);
+constexpr Milliseconds restWhileHeld{250};
 
 messaging::Draft draftOf(const SetSchedule& operation, const Schedule& schedule, UnixTime tick)
 {
@@ -115,25 +116,43 @@ Result<Reply> Scheduler::serve(const ChangeSchedule& request)
     return Reply{When::Applied, Schedules{{std::move(operation)}}};
 }
 
+/// A tick that must wait stays the first that is due. So while there is one, the due ticks are looked at only
+/// a few times a second.
 void Scheduler::sendTicks(DecidedBatch& decided)
 {
+    const UnixTime now = batch_.time().stamp;
+    if (batch_.time().now < restsUntil_) {
+        decided.nextTick = now + std::chrono::duration_cast<Duration>(restsUntil_ - batch_.time().now);
+        return;
+    }
+    gate_.begin();
     for (const auto& [tick, queue, name] : batch_.state().schedules().ticks()) {
         if (stuck_.contains({queue, name}))
             continue;
+        const bool goesOn = tick <= now && batch_.time().maySend && batch_.hasRoom();
+        if (goesOn && !sendTicks(decided, queue, name))
+            continue;
         if (!decided.nextTick)
             decided.nextTick = tick;
-        if (tick > batch_.time().stamp || !batch_.time().maySend || !batch_.hasRoom())
+        if (!goesOn)
             break;
-        sendTicks(decided, queue, name);
+    }
+    if (std::string warning = gate_.takeWarning(); !warning.empty())
+        decided.warnings.push_back(std::move(warning));
+    if (gate_.hasHeldBack() && batch_.hasRoom()) {
+        restsUntil_ = batch_.time().now + restWhileHeld;
+        decided.nextTick = now + restWhileHeld;
     }
 }
 
-void Scheduler::sendTicks(DecidedBatch& decided, const std::string& queue, const std::string& name)
+bool Scheduler::sendTicks(DecidedBatch& decided, const std::string& queue, const std::string& name)
 {
-    Decision& decision = batch_.decision(queue);
+    if (!gate_.opensFor(queue, name))
+        return false;
     SetSchedule operation{queue, name, batch_.state().schedules().find(queue, name)};
+    Decision& decision = batch_.decision(queue);
     if (!operation.schedule || !decision.maySetSchedule(name))
-        return;
+        return true;
     Schedule& schedule = *operation.schedule;
     const auto ticks = ScheduleTicks::of(schedule);
     if (!ticks) {
@@ -141,23 +160,30 @@ void Scheduler::sendTicks(DecidedBatch& decided, const std::string& queue, const
         decided.warnings.push_back(
             "The schedule \"" + name + "\" of the queue \"" + queue +
             "\" waits for another leader, or for a restart with tzdata installed: " + ticks.error().text);
-        return;
+        return true;
     }
     constexpr std::size_t bytesAroundMessage = 1024;
     const std::size_t bytes = messaging::contentBytes(schedule.message) + bytesAroundMessage;
+    const std::optional<UnixTime> first = schedule.next;
     while (schedule.next && *schedule.next <= batch_.time().stamp && batch_.hasRoom()) {
         const UnixTime tick = *schedule.next;
         const bool missed = tick + tickGrace < batch_.time().stamp;
+        const bool sends = !missed || !schedule.skipsMissed;
+        if (sends && !gate_.admit(schedule.message))
+            break;
         schedule.next = ticks->after(missed ? batch_.time().stamp - tickGrace - Duration(1) : tick);
-        if (missed && schedule.skipsMissed)
+        if (!sends)
             continue;
         schedule.last = tick;
         decided.messages.push_back(draftOf(operation, schedule, tick));
         batch_.used().noteBytes += bytes;
     }
+    if (schedule.next == first)
+        return false;
     batch_.used().noteBytes += bytes;
     decision.isExclusive = true;
     decision.operations.emplace_back(std::move(operation));
+    return true;
 }
 
 } // namespace dsmsg::queues

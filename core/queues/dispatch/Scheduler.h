@@ -4,7 +4,7 @@
 // different tables of time zones.
 #pragma once
 
-#include "core/queues/dispatch/OpenBatch.h"
+#include "core/queues/dispatch/TickGate.h"
 
 namespace dsmsg::queues {
 
@@ -22,9 +22,13 @@ public:
 
 private:
     std::optional<Error> noRoomFor(const SetSchedule& operation) const;
-    void sendTicks(DecidedBatch& decided, const std::string& queue, const std::string& name);
+    /// False: the gate holds the schedule back.
+    bool sendTicks(DecidedBatch& decided, const std::string& queue, const std::string& name);
 
     OpenBatch& batch_;
+    TickGate gate_{batch_};
+    /// Before this, no tick is sent, because the last pass has met one that must wait.
+    Instant restsUntil_{};
     /// The queue and the name of each schedule whose ticks this node cannot compute. It is reported once, and
     /// then skipped until it is set again, or this object is made anew.
     std::set<std::pair<std::string, std::string>> stuck_;

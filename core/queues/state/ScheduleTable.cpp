@@ -3,6 +3,8 @@
 // A row holds the schedule's SetSchedule. The rows belong to no queue number, so a purge leaves them.
 #include "core/queues/state/ScheduleTable.h"
 
+#include <algorithm>
+
 namespace dsmsg::queues {
 
 namespace {
@@ -52,6 +54,13 @@ std::optional<Schedule> ScheduleTable::find(const std::string& queue, const std:
     const auto value = rows_.find(keyOf(queue, name));
     auto operation = value ? decode(*value) : std::nullopt;
     return operation ? std::move(operation->schedule) : std::nullopt;
+}
+
+std::size_t ScheduleTable::late(const std::string& queue, UnixTime now) const
+{
+    return static_cast<std::size_t>(std::ranges::count_if(of(queue), [&](const auto& schedule) {
+        return schedule.second.next.value_or(now) + std::chrono::seconds(30) < now;
+    }));
 }
 
 void ScheduleTable::note(const SetSchedule& operation)

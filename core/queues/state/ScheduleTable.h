@@ -36,6 +36,8 @@ public:
     const std::map<std::string, Names>& byQueue() const { return queues_; }
     const Names& of(const std::string& queue) const;
     std::optional<Schedule> find(const std::string& queue, const std::string& name) const;
+    /// The number of the queue's schedules that should have sent a tick half a minute before `now`.
+    std::size_t late(const std::string& queue, UnixTime now) const;
     /// The next tick of each schedule.
     const std::set<Tick>& ticks() const { return ticks_; }
 

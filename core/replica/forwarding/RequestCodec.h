@@ -105,7 +105,7 @@ void parts(auto& io, A<queues::JobTotals> auto& v) { record(io, v.done, v.retrie
 void parts(auto& io, A<queues::QueueSummary> auto& v)
 {
     record(io, v.queue, v.rule, v.counted, v.ready, v.leased, v.delayed, v.dead, v.blocked, v.oldestAge,
-           v.leases, v.keys, v.totals, v.exists, v.idle, later(v.health), v.failedAttempts);
+           v.leases, v.keys, v.totals, v.exists, v.idle, later(v.health), v.failedAttempts, v.lateSchedules);
 }
 
 void parts(auto& io, A<queues::QueueReport> auto& v)

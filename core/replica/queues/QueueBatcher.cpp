@@ -154,6 +154,8 @@ void QueueBatcher::begin(const std::shared_ptr<Batch>& batch, bool ticks)
     due_ = Instant::max();
     queues::QueueTime time = queueTime(engine_, leadership_);
     time.maySend = ticks;
+    if (ticks)
+        time.admitTick = screening_.copyOfGates();
     engine_.ports().state.ask(
         [this, batch, time, previous = lastEntry_](State& state) -> Result<StatePort::Then> {
             auto decided = state.dispatcher().serve(batch->requests, time, previous);
@@ -210,6 +212,7 @@ void QueueBatcher::propose(const std::shared_ptr<Batch>& batch)
     std::vector<messaging::Message> messages;
     const auto add = [&, receiveTs = sequencing_.stamp()](Draft& draft) {
         const messaging::Correction correction = correctionOf(draft, time_);
+        screening_.charge(draft);
         messages.push_back(messageOf(std::move(draft), receiveTs, correction));
     };
     for (std::size_t i = 0; i < batch->requests.size(); ++i) {

@@ -39,6 +39,7 @@ Each kind lists its worst 20. The leader judges these:
 - `no_worker`, `no_deliverer`: a job or an event has been ready for 60 s, and nobody has asked that long.
 - `growing_backlog`: it rose by 10 or more in each half of the last minute.
 - `old_jobs`: a job has been due for 15 minutes. `paused`, a note: jobs wait in a paused queue.
+- `late_schedules`: a tick has been due for 30 s.
 - `failing_endpoint`: its last 2 attempts have failed. `disabled_endpoint`: the cluster has paused it.
 - `inbox_behind`: 1000 messages are unread, the first for 60 s.
 - `stuck_bridge`: it reports a trouble, or nothing for 90 s. `set_aside`: it has set messages aside.
