@@ -37,6 +37,7 @@ void Access::add(const TokenPtr& token)
     const std::string encoded = token->encoded();
     fingerprint_ ^= hashOf(encoded);
     bytes_ += encoded.size();
+    farReaching_ += token->mayReachTooFar() ? 1U : 0U;
     if (token->isUser())
         return users_.add(token);
     if (token->hook && token->hook->isExclusive)
@@ -199,6 +200,7 @@ void Access::change(const SetToken& order)
     if (const TokenPtr known = stored(order.name)) {
         fingerprint_ ^= known->fingerprint();
         bytes_ -= known->encoded().size();
+        farReaching_ -= known->mayReachTooFar() ? 1U : 0U;
         if (known->hook)
             std::erase_if(exclusiveHooks_, [&](const auto& entry) { return entry.second == known; });
         withIdSpace_ -= known->idSpace.empty() || known->hook || known->isUser() ? 0U : 1U;

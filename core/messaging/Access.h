@@ -63,6 +63,8 @@ public:
 
     /// A hook that is the only sender to `recipient`; null: there is none.
     TokenPtr exclusiveHookOf(std::string_view recipient) const;
+    /// The number of users for which Token::mayReachTooFar().
+    std::size_t farReachingUsers() const { return farReaching_; }
     /// The name under which a client owns what it makes; empty: the cluster is open.
     std::string ownerNameOf(const TokenPtr& principal) const;
 
@@ -90,6 +92,7 @@ private:
     std::map<std::string, TokenPtr, std::less<>> byHash_;
     std::multimap<std::string, TokenPtr, std::less<>> exclusiveHooks_; ///< by their recipients
     Users users_;
+    std::size_t farReaching_ = 0;
     std::size_t bytes_ = 0;
     std::uint64_t fingerprint_ = 0;
     std::size_t withIdSpace_ = 0;

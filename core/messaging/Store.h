@@ -371,7 +371,7 @@ bool passes(const Query& query, const AnyMessage& message)
                                                          [&](const TopicFilter& filter) {
                                                              return filter.matches(message.recipient);
                                                          })) &&
-           (!query.principal || query.principal->mayRead(message.recipient));
+           (!query.principal || query.principal->mayReadMessage(message));
 }
 
 /// Read side; each reader belongs to one thread and holds no transaction open between calls. Pages leave

@@ -224,6 +224,21 @@ bool Token::mayRead(std::string_view recipient) const
     return may(Act::Read, recipient) || (!isUser() && may(Act::Consume, recipient));
 }
 
+bool Token::isMqttOnly(Act act, std::string_view topic) const
+{
+    return reach == "mqtt" && std::ranges::none_of(grants, [&](const Grant& grant) {
+               return grant.act == act && grant.namesFirstLevel() &&
+                      filterMatches(filterOf(grant, clientId), topic);
+           });
+}
+
+bool Token::mayReachTooFar() const
+{
+    return isUser() && reach.empty() && std::ranges::any_of(grants, [](const Grant& grant) {
+               return grant.act != Act::Deny && !grant.namesFirstLevel();
+           });
+}
+
 std::string Token::filterOf(const Grant& grant, std::string_view client) const
 {
     return filled(grant, userName(), client);

@@ -23,6 +23,11 @@ namespace dsmsg::messaging {
 /// The recipient of the audit log. Only administrators may read its messages; no client may send any.
 inline constexpr std::string_view auditRecipient = "dsmsg.audit";
 
+/// The id space of the messages that MQTT clients publish.
+inline constexpr std::string_view mqttIdSpace = "mqtt";
+/// The header of a message that is no job or event, because of the Token::reach of its publisher.
+inline constexpr std::string_view mqttOnlyHeader = "mqtt-only";
+
 /// The sender of messages that name none.
 inline constexpr std::string_view unnamedSender = "unknown";
 
@@ -132,6 +137,9 @@ struct Token
 
     std::string login{};        ///< of a user: password, certificate, either or both
     std::string passwordHash{}; ///< of a user (front/access/PasswordHash.h)
+    /// Of a user. With "mqtt", a right that names no first level covers only the traffic of MQTT: it reads no
+    /// other message, and what it publishes is no job or event. "all", or empty for undecided: no such limit.
+    std::string reach{};
     /// What %c stands for, in a connection's own copy of the token. It is not stored.
     std::string clientId{};
 
@@ -154,6 +162,16 @@ struct Token
     /// Whether it may read the messages to `recipient`. The right to the inbox suffices, and any reader may
     /// read the messages to all.
     bool mayRead(std::string_view recipient) const;
+    /// As mayRead(), for a message or a view of one.
+    bool mayReadMessage(const auto& message) const
+    {
+        return mayRead(message.recipient) &&
+               (message.idSpace == mqttIdSpace || !isMqttOnly(Act::Subscribe, message.recipient));
+    }
+    /// Whether its right to publish or subscribe to `topic` covers only the traffic of MQTT; see `reach`.
+    bool isMqttOnly(Act act, std::string_view topic) const;
+    /// Whether it is a user that nobody has decided on, with a right that reaches beyond MQTT.
+    bool mayReachTooFar() const;
     /// The filter of one of its grants, with %u and %c filled in. Empty: it matches nothing.
     std::string filterOf(const Grant& grant, std::string_view client) const;
     /// Why it may not read everything that `filter` matches; empty: it may.

@@ -5,6 +5,7 @@
 #include <array>
 
 #include "core/base/Json.h"
+#include "core/messaging/Token.h"
 #include "core/messaging/sessions/Steps.h"
 #include "core/mqtt/codec/Decoder.h"
 #include "core/mqtt/codec/Encoder.h"
@@ -113,7 +114,7 @@ Item::Item(const messaging::StoredMessage& stored)
         } else if (header != propertyHeaders.end()) {
             if (std::ranges::count(written, header->id) == 0 && appendHeaderAs(properties, header->id, text))
                 written.push_back(header->id);
-        } else if (isMqttText(name) && isMqttText(text)) {
+        } else if (name != messaging::mqttOnlyHeader && isMqttText(name) && isMqttText(text)) {
             appendProperty(properties,
                            {PropertyId::User, 0,
                             std::string_view(name).substr(name.starts_with(userMark) ? userMark.size() : 0),

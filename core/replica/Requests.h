@@ -233,6 +233,14 @@ struct ChangeUsers
     std::vector<User> users;
     std::string salt; ///< see messaging::userSaltBytes
 
+    Need need() const
+    {
+        Need need;
+        for (const User& user : users)
+            need.add(user.terms.need());
+        return need;
+    }
+
     /// The commands for the users that differ, or why one of them is refused.
     Result<std::vector<messaging::Order>> resolved(messaging::Access access, UnixTime now) const;
 };

@@ -110,6 +110,8 @@ constexpr auto findingWords = std::to_array<FindingWords>({
      QT_TRANSLATE_NOOP("WorkFindings", "1 refused device"), QT_TRANSLATE_NOOP("WorkFindings", "%1 refused devices"), true},
     {"denied_devices", "circle-slash", QT_TRANSLATE_NOOP("WorkFindings", "Messages or subscriptions of devices are refused"), "",
      QT_TRANSLATE_NOOP("WorkFindings", "1 device with refused requests"), QT_TRANSLATE_NOOP("WorkFindings", "%1 devices with refused requests"), true},
+    {"far_reaching_users", "lock", QT_TRANSLATE_NOOP("WorkFindings", "Devices can read or forge jobs and events"), "",
+     QT_TRANSLATE_NOOP("WorkFindings", "1 MQTT user that reaches too far"), QT_TRANSLATE_NOOP("WorkFindings", "%1 MQTT users that reach too far"), true},
     {"reconnecting_devices", "wifi-off", QT_TRANSLATE_NOOP("WorkFindings", "Devices keep reconnecting"), "",
      QT_TRANSLATE_NOOP("WorkFindings", "1 reconnecting device"), QT_TRANSLATE_NOOP("WorkFindings", "%1 reconnecting devices"), true},
     {"devices_behind", "hourglass", QT_TRANSLATE_NOOP("WorkFindings", "Devices have missed removed messages"), "",

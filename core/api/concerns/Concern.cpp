@@ -77,6 +77,8 @@ constexpr auto concernWords = std::to_array<Concern::Words>({
      "dsmsg mqtt why says why; often two devices have the same client id"},
     {"devices_behind", "warning", "device", "{MQTT client has|MQTT clients have} missed messages that were removed",
      "dsmsg mqtt why says which; keep more history with dsmsg room SIZE or dsmsg retention"},
+    {"far_reaching_users", "warning", "device", "{MQTT user|MQTT users} can read or forge jobs and events",
+     "repeat dsmsg mqtt import, or decide for each: dsmsg mqtt user NAME --reach mqtt, or --reach all"},
     {"inbox_behind", "warning", "inbox", "the inbox {name} has {unread message|unread messages}, the first for {time}",
      "start its consumer; an inbox that nobody reads: dsmsg inbox NAME --delete"},
     {"set_aside", "warning", "bridge", "the bridge {name} has set {message|messages} aside",

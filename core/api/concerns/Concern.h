@@ -54,6 +54,7 @@ struct Concern
         DeniedDevices,
         ReconnectingDevices,
         DevicesBehind,
+        FarReachingUsers,
         InboxBehind,
         SetAside,
         Paused,

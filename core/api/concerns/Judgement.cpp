@@ -191,11 +191,34 @@ void judgeDevices(const Caller& caller, std::vector<Concern>& all)
 
 } // namespace
 
+/// Only an administrator gets the names of the first few.
+void judgeUsers(const Caller& caller, bool hasQueues, std::vector<Concern>& all)
+{
+    constexpr std::size_t namedMax = 5;
+    constexpr std::size_t searchedMax = 10'000;
+    const messaging::Access& access = caller.services.front.authenticator().access();
+    if (access.farReachingUsers() == 0 || (!hasQueues && access.hooks().empty()))
+        return;
+    std::string names;
+    const messaging::TokenPtr& viewer = caller.client.principal().token();
+    messaging::TokenPtr user = viewer && viewer->administers() ? access.users().from({}) : nullptr;
+    for (std::size_t named = 0, left = searchedMax; user && named < namedMax && left > 0; --left) {
+        if (user->mayReachTooFar())
+            names.append(named++ == 0 ? "'" : ", '").append(user->userName()).append("'");
+        user = access.users().from(user->name + '\0');
+    }
+    all.push_back({Trouble::FarReachingUsers,
+                   {},
+                   access.farReachingUsers(),
+                   {},
+                   names.empty() ? names : "such as " + names});
+}
+
 void judge(const Caller& caller, const node::NodeStatus& node, std::span<const Bound> bounds,
            front::Then<Concerns> then)
 {
     caller.client.surveyWork([caller, ofCluster = judgeCluster(node, bounds), bridges = node.bridges,
-                              room = node.room, quotas = node.fullQuotas,
+                              room = node.room, quotas = node.fullQuotas, hasQueues = node.stocks.queues > 0,
                               then = std::move(then)](front::Outcome<front::Client::Work> outcome) {
         if (auto* failure = std::get_if<front::Failure>(&outcome))
             return then(std::move(*failure));
@@ -212,6 +235,7 @@ void judge(const Caller& caller, const node::NodeStatus& node, std::span<const B
             concerns.all.push_back({Concern::Kind::FullQuota, use.rule.recipient.value_or(""), use.messages});
         judgeHooks(caller.services, *survey, concerns.all);
         judgeDevices(caller, concerns.all);
+        judgeUsers(caller, hasQueues, concerns.all);
         std::ranges::sort(concerns.all, [](const Concern& a, const Concern& b) {
             return std::tie(a.kind, b.count, a.name) < std::tie(b.kind, a.count, b.name);
         });

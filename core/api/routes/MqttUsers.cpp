@@ -21,13 +21,14 @@ constexpr std::size_t passwordBytesMax = 4096;
 std::optional<Refusal> readUser(std::string_view object, const HttpLimits& limits,
                                 replica::ChangeUsers::User& user, std::string& password)
 {
-    constexpr std::array<std::string_view, 5> names{"name", "password", "password_hash", "login", "remove"};
+    constexpr std::array<std::string_view, 6> names{"name",  "password", "password_hash",
+                                                    "login", "reach",    "remove"};
     constexpr std::array<std::string_view, 4> logins{"password", "certificate", "either", "both"};
     std::array<JsonValue, names.size()> values;
-    const auto& [name, plain, hash, login, remove] = values;
+    const auto& [name, plain, hash, login, reach, remove] = values;
     messaging::Token& terms = user.terms.values;
     auto refusal = readRecords(object, limits, {targetOf(user.terms)}, names, values);
-    const std::array texts{&user.name, &password, &terms.passwordHash, &terms.login};
+    const std::array texts{&user.name, &password, &terms.passwordHash, &terms.login, &terms.reach};
     for (std::size_t i = 0; i < texts.size() && !refusal; ++i)
         refusal = readText(names[i], values[i],
                            i == 0 ? limits.nameBytesMax - messaging::userPrefix.size() : passwordBytesMax,
@@ -36,8 +37,10 @@ std::optional<Refusal> readUser(std::string_view object, const HttpLimits& limit
         return refusal;
     if (name.missing())
         return Refusal{400, "it needs a name; that of the anonymous user is empty"};
-    if (!terms.idSpace.empty() || terms.limits.queues > 0)
-        return Refusal{400, "a user has no id_space, and no limit of queues; leave them out"};
+    if (!terms.idSpace.empty())
+        return Refusal{400, "a user has no id_space; leave it out"};
+    if (!reach.missing() && terms.reach != "mqtt" && terms.reach != "all")
+        return Refusal{400, "reach must be mqtt or all"};
     if (!plain.missing() && (password.empty() || !hash.missing()))
         return Refusal{400, "give either a password that is not empty, or a password_hash"};
     if (!hash.missing() && !front::isPasswordHash(terms.passwordHash))
@@ -47,7 +50,7 @@ std::optional<Refusal> readUser(std::string_view object, const HttpLimits& limit
         return Refusal{400, "login must be password, certificate, either or both"};
     if (!remove.missing() && remove.kind != JsonKind::Boolean)
         return Refusal{400, "remove must be true or false"};
-    for (const std::string* given : {&terms.passwordHash, &terms.login}) {
+    for (const std::string* given : {&terms.passwordHash, &terms.login, &terms.reach}) {
         if (!given->empty())
             user.terms.give(*given);
     }
@@ -101,7 +104,10 @@ void listUsers(const Request& request, const Caller& caller)
          user && limit-- > 0 && json.bytesWritten() < listedBytesMax; user = following(last)) {
         last = user->userName();
         writeMembers(json.beginObject().field("name", last), *user);
-        json.field("login", user->login).field("created", user->created).endObject();
+        json.field("login", user->login)
+            .field("reach", user->reach.empty() ? std::nullopt : std::optional(user->reach))
+            .field("created", user->created)
+            .endObject();
     }
     json.endArray().field("next", following(last) ? last : std::nullopt);
     caller.answer(json.finish());

@@ -35,7 +35,7 @@ public:
     {
         auto found = reader_.bySeq(seq);
         if (found && *found && principal_ &&
-            ((*found)->expired || !principal_->mayRead((*found)->message.recipient)))
+            ((*found)->expired || !principal_->mayReadMessage((*found)->message)))
             found->reset();
         return found;
     }

@@ -52,6 +52,10 @@ public:
     {
         return kind_ == Kind::Anonymous || (token_ && token_->mayRead(recipient));
     }
+    bool mayReadMessage(const messaging::Message& message) const
+    {
+        return kind_ == Kind::Anonymous || (token_ && token_->mayReadMessage(message));
+    }
     bool mayReadSome(std::span<const messaging::TopicFilter> filters) const;
     /// Refuses unless the client may read all that `filter` matches. For consumers that must skip no message.
     std::optional<Failure> refusalOfAll(const messaging::TopicFilter& filter) const;

@@ -68,6 +68,9 @@ std::optional<Failure> Session::admit(replica::Draft& draft) const
 {
     draft.msgId = sessions_.newId();
     draft.sender = owner_.token.empty() ? messaging::unnamedSender : owner_.token;
+    if (const messaging::TokenPtr& token = client_.principal().token();
+        token && token->isMqttOnly(messaging::Act::Publish, draft.recipient))
+        draft.headers.emplace_back(messaging::mqttOnlyHeader, "true");
     return client_.admitMessage(draft);
 }
 
@@ -157,9 +160,19 @@ bool Session::drop(const std::string& subscription)
 
 void Session::take(const queues::TakeJobs& request, std::function<bool(const queues::TakenJobs*)> then) const
 {
-    client_.take(request, [&sessions = sessions_, queue = request.queue,
-                           then = std::move(then)](const Outcome<queues::TakenJobs>& outcome) {
-        const auto* jobs = std::get_if<queues::TakenJobs>(&outcome);
+    client_.take(request, [&sessions = sessions_, principal = client_.principal_, queue = request.queue,
+                           then = std::move(then)](Outcome<queues::TakenJobs> outcome) {
+        auto* jobs = std::get_if<queues::TakenJobs>(&outcome);
+        // The queue has all that its filter matches, also what is beyond the reach of a user.
+        const auto isHidden = [&](const queues::LeasedMessage& leased) {
+            const messaging::Message& message = leased.message->message;
+            if (!principal->token() || !principal->token()->isUser() || principal->mayReadMessage(message))
+                return false;
+            sessions.settle(queue, {leased.lease, queues::SettleAction::Done, std::nullopt, {}});
+            return true;
+        };
+        if (jobs != nullptr)
+            std::erase_if(jobs->messages, isHidden);
         if (then(jobs) || jobs == nullptr)
             return;
         for (const queues::LeasedMessage& leased : jobs->messages)

@@ -238,7 +238,7 @@ void Sessions::deliver(const FeedItem& item)
     const messaging::StoredMessage& stored = item.stored();
     offerUnstored(stored.seq.previous(), false);
     filters_.match(stored.message.recipient, [&](const Session* session) {
-        if (session->client_.principal().mayRead(stored.message.recipient))
+        if (session->client_.principal().mayReadMessage(stored.message))
             session->listener_->offered(stored);
     });
     tail_ = stored.seq;

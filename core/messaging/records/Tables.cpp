@@ -125,6 +125,7 @@ constexpr Field token[]{
     {13, "hook", member<&Token::hook>, plain, Nothing, V1_0},
     {14, "login", member<&Token::login>, plain, Nothing, V1_1},
     {15, "password_hash", member<&Token::passwordHash>, plain, Nothing, V1_1},
+    {16, "reach", member<&Token::reach>, plain, Nothing, V1_2},
 };
 
 constexpr Field previousSecret[]{

@@ -13,6 +13,7 @@
 
 #include "core/base/Cbor.h"
 #include "core/messaging/Message.h"
+#include "core/messaging/Token.h"
 #include "core/messaging/topics/TopicFilter.h"
 
 namespace dsmsg::messaging {
@@ -23,8 +24,6 @@ inline constexpr std::uint64_t storedFiltersMax = 2'000'000; ///< of all session
 inline constexpr std::uint64_t sessionFiltersMax = 2000;     ///< stored for one session
 inline constexpr std::uint64_t retainedMax = 500'000;
 
-/// The id space of the messages that MQTT clients publish.
-inline constexpr std::string_view mqttIdSpace = "mqtt";
 /// A subscription "$share/GROUP/FILTER" takes from the queue of that name.
 inline constexpr std::string_view sharePrefix = "$share/";
 

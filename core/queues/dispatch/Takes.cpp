@@ -7,6 +7,9 @@ namespace dsmsg::queues {
 
 namespace {
 
+constexpr const char* mqttOnlyReason =
+    "its MQTT user reaches only MQTT; give the user a right that names this topic (dsmsg mqtt user)";
+
 /// The size limit of one answer. The first job always fits.
 std::size_t takenBytesMax(std::size_t freeBytes)
 {
@@ -210,12 +213,14 @@ TakenJobs Takes::handOut(Decision& decision, const TakeJobs& request, std::size_
         const std::uint32_t attempt = (before ? before->attempts : 0) + 1;
         if (next->expires && *next->expires <= batch_.time().certain) {
             // Cancels the job without pop(): the picker skips it now, and its group keeps its place.
-            batch_.record(decision, {.seq = next->seq,
-                                     .state = JobState::Cancelled,
-                                     .attempts = attempt - 1,
-                                     .at = batch_.time().stamp,
-                                     .note = "its ttl ended before a worker took it",
-                                     .expired = true});
+            const bool hasExpired = *next->expires != notForWorkers;
+            batch_.record(decision,
+                          {.seq = next->seq,
+                           .state = JobState::Cancelled,
+                           .attempts = attempt - 1,
+                           .at = batch_.time().stamp,
+                           .note = hasExpired ? "its ttl ended before a worker took it" : mqttOnlyReason,
+                           .expired = hasExpired});
             continue;
         }
         if (!before && cancelOutdated(decision, next->seq))

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/queues/state/QueueState.h"
 
+#include "core/queues/QueueTraits.h"
+
 namespace dsmsg::queues {
 
 bool isKeptFromWorkers(const messaging::Message& message, const QueueHead* queue)
@@ -40,6 +42,10 @@ void QueueState::beginCommand(const messaging::CommandRules& rules, UnixTime sta
                               const messaging::Access& access)
 {
     rules_ = rules;
+    if (!rules.keepsOwners || access.open())
+        ownerlessRoom_ = messaging::queuesMax - messaging::queuesMax / 10;
+    else
+        ownerlessRoom_ = access.hasQueueLimits() ? 0 : owners_.limitOf(Possession::Queue) / 10;
     stamp_ = stamp;
     ledger_.keepHistories(rules.keepsHistories);
     if (rules.keepsHistories)
@@ -57,7 +63,7 @@ void QueueState::added(const messaging::MessageView& message, Seq seq)
 {
     ledger_.forEachFiltered(message.recipient, [&](const QueueHead& head) {
         if (TrackedQueue& queue = track(head.name); queue.current)
-            index_.add(queue, indexedJobOf(message, seq, message.priority));
+            index_.add(queue, indexedJobOf(message, seq, message.priority, &head));
     });
     TrackedQueue* queue = trackedByName(message.recipient);
     if (queue != nullptr && queue->current)
@@ -81,6 +87,9 @@ void QueueState::removed(const messaging::RemovedMessage& message)
 bool QueueState::carryOut(const messaging::SetQueue& operation)
 {
     if (!operation.rule) {
+        owners_.release(Thing::queue(operation.queue));
+        for (const auto& [name, known] : schedules_.of(operation.queue))
+            owners_.release(Thing::schedule(operation.queue, name));
         ledger_.forget(operation.queue);
         schedules_.forget(operation.queue);
         index_.drop(operation.queue);

@@ -154,9 +154,18 @@ private:
     bool hasLaterMark_ = false;
 };
 
+/// The IndexedJob::expires of a message that is cancelled instead of handed out: see messaging::Token::reach.
+inline constexpr UnixTime notForWorkers{Duration(1)};
+
+/// Whether the message has the messaging::mqttOnlyHeader, and the queue takes no such message. A queue with a
+/// filter takes it, because it has asked for topics. `queue`: null stands for one without a filter.
+bool isKeptFromWorkers(const messaging::Message& message, const QueueHead* queue);
+bool isKeptFromWorkers(const messaging::MessageView& message, const QueueHead* queue);
+
 /// The job of a message that no operation has touched.
-IndexedJob indexedJobOf(const auto& message, Seq seq, std::int8_t priority)
+IndexedJob indexedJobOf(const auto& message, Seq seq, std::int8_t priority, const QueueHead* queue)
 {
+    const auto expires = message.ttl ? std::optional(message.receiveTs + *message.ttl) : std::nullopt;
     return {.seq = seq,
             .priority = priority,
             .bytes = carriedBytes(message),
@@ -164,7 +173,7 @@ IndexedJob indexedJobOf(const auto& message, Seq seq, std::int8_t priority)
             .due = std::max(message.receiveTs, message.at.value_or(message.receiveTs)),
             .key = shortName(message.key),
             .group = shortName(message.group),
-            .expires = message.ttl ? std::optional(message.receiveTs + *message.ttl) : std::nullopt};
+            .expires = isKeptFromWorkers(message, queue) ? notForWorkers : expires};
 }
 
 } // namespace dsmsg::queues

@@ -98,6 +98,7 @@ Hold Holders::of(Seq seq, const std::string& recipient) const
     StoredMessage unread;
     unread.seq = seq;
     unread.message.recipient = recipient;
+    unread.message.idSpace = mqttIdSpace;
     const Hold job = ofQueues(unread, {}).hold;
     return job ? job : bridgeOf(seq, recipient);
 }
@@ -126,6 +127,7 @@ Holders::Claim Holders::ofQueues(const StoredMessage& stored, const Respect& res
         Respect own = respect;
         own.consumers =
             respect.consumers && (!isLeft || (!queue.rule.filter && waitsForConsumer(stored.message)));
+        own.consumers = own.consumers && !isBeyondReach(queue, stored.message);
         if (Hold hold = isOpen ? ofOpenJob(queue, stored, own) : ofSettledJob(queue, stored, respect))
             claim.hold = std::move(hold);
     });
@@ -213,6 +215,16 @@ Holders::Claim Holders::ofInboxes(const StoredMessage& stored)
 bool Holders::isOrphan(const Thing& thing) const
 {
     return !machine_.access()->open() && machine_.queues().owners().isOrphan(thing);
+}
+
+/// The filter of a shared subscription also matches messages that its user will never get.
+bool Holders::isBeyondReach(const queues::QueueHead& queue, const Message& message) const
+{
+    if (message.idSpace == mqttIdSpace || !queue.name.starts_with(sharePrefix))
+        return false;
+    const TokenPtr user =
+        machine_.access()->named(machine_.queues().owners().keeperOf(Thing::queue(queue.name)));
+    return user && user->isMqttOnly(Act::Subscribe, message.recipient);
 }
 
 bool Holders::isKeptHookEvent(const Message& message) const

@@ -72,6 +72,7 @@ private:
     Claim ofInboxes(const StoredMessage& stored);
     std::vector<InboxCursor> readCursorsOf(const std::string& recipient);
     bool isOrphan(const Thing& thing) const;
+    bool isBeyondReach(const queues::QueueHead& queue, const Message& message) const;
     bool isKeptHookEvent(const Message& message) const;
     bool waitsForConsumer(const Message& message) const;
     /// The value of a read. After a failure it is empty, and health() says why.

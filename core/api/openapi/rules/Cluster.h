@@ -69,6 +69,7 @@ Each node judges these of its own clients. Only administrators get the id of a d
 - `denied_devices`: 3 of its messages or subscriptions are refused.
 - `reconnecting_devices`: its connection has broken or was closed 5 times, at most 150 s apart.
 - `devices_behind`: it has resumed or read on behind removed messages of its topics. This ends after an hour.
+- `far_reaching_users`: the cluster has hooks or queues, and MQTT users without a `reach` have a right that begins with a wildcard.
 
 Other trouble of a device ends after four times its last pause, and not within 15 s.
 )rules";

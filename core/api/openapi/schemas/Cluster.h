@@ -26,10 +26,12 @@ Token = {name: text, created: num "or last rotated", ...Terms}
 NewToken = {...Ok, ...Token, token: text "shown only here"}
 Tokens = {tokens: Token[]}
 Login = 'password'|'certificate'|'either'|'both'
-User = {name: text, ...ShownTerms, login: Login, created: num}
+Reach = 'mqtt'|'all'
+User = {name: text, ...ShownTerms, login: Login, reach: Reach|null, created: num}
 UserChange = exactly{name: text "empty: anonymous clients; *: each certificate whose name has no user",
     password?: text "at most 100 in a request", password_hash?: text "from a password file of Mosquitto",
-    login?: Login, ...GivenTerms?, remove?: bool}
+    login?: Login, reach?: Reach "mqtt: a right that begins with a wildcard covers only what is published by MQTT",
+    ...GivenTerms?, remove?: bool}
 HookRequest = exactly{...HookCreationOptions, ...GivenHook}
 HookChange = exactly{...HookChangeOptions, ...GivenHook?}
 Hook = {name path to id_space: text, ...ShownHook, created: num, overlap_ends: num|null}
