@@ -170,7 +170,7 @@ public:
     void awaitMessage(std::vector<FeedWish> feeds, Milliseconds timeout, Then<LongPolls::Wakeup> then) const;
     /// `sink` must live as long as the subscription, and is not called within this call.
     Outcome<std::shared_ptr<Subscription>> subscribe(FeedWish wish, FeedSink& sink) const;
-    /// False once the client's token has changed, expired or been revoked.
+    /// False once the client's token has lost a right, expired or been revoked.
     bool isStillValid() const;
     /// As long as `stream` lives, the connection is closed when the client's token is no longer valid.
     void guard(std::weak_ptr<const void> stream) const;

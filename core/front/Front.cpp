@@ -58,6 +58,7 @@ void Front::tokensChanged()
     if (!authenticator_.isOpen())
         reader_->follow();
     endRevoked();
+    feed_.widen(authenticator_.access());
     lobby_.tokensChanged();
 }
 

@@ -76,6 +76,18 @@ TokenPtr Access::exclusiveHookOf(std::string_view recipient) const
     return found == exclusiveHooks_.end() ? nullptr : found->second;
 }
 
+TokenPtr Access::widened(const TokenPtr& token) const
+{
+    const TokenPtr now = token->hook ? stored(token->name) : named(token->name);
+    if (!now || (now->grants == token->grants && now->reach == token->reach))
+        return now ? token : nullptr;
+    if (!now->includes(*token))
+        return nullptr;
+    Token own = *now;
+    own.clientId = token->clientId;
+    return std::make_shared<const Token>(std::move(own));
+}
+
 std::string Access::ownerNameOf(const TokenPtr& principal) const
 {
     return open() ? std::string() : principal ? principal->name : std::string(nodeAdministrator);

@@ -65,6 +65,8 @@ public:
     TokenPtr exclusiveHookOf(std::string_view recipient) const;
     /// The number of users for which Token::mayReachTooFar().
     std::size_t farReachingUsers() const { return farReaching_; }
+    /// The present form of a token, if it has lost no right. Null: it has, or it is gone.
+    TokenPtr widened(const TokenPtr& token) const;
     /// The name under which a client owns what it makes; empty: the cluster is open.
     std::string ownerNameOf(const TokenPtr& principal) const;
 

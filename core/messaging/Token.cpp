@@ -239,6 +239,17 @@ bool Token::mayReachTooFar() const
            });
 }
 
+bool Token::includes(const Token& other) const
+{
+    const auto has = [](const Token& token, const Grant& wanted) {
+        return std::ranges::any_of(token.grants, [&](const Grant& grant) { return grant.includes(wanted); });
+    };
+    const auto keepsRight = [&](const Grant& grant) { return grant.act == Act::Deny || has(*this, grant); };
+    const auto addsNoDenial = [&](const Grant& grant) { return grant.act != Act::Deny || has(other, grant); };
+    return grants == other.grants || administers() ||
+           (std::ranges::all_of(other.grants, keepsRight) && std::ranges::all_of(grants, addsNoDenial));
+}
+
 std::string Token::filterOf(const Grant& grant, std::string_view client) const
 {
     return filled(grant, userName(), client);

@@ -172,6 +172,8 @@ struct Token
     bool isMqttOnly(Act act, std::string_view topic) const;
     /// Whether it is a user that nobody has decided on, with a right that reaches beyond MQTT.
     bool mayReachTooFar() const;
+    /// Whether it may do all that `other` may.
+    bool includes(const Token& other) const;
     /// The filter of one of its grants, with %u and %c filled in. Empty: it matches nothing.
     std::string filterOf(const Grant& grant, std::string_view client) const;
     /// Why it may not read everything that `filter` matches; empty: it may.

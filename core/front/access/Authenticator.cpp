@@ -186,7 +186,12 @@ bool Authenticator::isValid(const Principal& principal) const
     if (!token || &principal == vouched_.get())
         return true;
     const auto now = access_->authenticate(principal.credential(), clock_.wall());
-    return now && (*now == token || ((*now)->name == token->name && (*now)->grants == token->grants));
+    if (!now || *now == token || (*now)->name != token->name)
+        return now && *now == token;
+    messaging::TokenPtr widened = access_->widened(token);
+    if (widened && widened != token)
+        principal.widen(widened);
+    return widened != nullptr;
 }
 
 std::optional<Failure> Authenticator::dismissal(const Principal& principal) const

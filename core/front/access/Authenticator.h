@@ -48,7 +48,8 @@ public:
     replica::TokenKnowledge knowledge() const { return knowledge_; }
     /// Call when the tokens, or this node's knowledge of them, have changed.
     void changed();
-    /// Whether the principal still has the rights with which it was authenticated.
+    /// Whether the principal still has the rights with which it was authenticated. It gets those that its
+    /// token has gained.
     bool isValid(const Principal& principal) const;
     /// Why a request that has waited must now be refused; none: it may be answered.
     std::optional<Failure> dismissal(const Principal& principal) const;

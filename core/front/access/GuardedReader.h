@@ -21,6 +21,8 @@ public:
     {
     }
 
+    void guardFor(std::shared_ptr<const messaging::Token> principal) { principal_ = std::move(principal); }
+
     Result<messaging::Page> page(const messaging::PageQuery& query) override
     {
         return reader_.page(forHolder(query));
@@ -65,7 +67,7 @@ private:
     }
 
     messaging::MessageReader& reader_;
-    const std::shared_ptr<const messaging::Token> principal_;
+    std::shared_ptr<const messaging::Token> principal_;
 };
 
 } // namespace dsmsg::front

@@ -39,6 +39,12 @@ public:
     const messaging::Credential& credential() const { return credential_; }
     /// Null unless the kind is Token.
     const std::shared_ptr<const messaging::Token>& token() const { return token_; }
+    /// Gives the client the present form of its token, which has lost no right. All its holders see that.
+    void widen(std::shared_ptr<const messaging::Token> token) const
+    {
+        token_ = std::move(token);
+        reader_.guardFor(hidesFrom());
+    }
     std::string name() const; ///< for display
     /// The id space in which the client looks for an id, unless it names another.
     std::string idSpace() const { return token_ ? token_->idSpace : std::string(); }
@@ -81,7 +87,7 @@ private:
 
     const Kind kind_;
     const messaging::Credential credential_;
-    const std::shared_ptr<const messaging::Token> token_;
+    mutable std::shared_ptr<const messaging::Token> token_;
     const std::string why_;
     mutable GuardedReader reader_;
 };

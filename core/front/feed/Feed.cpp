@@ -94,6 +94,15 @@ std::optional<Feed::Id> Feed::subscribe(FeedWish wish, FeedSink& sink)
     return lastId_;
 }
 
+void Feed::widen(const messaging::Access& access)
+{
+    for (const auto& [id, subscriber] : subscribers_) {
+        messaging::TokenPtr& token = subscriber->wish.principal;
+        if (messaging::TokenPtr widened = token ? access.widened(token) : nullptr)
+            token = std::move(widened);
+    }
+}
+
 void Feed::unsubscribe(Id id)
 {
     const auto found = subscribers_.find(id);

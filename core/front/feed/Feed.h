@@ -25,6 +25,7 @@
 #include "core/front/Limits.h"
 #include "core/front/feed/FeedNotices.h"
 #include "core/front/feed/FeedRing.h"
+#include "core/messaging/Access.h"
 #include "core/messaging/Store.h"
 #include "core/node/Gateway.h"
 
@@ -102,6 +103,8 @@ public:
     std::uint64_t position(Id id) const;
     /// Set if the requested position came from another cluster, and was mapped to one of this cluster.
     std::optional<Renumbered> renumbered(Id id) const;
+    /// Gives the subscribers the rights that their tokens have gained.
+    void widen(const messaging::Access& access);
     std::size_t subscriberCount() const { return subscribers_.size(); }
     std::uint64_t refused() const { return refused_; } ///< since start, at the bound
     /// Messages and bytes held in memory, of both orders.
