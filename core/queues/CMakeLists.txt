@@ -14,6 +14,7 @@ dsmsg_layer(queues WITHOUT_MOC
           dispatch/compat/LegacyLines.cpp dispatch/compat/LegacyLines.h
           dispatch/kinds/EndpointChanges.cpp dispatch/kinds/EndpointChanges.h dispatch/kinds/EndpointKind.cpp dispatch/kinds/EndpointKind.h
           dispatch/kinds/EndpointLine.h dispatch/kinds/EndpointPool.cpp dispatch/kinds/EndpointPool.h dispatch/kinds/Listing.cpp
+          dispatch/kinds/EndpointNews.cpp dispatch/kinds/EndpointNews.h
           dispatch/kinds/Listing.h dispatch/kinds/PlainKind.cpp dispatch/kinds/PlainKind.h dispatch/kinds/QueueKinds.h
           dispatch/kinds/ShareKind.h
           state/DoneTimes.cpp state/DoneTimes.h state/JobHistories.cpp state/JobHistories.h state/JobIndex.cpp state/JobIndex.h

@@ -150,7 +150,8 @@ class Replaying(PoolTest):
         self.create(backoff=[1000])
         for word, status, attempts in (("a", 200, 1), ("b", 500, 1), ("c", 500, 2), ("d", 200, 1)):
             self.send(word, job={"attempts": attempts}, id_space="shop/1")
-            self.answer(self.take(), status, body=word.upper())
+            pause = {"retry_after": 1000} if status == 500 else {}  # or a success ends the wait
+            self.answer(self.take(), status, body=word.upper(), **pause)
         self.send("tomorrow", delay=86400)
         failed = self.ask("GET", "/attempts?failed=true")["attempts"]
         self.assertEqual([(one["state"], one["answer"]) for one in failed], [

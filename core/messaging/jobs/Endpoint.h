@@ -14,7 +14,7 @@ struct QueueRule;
 /// This prefix plus the name of an endpoint is the name of its queue.
 inline constexpr std::string_view endpointPrefix = "$endpoint/";
 inline constexpr std::string_view endpointPool = "$endpoints";
-/// The recipient of the messages about disabled endpoints.
+/// The recipient of the messages about disabled and recovered endpoints, and about dead events.
 inline constexpr std::string_view endpointNotices = "dsmsg.endpoints";
 /// Ends the reason for which the endpoint of a revoked token is disabled.
 inline constexpr std::string_view adviceForOrphan =
@@ -64,6 +64,8 @@ struct EndpointHealth
     UnixTime lastSuccess{};
     UnixTime throttledUntil{};
 
+    /// Whether so many attempts in a row have failed that the receiver counts as down.
+    bool isFailing() const { return failures > 2; }
     void note(const Attempt& attempt);
     /// Resets the count of failures, and ends any throttling.
     void clearFailures();

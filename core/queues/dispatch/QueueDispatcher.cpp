@@ -133,7 +133,8 @@ Result<void> QueueDispatcher::decideUnasked(DecidedBatch& decided)
         return retimed;
     deciders_->settlements.endLeases();
     deciders_->scheduler.sendTicks(decided);
-    deciders_->kinds.endBatch(decided);
+    if (auto ended = deciders_->kinds.endBatch(decided); !ended)
+        return ended;
     deciders_->unused.advance();
     return {};
 }
@@ -179,6 +180,7 @@ std::vector<std::string> QueueDispatcher::applied(const std::vector<messaging::A
                 leases_.note(change.queue, job);
             for (const Seq seq : change.settled)
                 leases_.noteSettled(change.queue, seq);
+            deciders_->kinds.applied(change);
             if (change.anew) {
                 leases_.drop(change.queue);
                 guard_.dropQueue(change.queue);

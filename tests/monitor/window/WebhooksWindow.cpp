@@ -44,8 +44,8 @@ void WebhookReceiver::read(QTcpSocket& socket)
         return;
     socket.skip(bytes.size());
     requests.append(request);
-    socket.write("HTTP/1.1 " + QByteArray::number(status) +
-                 " Answer\r\nContent-Length: " + QByteArray::number(answer.size()) + "\r\n\r\n" + answer);
+    socket.write("HTTP/1.1 " + QByteArray::number(status) + " Answer\r\n" + headers +
+                 "Content-Length: " + QByteArray::number(answer.size()) + "\r\n\r\n" + answer);
 }
 
 bool WebhooksWindow::start()

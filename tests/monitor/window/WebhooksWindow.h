@@ -30,6 +30,7 @@ public:
 
     int status = 200;
     QByteArray answer = "thank you";
+    QByteArray headers; ///< of the answer, each with its line end
     QList<Request> requests;
 
 private:

@@ -118,6 +118,7 @@ private Q_SLOTS:
     void failedAttemptsShowTheirAnswersAsText()
     {
         receiver_->status = 500;
+        receiver_->headers = "Retry-After: 3600\r\n"; // or the next success ends the wait
         receiver_->answer = "<h1>Ошибка</h1>\n%1 database is locked";
         for (const QString& id : {u"second"_s, u"third"_s, u"fourth"_s})
             publish(id);
@@ -138,6 +139,7 @@ private Q_SLOTS:
             return payload != nullptr && payload->property("text").toString().contains(u"\"third\"");
         }));
         receiver_->status = 204;
+        receiver_->headers.clear();
         receiver_->answer.clear();
         QVERIFY(page_->click(u"Send it again"_s) && received(6));
         QCOMPARE(receiver_->requests.last().headers["webhook-id"], "third");

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/queues/dispatch/kinds/EndpointPool.h"
 
-#include "core/base/JsonWriter.h"
 #include "core/queues/QueueRights.h"
 
 namespace dsmsg::queues {
@@ -11,29 +10,11 @@ namespace {
 constexpr std::size_t endpointsPerTake = 2000;
 constexpr std::size_t pooledBytesMax = std::size_t{4} << 20;
 
-messaging::Draft noticeOfDisabled(std::string_view name, const std::string& reason, UnixTime now)
-{
-    messaging::Draft draft;
-    draft.msgId.append("disabled/")
-        .append(name)
-        .append("/")
-        .append(std::to_string(now.time_since_epoch().count()));
-    draft.sender = draft.recipient = messaging::endpointNotices;
-    JsonWriter(draft.payload)
-        .beginObject()
-        .field("type", "endpoint.disabled")
-        .field("endpoint", name)
-        .field("reason", reason)
-        .endObject();
-    return draft;
-}
-
 /// How many jobs of the endpoint may be leased at once. A new or failing endpoint gets one request at a time,
 /// so that hanging receivers hold few of a deliverer's connections.
 std::uint32_t concurrencyOf(const QueueHead& head)
 {
-    constexpr std::uint64_t failuresMax = 2;
-    const bool isOnTrial = head.health.lastSuccess == UnixTime() || head.health.failures > failuresMax;
+    const bool isOnTrial = head.health.lastSuccess == UnixTime() || head.health.isFailing();
     return isOnTrial ? 1 : head.rule.concurrency;
 }
 
@@ -44,6 +25,7 @@ void EndpointPool::lineUpAll()
     for (const auto& [name, head] : batch_.ledger().all()) {
         if (!head.rule.isEndpoint())
             continue;
+        changed_.insert(name);
         line_.add(name, batch_.time().stamp);
         wakeups_.wake(messaging::endpointPool);
     }
@@ -52,8 +34,18 @@ void EndpointPool::lineUpAll()
 void EndpointPool::lineUp(std::vector<std::string>& changed)
 {
     for (std::string& name : changed) {
-        if (name.starts_with(messaging::endpointPrefix) && batch_.ledger().find(name) != nullptr)
-            line_.add(std::exchange(name, messaging::endpointPool), batch_.time().stamp);
+        if (!name.starts_with(messaging::endpointPrefix))
+            continue;
+        changed_.insert(name);
+        line_.add(std::exchange(name, messaging::endpointPool), batch_.time().stamp);
+    }
+}
+
+void EndpointPool::followChanges()
+{
+    for (const std::string& queue : std::exchange(changed_, {})) {
+        if (const QueueHead* head = batch_.ledger().find(queue))
+            news_.observe(*head);
     }
 }
 
@@ -62,6 +54,7 @@ Result<Reply> EndpointPool::take(const TakeJobs& request)
     TakeJobs each = request;
     each.takeId.clear();
     each.ahead = 0;
+    followChanges();
     TakenJobs taken;
     const std::size_t bytesMax = batch_.used().messageBytes + pooledBytesMax;
     for (std::size_t left = endpointsPerTake;
@@ -132,6 +125,9 @@ std::string EndpointPool::whyDisable(const QueueHead& head) const
 {
     if (head.rule.paused)
         return {};
+    if (const OwnerLedger& owners = batch_.state().owners(); owners.isOrphan(Thing::queue(head.name)))
+        return "its token \"" + owners.ownerOf(Thing::queue(head.name)).name + "\" is revoked; " +
+               std::string(messaging::adviceForOrphan);
     if (!batch_.machine().access()->open()) {
         if (const std::string why =
                 whyNotOwn(*batch_.machine().access(), messaging::Endpoint::decoded(head.rule.endpoint).owner,
@@ -145,6 +141,7 @@ std::string EndpointPool::whyDisable(const QueueHead& head) const
 /// Disables the endpoints that fail for good. One entry pauses an endpoint and stores the notice about it.
 void EndpointPool::disableEndpoints(DecidedBatch& decided)
 {
+    followChanges();
     for (auto name = disabling_.begin();
          name != disabling_.end() && batch_.time().maySend && batch_.hasRoom();) {
         Decision& decision = batch_.decision(*name);
@@ -154,8 +151,7 @@ void EndpointPool::disableEndpoints(DecidedBatch& decided)
         }
         if (std::string why = decision.head != nullptr ? whyDisable(*decision.head) : std::string();
             !why.empty()) {
-            decided.messages.push_back(
-                noticeOfDisabled(messaging::endpointNameOf(*name), why, batch_.time().stamp));
+            decided.messages.push_back(noticeOfDisabled(*name, why, batch_.time().stamp));
             QueueRule rule = decision.rule();
             rule.paused = true;
             rule.disabled = std::move(why);

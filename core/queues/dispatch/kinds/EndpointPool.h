@@ -6,17 +6,19 @@
 
 #include "core/queues/dispatch/Takes.h"
 #include "core/queues/dispatch/kinds/EndpointLine.h"
+#include "core/queues/dispatch/kinds/EndpointNews.h"
 
 namespace dsmsg::queues {
 
 class EndpointPool
 {
 public:
-    EndpointPool(OpenBatch& batch, Takes& takes, Wakeups& wakeups, Attendance& attendance)
+    EndpointPool(OpenBatch& batch, Takes& takes, Wakeups& wakeups, Attendance& attendance, EndpointNews& news)
         : batch_(batch)
         , takes_(takes)
         , wakeups_(wakeups)
         , attendance_(attendance)
+        , news_(news)
     {
     }
 
@@ -30,6 +32,8 @@ public:
     void disableEndpoints(DecidedBatch& decided);
 
 private:
+    /// Tells the shares and the news of the endpoints that have changed.
+    void followChanges();
     /// Adds jobs of one endpoint to `taken`. Returns when to look at it again; the maximum: when it changes.
     Result<UnixTime> takeFromEndpoint(const QueueHead& head, const TakeJobs& request, TakenJobs& taken);
     /// Why the endpoint must be disabled. Empty: it may go on, or is paused already.
@@ -39,6 +43,9 @@ private:
     Takes& takes_;
     Wakeups& wakeups_;
     Attendance& attendance_;
+    EndpointNews& news_;
+    /// The endpoints that entries have changed since the last followChanges().
+    std::set<std::string> changed_;
     /// Has every endpoint that may have a job to hand out. A take removes one only if it has nothing to wait
     /// for, and each applied change puts it back.
     EndpointLine line_;

@@ -14,7 +14,8 @@ public:
     QueueKinds(OpenBatch& batch, Takes& takes, Replays& replays, Wakeups& wakeups, Attendance& attendance)
         : plain_(batch, takes)
         , share_(batch, takes)
-        , pool_(batch, takes, wakeups, attendance)
+        , news_(batch)
+        , pool_(batch, takes, wakeups, attendance, news_)
         , changes_(batch, replays)
         , endpoint_(batch, plain_, pool_, changes_)
     {
@@ -29,7 +30,12 @@ public:
     /// A leadership has begun, or the time has gone back.
     void restart() { pool_.lineUpAll(); }
     /// Adds what the kinds decide without a request.
-    void endBatch(DecidedBatch& decided) { pool_.disableEndpoints(decided); }
+    Result<void> endBatch(DecidedBatch& decided)
+    {
+        pool_.disableEndpoints(decided);
+        return news_.endBatch(decided);
+    }
+    void applied(const JobChange& change) { news_.applied(change); }
     /// The owner of that endpoint has left it to nobody.
     void orphaned(const std::string& endpoint) { pool_.disableSoon(endpoint); }
     /// The rule of an endpoint, naming `owner`. None: the endpoint is gone.
@@ -48,6 +54,7 @@ public:
 private:
     PlainKind plain_;
     ShareKind share_;
+    EndpointNews news_;
     EndpointPool pool_;
     EndpointChanges changes_;
     EndpointKind endpoint_;
