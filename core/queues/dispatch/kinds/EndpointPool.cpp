@@ -44,6 +44,7 @@ void EndpointPool::lineUp(std::vector<std::string>& changed)
 void EndpointPool::followChanges()
 {
     for (const std::string& queue : std::exchange(changed_, {})) {
+        shares_.recount(queue);
         if (const QueueHead* head = batch_.ledger().find(queue))
             news_.observe(*head);
     }
@@ -55,14 +56,17 @@ Result<Reply> EndpointPool::take(const TakeJobs& request)
     each.takeId.clear();
     each.ahead = 0;
     followChanges();
+    shares_.offered(request.max);
     TakenJobs taken;
     const std::size_t bytesMax = batch_.used().messageBytes + pooledBytesMax;
     for (std::size_t left = endpointsPerTake;
-         left > 0 && line_.nextDue() <= batch_.time().stamp && taken.messages.size() < request.max &&
-         batch_.used().messageBytes < bytesMax && batch_.hasRoom() &&
-         batch_.used().work < 2 * batch_.state().limits().slice;
+         left > 0 && taken.messages.size() < request.max && batch_.used().messageBytes < bytesMax &&
+         batch_.hasRoom() && batch_.used().work < 2 * batch_.state().limits().slice;
          --left) {
-        const QueueHead* head = batch_.ledger().find(line_.pop());
+        const auto queue = line_.nextDue() <= batch_.time().stamp ? line_.pop() : shares_.nextToGoOn();
+        if (!queue)
+            break;
+        const QueueHead* head = batch_.ledger().find(*queue);
         if (head == nullptr || !head->rule.isEndpoint())
             continue;
         const auto next = takeFromEndpoint(*head, each, taken);
@@ -71,6 +75,8 @@ Result<Reply> EndpointPool::take(const TakeJobs& request)
         if (*next != UnixTime::max())
             line_.add(head->name, std::max(*next, batch_.time().stamp + Duration(1)));
     }
+    if (const auto queue = shares_.nextToGoOn())
+        line_.add(*queue, batch_.time().stamp);
     if (request.wait > Milliseconds::zero() || wakeups_.isAwaited(request.queue))
         wakeups_.await(request.queue, std::min(line_.nextDue(), shares_.nextStep()));
     batch_.used().ranDry = batch_.used().ranDry || taken.messages.size() < request.max;
@@ -87,6 +93,9 @@ Result<UnixTime> EndpointPool::takeFromEndpoint(const QueueHead& head, const Tak
     const TrackedQueue& queue = batch_.state().track(head.name);
     if (head.rule.paused || (queue.current && queue.open() == 0))
         return UnixTime::max();
+    if (batch_.state().owners().hasLeavers() &&
+        !batch_.state().owners().ownerOf(Thing::queue(head.name)).heir.empty())
+        return batch_.time().stamp + std::chrono::seconds(1); // it is being handed over
     if (!whyDisable(head).empty()) {
         disabling_.insert(head.name);
         return batch_.time().stamp + std::chrono::seconds(1); // its token may get its rights back before that
@@ -106,8 +115,12 @@ Result<UnixTime> EndpointPool::takeFromEndpoint(const QueueHead& head, const Tak
     if (!*prepared)
         return batch_.time().stamp;
     UnixTime wake = queue.nextDue.value_or(UnixTime::max());
-    const std::size_t allowed = std::min(isThrottled ? 1 : request.max - taken.messages.size(),
-                                         takes_.allowance(decision, concurrencyOf(head), wake));
+    std::size_t allowed = std::min(isThrottled ? 1 : request.max - taken.messages.size(),
+                                   takes_.allowance(decision, concurrencyOf(head), wake));
+    const std::size_t leaving =
+        decision.handedOut + (decision.previous != nullptr ? decision.previous->handedOut : 0);
+    if (const std::size_t ready = queue.count(JobStatus::Ready); allowed > 0 && ready > leaving)
+        allowed = shares_.grant(head.name, std::min(allowed, ready - leaving));
     for (LeasedMessage& leased : takes_.handOut(decision, request, allowed).messages) {
         shares_.handedOut(decision, leased.lease.seq);
         leased.lease.endpoint = messaging::endpointNameOf(head.name);

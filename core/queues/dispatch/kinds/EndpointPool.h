@@ -5,6 +5,7 @@
 #pragma once
 
 #include "core/queues/dispatch/Takes.h"
+#include "core/queues/dispatch/kinds/DelivererShares.h"
 #include "core/queues/dispatch/kinds/EndpointLine.h"
 #include "core/queues/dispatch/kinds/EndpointNews.h"
 
@@ -44,6 +45,7 @@ private:
     Wakeups& wakeups_;
     Attendance& attendance_;
     EndpointNews& news_;
+    DelivererShares shares_{batch_};
     /// The endpoints that entries have changed since the last followChanges().
     std::set<std::string> changed_;
     /// Has every endpoint that may have a job to hand out. A take removes one only if it has nothing to wait
