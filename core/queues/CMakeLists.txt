@@ -13,6 +13,7 @@ dsmsg_layer(queues WITHOUT_MOC
           dispatch/TickGate.cpp dispatch/TickGate.h
           dispatch/compat/LegacyLines.cpp dispatch/compat/LegacyLines.h
           dispatch/kinds/EndpointChanges.cpp dispatch/kinds/EndpointChanges.h dispatch/kinds/EndpointKind.cpp dispatch/kinds/EndpointKind.h
+          dispatch/kinds/EndpointCeilings.cpp dispatch/kinds/EndpointCeilings.h
           dispatch/kinds/DelivererShares.cpp dispatch/kinds/DelivererShares.h
           dispatch/kinds/EndpointLine.h dispatch/kinds/EndpointPool.cpp dispatch/kinds/EndpointPool.h dispatch/kinds/Listing.cpp
           dispatch/kinds/EndpointNews.cpp dispatch/kinds/EndpointNews.h

@@ -87,6 +87,20 @@ QString answerStartCell(const QJsonObject& attempt, const char* key)
     return shortened(answerCell(attempt, key), charactersMax);
 }
 
+/// What an administrator has set, and the endpoint's customer cannot lift.
+QString imposedCell(const QJsonObject& entry, const char* key)
+{
+    QStringList imposed;
+    if (flagAt(entry, key))
+        imposed.append(QStringLiteral("the pause"));
+    if (numberAt(entry, "max_rate") > 0)
+        imposed.append(
+            filled("rate at most %1/%2", field(entry, "max_rate"), durationCell(entry, "max_rate_period")));
+    if (numberAt(entry, "max_concurrency") > 0)
+        imposed.append(filled("concurrency at most %1", field(entry, "max_concurrency")));
+    return imposed.join(QLatin1String(", "));
+}
+
 } // namespace
 
 QString endpointInWords(const QJsonObject& endpoint)
@@ -116,6 +130,7 @@ QString endpointInWords(const QJsonObject& endpoint)
         {"pass headers", "pass_headers"},
         {"rate", "rate", rateCell},
         {"concurrency", "concurrency"},
+        {"imposed", "held", imposedCell},
         {"attempts", "attempts"},
         {"backoff", "backoff", durationCell},
         {"on dead", "on_dead"},

@@ -16,7 +16,6 @@ constexpr std::uint32_t statusGone = 410;
 /// The fewest failures in a row for disableAfter to apply: two, days apart, do not prove a lasting outage.
 constexpr std::uint64_t failuresToDisable = 5;
 constexpr std::uint32_t usualEndpointConcurrency = 10;
-constexpr std::uint32_t endpointConcurrencyMax = 100;
 constexpr std::size_t fixedHeaderBytesMax = 8192;
 
 bool isWebAddress(const std::string& text)
@@ -53,6 +52,18 @@ bool Endpoint::signsWithSeveral() const
 {
     const signing::Kind* kind = signing::kindNamed(sign);
     return kind != nullptr && !kind->separators.empty();
+}
+
+std::string Endpoint::receiver() const
+{
+    constexpr int httpPort = 80;
+    constexpr int httpsPort = 443;
+    const QUrl parsed(QString::fromStdString(url));
+    std::string host = parsed.host(QUrl::EncodeUnicode).toStdString();
+    if (host.ends_with('.'))
+        host.pop_back();
+    const int port = parsed.port(httpsPort);
+    return port == httpPort || port == httpsPort ? host : host + ':' + std::to_string(port);
 }
 
 std::string Endpoint::encoded() const

@@ -16,6 +16,7 @@ inline constexpr std::string_view endpointPrefix = "$endpoint/";
 inline constexpr std::string_view endpointPool = "$endpoints";
 /// The recipient of the messages about disabled and recovered endpoints, and about dead events.
 inline constexpr std::string_view endpointNotices = "dsmsg.endpoints";
+inline constexpr std::uint32_t endpointConcurrencyMax = 100;
 /// Ends the reason for which the endpoint of a revoked token is disabled.
 inline constexpr std::string_view adviceForOrphan =
     "remove the endpoint, or hand it over (dsmsg token orphans)";
@@ -44,7 +45,15 @@ struct Endpoint
     Duration disableAfter = std::chrono::days(3);
     std::string owner{}; ///< the token by whose rights it reads; empty: an administrator
     UnixTime created{};
+    // What an administrator has imposed. 0: no such ceiling.
+    bool isHeld = false;
+    std::uint32_t concurrencyMax = 0;
+    std::uint32_t rateMax = 0;
+    Duration ratePeriod{};
 
+    bool isRestricted() const { return isHeld || concurrencyMax != 0 || rateMax != 0; }
+    /// The host of its URL, in lower case, with the port.
+    std::string receiver() const;
     /// Whether a request of its kind has room for the signatures of previous secrets.
     bool signsWithSeveral() const;
     /// The bytes that are stored in QueueRule::endpoint.

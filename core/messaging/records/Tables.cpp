@@ -46,6 +46,10 @@ constexpr Field endpoint[]{
     {9, "disable_after", member<&Endpoint::disableAfter>, leaseLimit, Both, V1_1, "seconds in which all attempts fail, at least five; default: 3 days; 0: never"},
     {10, "owner", member<&Endpoint::owner>, orNull(plain), See, V1_1, "the token by whose rights it gets its events; null: an administrator"},
     {11, "created", member<&Endpoint::created>, plain, See, V1_1},
+    {12, "held", member<&Endpoint::isHeld>, plain, See, V1_2, "an administrator has paused it, and only one can resume it"},
+    {13, "max_concurrency", member<&Endpoint::concurrencyMax>, orNull(plain), See, V1_2, "the concurrency that an administrator has set; others cannot exceed it"},
+    {14, "max_rate", member<&Endpoint::rateMax>, orNull(plain), See, V1_2, "likewise, in max_rate_period"},
+    {15, "max_rate_period", member<&Endpoint::ratePeriod>, orNull(plain), See, V1_2},
 };
 
 constexpr Field endpointHealth[]{

@@ -31,7 +31,7 @@ void rotateSecret(const Endpoint& before, Endpoint& after, std::optional<Duratio
 
 } // namespace
 
-Result<QueueRule> EndpointChanges::ruleOfEndpoint(const Decision& decision, const ChangeQueue& request) const
+Result<QueueRule> EndpointChanges::ruleOfEndpoint(const Decision& decision, const ChangeQueue& request)
 {
     const EndpointChange change = request.endpoint.value_or(EndpointChange());
     const bool creates = !change.firstSecret.empty();
@@ -58,6 +58,10 @@ Result<QueueRule> EndpointChanges::ruleOfEndpoint(const Decision& decision, cons
     if ((redirects && isLimited) ||
         ((redirects || resumes) && !whyNotOwn(*batch_.machine().access(), endpoint.owner, rule).empty()))
         endpoint.owner = isLimited ? batch_.principal()->name : std::string();
+    if (auto why = isLimited ? ceilings_.enforce(request.queue, before, endpoint, rule) : std::nullopt)
+        return std::move(*why);
+    if (!isLimited && !batch_.ownerName().empty())
+        ceilings_.impose(request, rule, endpoint);
     rule.endpoint = endpoint.encoded();
     if (creates && decision.head != nullptr && rule != known) // an equal rule means a repeated request
         return Error{Error::Kind::Refused,

@@ -42,6 +42,10 @@ std::optional<Error> EndpointKind::denial(const QueueRequest& request) const
         return Error{Error::Kind::Refused, "this queue belongs to an endpoint; see dsmsg endpoint --help"};
     if (settle != nullptr && head->rule.paused)
         return Error{Error::Kind::Refused, "the endpoint is paused or disabled; resume it first"};
+    if (const auto* purge = std::get_if<PurgeQueue>(&request);
+        purge != nullptr && purge->what == PurgeQueue::What::Queue && batch_.principal() &&
+        !batch_.principal()->administers())
+        return changes_.ceilings().whyNotRemove(*head);
     // A token that has lost a right can still narrow its endpoint, or remove it.
     return change != nullptr || std::holds_alternative<PurgeQueue>(request)
                ? std::nullopt
