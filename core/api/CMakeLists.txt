@@ -18,6 +18,7 @@ dsmsg_layer(api HEADERS dsmsg_precompiled_gateway
        concerns/RoomJudgement.cpp concerns/RoomJudgement.h
        json/BridgeJson.cpp json/BridgeJson.h json/MemberChanges.cpp json/MemberChanges.h json/ObserveJson.cpp json/ObserveJson.h
        json/OkJson.h json/OrderingJson.cpp json/OrderingJson.h json/StatusJson.cpp json/StatusJson.h json/TimeJson.cpp json/TimeJson.h
+       json/OwnerJson.cpp json/OwnerJson.h routes/Owners.cpp routes/Owners.h
        json/QueueJson.cpp json/QueueJson.h json/RecordJson.cpp json/RecordJson.h json/RequestTables.cpp json/RequestTables.h
        metrics/FrontFigures.h metrics/MetricsText.cpp metrics/MetricsText.h metrics/ProcessFigures.cpp metrics/ProcessFigures.h
        metrics/PrometheusText.cpp metrics/PrometheusText.h

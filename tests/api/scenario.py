@@ -354,6 +354,21 @@ def broken_bodies(s: Session) -> None:
             s.ask(line, b"{", 400)
 
 
+def owners(s: Session) -> None:
+    asked = {"name": "leaver", "allow": ["consume:left", "send:left"]}
+    secret = s.ask("POST /tokens", asked)["token"]
+    s.ask("PUT /queue/left/schedules", {"name": "leap day", "cron": "0 0 29 2 *"}, token=secret)
+    s.ask("GET /tokens/leaver")
+    s.ask("DELETE /tokens/leaver?to=nobody", None, 400)
+    s.ask("DELETE /tokens/leaver")
+    s.ask("GET /tokens/leaver", None, 404)
+    number = s.ask("GET /orphans")["orphans"][-1]["id"]
+    s.ask(f"GET /orphans/{number}")
+    s.ask(f"DELETE /orphans/{number}?purge=true")
+    s.ask("GET /orphans/0", None, 404)
+    s.ask("DELETE /orphans/0?purge=true", None, 404)
+
+
 def tokens(s: Session) -> None:
     s.ask("GET /whoami")
     s.ask("POST /ticket")
@@ -373,6 +388,7 @@ def tokens(s: Session) -> None:
     s.ask("GET /mqtt/users")
     s.ask("POST /mqtt/users", {"users": [{"name": "plug", "remove": True}]})
     s.ask("POST /mqtt/users", {"users": [{"name": "plug", "remove": True}]}, 404)
+    owners(s)
     s.ask("DELETE /tokens/scratch")
     s.ask("DELETE /tokens/scratch", None, 404)
 

@@ -44,7 +44,8 @@ class Run:
             self.narrow = [self.new_caller(f"t{n}", allow) for n, allow in enumerate(NARROW_RIGHTS)]
             self.narrow.append(STRANGER)
         else:  # a token would close the cluster
-            self.operations = [one for one in self.operations if not one.path.startswith("/tokens")]
+            self.operations = [one for one in self.operations
+                               if not one.path.startswith(("/tokens", "/orphans/"))]
         self.ledger.check()
 
     def new_caller(self, name, allow, **members):

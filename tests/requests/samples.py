@@ -6,6 +6,7 @@ optional parts.
 """
 
 import time
+from unittest import mock
 
 from edges import ABSENT, AUDIT, is_address
 from encoding import in_url
@@ -110,6 +111,19 @@ class Samples:
     def _spare_member(self):
         return {"id": "spare", "url": self._cluster.own_url, "role": "learner"}
 
+    def _orphans(self):
+        """The id of a revoked token that has left a queue."""
+        cluster = self._cluster
+        for one in cluster.must("GET", "/orphans")["orphans"]:
+            if one["state"] == "orphaned":
+                return str(one["id"])
+        cluster.must("DELETE", "/tokens/leaver", accept=(404,))
+        made = cluster.must("POST", "/tokens", {"name": "leaver", "allow": ["consume:left*"]})
+        with mock.patch.object(cluster, "token", made["token"]):
+            cluster.must("PUT", f"/queue/left{time.monotonic_ns()}", {})
+        cluster.must("DELETE", "/tokens/leaver")
+        return self._orphans()
+
     def _existing(self, target, body, name):
         self._cluster.must("POST", target, body, accept=(400, 409))  # it may be there already
         return name
@@ -191,6 +205,10 @@ class Samples:
                 "segment": self._existing("/tokens", token, "scratch"), "body": {}},
             "DELETE /tokens/{name}": lambda: {
                 "segment": self._existing("/tokens", token, "scratch")},
+            "GET /tokens/{name}": lambda: {"segment": self._existing("/tokens", token, "scratch")},
+            "GET /orphans/{id}": lambda: {"segment": self._orphans()},
+            "DELETE /orphans/{id}": lambda: {
+                "segment": self._orphans(), "query": {"purge": "true"}},
             "POST /cluster/hooks": lambda: {"body": hook},
             "PUT /cluster/hooks/{name}": lambda: {
                 "segment": self._existing("/cluster/hooks", hook, "scratch"), "body": {}},

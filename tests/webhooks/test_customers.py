@@ -89,9 +89,14 @@ class Customers(PoolTest):
         concern, = await_that(lambda: [
             one for one in self.root.at(self.cluster.leading).ok("GET", "/concerns")["concerns"]
             if (one["kind"], one["name"]) == ("disabled_endpoint", self.name)])
-        self.assertIn("with a token that may read its events", concern["reason"])
+        self.assertIn("hand it over", concern["reason"])
         self.assertNotIn("receiver", concern["advice"])
-        self.assertIsNone(self.ask("PUT", "", {"paused": False})["owner"])
+        self.assert_status(self.root.ask("PUT", f"/endpoints/{self.name}", {"paused": False}), 409)
+        orphans, = [one for one in self.root.ok("GET", "/orphans")["orphans"]
+                    if one["name"] == self.name]
+        self.root.ok("DELETE", f"/orphans/{orphans['id']}?to=root")
+        await_that(lambda: self.root.ask("PUT", f"/endpoints/{self.name}", {"paused": False}))
+        self.assertIsNone(self.ask("GET")["owner"])
         self.assertEqual(self.deliver(1), ["x"])
 
     def test_a_narrowed_token_gets_nothing_more(self):

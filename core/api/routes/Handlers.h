@@ -147,7 +147,13 @@ void listTokens(const Request& request, const Caller& caller);
 void createToken(const Request& request, const Caller& caller);
 void changeToken(const Request& request, const Caller& caller);
 void rotateToken(const Request& request, const Caller& caller);
+void showToken(const Request& request, const Caller& caller);
+
+// Owners.cpp
 void revokeToken(const Request& request, const Caller& caller);
+void listOrphans(const Request& request, const Caller& caller);
+void showOrphans(const Request& request, const Caller& caller);
+void removeOrphans(const Request& request, const Caller& caller);
 
 // Retention.cpp
 void showRetention(const Request& request, const Caller& caller);

@@ -8,9 +8,12 @@
 #include "core/base/NewSecret.h"
 
 #include "core/api/FeedPosition.h"
+#include "core/api/json/OwnerJson.h"
 #include "core/api/json/RecordJson.h"
 #include "core/api/json/RequestTables.h"
 #include "core/api/routes/Handlers.h"
+#include "core/api/routes/Owners.h"
+#include "core/api/routes/Paging.h"
 #include "core/api/routes/Steering.h"
 #include "core/base/Json.h"
 #include "core/front/access/Authenticator.h"
@@ -126,6 +129,18 @@ void listTokens(const Request&, const Caller& caller)
     caller.answer(std::move(response));
 }
 
+void showToken(const Request& request, const Caller& caller)
+{
+    std::size_t limit = 0;
+    if (readPageQuery(request, caller, limit))
+        answerWithOwners(
+            caller, {.token = request.segment, .limit = limit},
+            [&clock = caller.services.clock](OkJson& json, const replica::FindOwners::Page& page) {
+                writeToken(json, *page.token, clock.wall());
+                writeOwned(json, page.owners.front());
+            });
+}
+
 void createToken(const Request& request, const Caller& caller)
 {
     replica::AmendToken given;
@@ -141,7 +156,7 @@ void createToken(const Request& request, const Caller& caller)
         return caller.refuse(
             {400, "name must be 1 to " + std::to_string(caller.limits().nameBytesMax) + " bytes"});
     // No URL can name "." or "..". The audit uses "--admin-token-file" for the token of that option.
-    if (name == "." || name == ".." || name == "--admin-token-file")
+    if (name == "." || name == ".." || name == messaging::nodeAdministrator)
         return caller.refuse({400, "a token cannot be named \"" + name + "\"; choose another name"});
     if (given.terms.values.grants.empty())
         return caller.refuse(noRights());
@@ -182,18 +197,6 @@ void rotateToken(const Request& request, const Caller& caller)
     change.secret = {front::secretHashOf(secret), front::ticketKeyOf(secret)};
     change.overlap = change.overlap.value_or(usualOverlap);
     caller.administer(request, std::move(change), showingToken(caller, secret));
-}
-
-void revokeToken(const Request& request, const Caller& caller)
-{
-    constexpr std::array<std::string_view, 1> parameters{"open"};
-    if (const auto refusal = changeRefusal(request, caller, parameters))
-        return caller.refuse(*refusal);
-    const auto query = Query::parse(request.query, caller.limits().queryPairsMax);
-    const bool mayOpen = query && query->find("open") == "true";
-    const auto revoked = [](const messaging::SetToken&) { return OkJson().finish(); };
-    caller.administer(request, replica::ChangeToken{{request.segment, std::nullopt}, std::nullopt, mayOpen},
-                      revoked);
 }
 
 } // namespace dsmsg::api

@@ -112,6 +112,9 @@ is stored again.
 
 inline constexpr std::string_view revocation = R"rules(
 Its streams and long polls are closed, and its waiting takes get 401. 409: no other token could administer.
+
+With `to` or `purge`, the work goes on after the answer; `GET /orphans` lists the token until it is done. Without them, what the token owns is
+orphaned. The name `user:NAME` stands for an MQTT user.
 )rules";
 
 inline constexpr std::string_view rotation = R"rules(

@@ -40,7 +40,13 @@ HookCounts = {stored repeated refused: int "on this node", last_stored: num|null
     last_refusal: {at: num, address reason: text}|null,
     refusals?: {at: num, address reason: text, times: int}[] "with name: the last 20 that differ in address or reason, the newest first"}
 HooksQuery = {name?: text "only this hook, and with its refusals"}
-RevokeQuery = {open?: bool "revoke even the last token, which opens the cluster to everybody"}
+Succession = {to?: text "the token that takes over what it owns", purge?: bool "remove what it owns, and its messages"}
+RevokeQuery = {open?: bool "revoke even the last token, which opens the cluster to everybody", ...Succession}
+Owned = {owns: {sessions schedules endpoints queues cursors bridges retained subscriptions inbox_filters: int},
+    things: {kind: text "a member of owns", name: text, queue?: text "of a schedule"}[] "up to limit of each kind; in a list ten",
+    own_names: text[] "a purge removes the messages to these names and filters; empty in a list",
+    shared_names: text[] "these stay, because others have rights to them"}
+Orphans = {id: int, name: text "of the token", revoked: num, state: 'orphaned'|'handing_over'|'purging', ...Owned}
 Identity = {open: bool, name: text|null, ...Terms, cluster_id: text}
 
 Rule = {recipient: text|null "null: the rule for all, or for a filter", filter?: text, ...ShownRule,
