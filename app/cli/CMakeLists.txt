@@ -54,6 +54,7 @@ add_library(dsmsg_cli STATIC
   status/ConcernText.cpp status/ConcernText.h status/Status.cpp status/StatusTable.cpp status/StatusTable.h
   time/Ordering.cpp time/Time.cpp
   token/Restored.cpp token/Restored.h token/Rotate.cpp token/Rotate.h token/SecretFile.cpp token/SecretFile.h token/Token.cpp
+  token/Leaving.cpp token/Leaving.h
   token/TokenOptions.cpp token/TokenOptions.h token/TokenText.h token/Whoami.cpp
   watch/Screen.cpp watch/Screen.h watch/Watch.cpp
   work/Work.cpp work/WorkReport.cpp work/WorkReport.h work/WorkRun.cpp work/WorkRun.h)

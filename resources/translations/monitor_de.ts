@@ -114,10 +114,6 @@
         <translation>„%1“ ist das letzte unbefristete Token eines Administrators. Stellen Sie erst ein anderes aus, damit sich der Cluster weiter verwalten lässt.</translation>
     </message>
     <message>
-        <source>Requests with it are refused from now on, and its open streams are closed.</source>
-        <translation>Anfragen mit diesem Token werden ab jetzt abgewiesen, und seine offenen Streams werden geschlossen.</translation>
-    </message>
-    <message>
         <source>This monitor uses it, and is disconnected as well. You need another token to connect again.</source>
         <translation>Auch dieser Monitor benutzt es und wird getrennt. Für eine neue Verbindung brauchen Sie ein anderes Token.</translation>
     </message>
@@ -132,6 +128,10 @@
     <message>
         <source>The token is changed.</source>
         <translation>Das Token ist geändert.</translation>
+    </message>
+    <message>
+        <source>Requests with it are refused from now on, and its open streams are closed. Its sessions and endpoints end, and its queues are orphaned.</source>
+        <translation>Anfragen mit diesem Token werden ab jetzt abgewiesen, und seine offenen Streams werden geschlossen. Seine Sitzungen und Endpunkte enden, und seine Warteschlangen verwaisen.</translation>
     </message>
 </context>
 <context>
@@ -10251,10 +10251,6 @@
         <translation>Das Token %1 ändern</translation>
     </message>
     <message>
-        <source>Separated by commas: observe, send:NAME, as:NAME, read:NAME, consume:NAME, administer. A change ends the token&apos;s open streams.</source>
-        <translation>Durch Kommas getrennt: observe, send:NAME, as:NAME, read:NAME, consume:NAME, administer. Eine Änderung beendet die offenen Streams des Tokens.</translation>
-    </message>
-    <message>
         <source>Rights</source>
         <translation>Rechte</translation>
     </message>
@@ -10293,6 +10289,10 @@
     <message>
         <source>Change the token</source>
         <translation>Token ändern</translation>
+    </message>
+    <message>
+        <source>Separated by commas: observe, send:NAME, as:NAME, read:NAME, consume:NAME, administer. A lost right ends the token&apos;s open streams.</source>
+        <translation>Durch Kommas getrennt: observe, send:NAME, as:NAME, read:NAME, consume:NAME, administer. Ein entzogenes Recht beendet die offenen Streams des Tokens.</translation>
     </message>
 </context>
 <context>
@@ -11834,6 +11834,34 @@
     <message>
         <source>%1 full quotas</source>
         <translation>%1 volle Kontingente</translation>
+    </message>
+    <message>
+        <source>Schedules of %1 are late</source>
+        <translation>Zeitpläne von %1 sind verspätet</translation>
+    </message>
+    <message>
+        <source>Late schedules: %1.</source>
+        <translation>Verspätete Zeitpläne: %1.</translation>
+    </message>
+    <message>
+        <source>1 queue with late schedules</source>
+        <translation>1 Warteschlange mit verspäteten Zeitplänen</translation>
+    </message>
+    <message>
+        <source>%1 queues with late schedules</source>
+        <translation>%1 Warteschlangen mit verspäteten Zeitplänen</translation>
+    </message>
+    <message>
+        <source>Devices can read or forge jobs and events</source>
+        <translation>Geräte können Aufträge und Ereignisse lesen oder fälschen</translation>
+    </message>
+    <message>
+        <source>1 MQTT user that reaches too far</source>
+        <translation>1 MQTT-Benutzer, der zu weit reicht</translation>
+    </message>
+    <message>
+        <source>%1 MQTT users that reach too far</source>
+        <translation>%1 MQTT-Benutzer, die zu weit reichen</translation>
     </message>
 </context>
 <context>

@@ -58,6 +58,11 @@ class AuditTest(Audited):
             return Call("POST", "/cluster/members", spare)
         if route == "DELETE /cluster/members":
             return Call("DELETE", "/cluster/members?id=spare", None)
+        if route == "DELETE /orphans/{id}":
+            self.cluster.team("leaver").ok("PUT", "/queue/leaver.jobs", {})
+            self.root.ok("DELETE", "/tokens/leaver")
+            number = self.root.ok("GET", "/orphans")["orphans"][-1]["id"]
+            return Call("DELETE", f"/orphans/{number}?purge=true", None)
         if route == "POST /tokens/{name}/rotate":
             self.cluster.token(target.name, "observe")
         if route.startswith("POST /endpoints/{name}/"):

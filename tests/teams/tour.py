@@ -110,7 +110,7 @@ def _samples(to: Target) -> dict[str, list[Any]]:
 
 def calls(route: str, to: Target) -> Iterator[Call]:
     method, path = route.split()
-    path = path.format(name=to.name, recipient=to.name, seq=to.seq)
+    path = path.format(name=to.name, recipient=to.name, seq=to.seq, id=1)
     empty = {} if method in ("POST", "PUT") else None
     for sample in _samples(to).get(route, [""]):
         if isinstance(sample, dict):

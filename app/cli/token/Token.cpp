@@ -16,6 +16,7 @@
 #include "app/cli/output/Console.h"
 #include "app/cli/output/Texts.h"
 #include "app/cli/process/Interrupt.h"
+#include "app/cli/token/Leaving.h"
 #include "app/cli/token/Rotate.h"
 #include "app/cli/token/TokenOptions.h"
 #include "app/cli/token/TokenText.h"
@@ -35,13 +36,15 @@ CommandLine commandLine()
         "token", "ACTION [OPTIONS]",
         "  create NAME --allow RIGHT[,RIGHT...]    give out a token, which is printed this once\n"
         "  list                                    show the tokens and their rights\n"
-        "  show NAME                               show one of them\n"
+        "  show NAME                               show one of them, with what it owns; user:NAME is an MQTT user\n"
         "  change NAME OPTION...                   change what the options name, and keep the secret\n"
         "  rotate NAME                             give it a new secret; the previous one works for --overlap\n"
-        "  revoke NAME                             it is refused from now on\n\n"
+        "  revoke NAME [--to TOKEN | --purge]      it is refused from now on; without an option its things are orphaned\n"
+        "  orphans [ID [--to TOKEN | --purge]]     show what revoked tokens have left, hand it over, or remove it\n\n"
         "Rights: send:NAME (to that recipient), as:NAME (under that sender name), read:NAME (messages to NAME),\n"
-        "consume:NAME (work on its queue, use its inbox), observe, administer. NAME may end in * for all that begin so;\n"
-        "without :NAME a right is for all names. publish:FILTER, subscribe:FILTER and deny:FILTER take a topic filter.\n"
+        "consume:NAME (work on its queue, use its inbox), observe, administer. NAME may end in * for all that begin so.\n"
+        "observe with read:NAME also shows the jobs of that queue.\n"
+        "Without :NAME a right is for all names. publish:FILTER, subscribe:FILTER and deny:FILTER take a topic filter.\n"
         "endpoint:NAME manages that webhook endpoint, for topics that the token may read. deliver is for the bridge\n"
         "that serves all endpoints, and sees their events and secrets.\n\n"
         "With change, 0 removes a limit, --expires 0 the end, and --id-space '' the id space.\n\n"
@@ -59,13 +62,9 @@ CommandLine commandLine()
         "  dsmsg token create shop --allow send:orders,read:orders --expires 90d --token-file admin.token\n"
         "  dsmsg token change shop --rate 500 --queues 20 --token-file admin.token\n"
         "  dsmsg token rotate shop --out shop.token --token-file admin.token\n"
-        "  dsmsg token revoke shop --token-file admin.token",
-        "create list show change rotate revoke"};
-    static constexpr CommandLine::Option options[] = {
-        {"open", "", "revoke: even the last token, which opens the cluster to everybody"},
-        CommandLine::localOption,
-    };
-    return CommandLine(page, {tokenOptions, options});
+        "  dsmsg token revoke shop --to warehouse --token-file admin.token",
+        "create list show change rotate revoke orphans"};
+    return CommandLine(page, {tokenOptions, leavingOptions, {&CommandLine::localOption, 1}});
 }
 
 void showAll(const QJsonObject& answer)
@@ -174,9 +173,13 @@ int run(const CommandLine& line)
     const QStringList words = line.positional();
     const QString action = words.value(0);
     const bool lists = action == "list"_L1;
-    if (!line.actions().contains(action) || words.size() != (lists ? 1 : 2))
+    if (!line.actions().contains(action) ||
+        (words.size() != (lists ? 1 : 2) && words != QStringList{u"orphans"_s}))
         return line.wrongAction();
-    if (!lists && action != "show"_L1 && action != "revoke"_L1)
+    // Earlier releases have ignored --open with other actions.
+    if (!line.fitsAction(std::span(leavingOptions).first(2)))
+        return ExitCode::Usage;
+    if (action == "create"_L1 || action == "change"_L1 || action == "rotate"_L1)
         return describe(line, action);
     const auto options = line.clientOptions();
     if (!options)
@@ -191,15 +194,9 @@ int run(const CommandLine& line)
                                      showAll(QJsonDocument::fromJson(answer).object());
                              });
     if (action == "show"_L1)
-        return showNamed(line, client, nouns::token, words.at(1), tokenInWords);
-    const QString path = tokenPath(words.at(1));
-    const int code =
-        runOneRequest(client, {Method::Delete, path, line.isSet("open") ? u"open=true"_s : QString(), {}},
-                      To::Leader, [&](const QByteArray& answer) {
-                          print(line.isSet("json") ? QString::fromUtf8(answer)
-                                                   : filled("%1 is revoked", printable(words.at(1))));
-                      });
-    return withNearest(line, nouns::token, words.at(1), code);
+        return showToken(line, client, words.at(1));
+    return action == "orphans"_L1 ? tendOrphans(line, client, words.value(1))
+                                  : revokeToken(line, client, words.at(1));
 }
 
 } // namespace tokenParts

@@ -17,7 +17,8 @@ inline constexpr CommandLine::Option tokenOptions[] = {
     {"rate", "N", "create, change: at most N requests or messages a second, on each node"},
     {"connections", "N", "create, change: at most N connections, on each node"},
     {"subscriptions", "N", "create, change: at most N streams and long polls, on each node"},
-    {"queues", "N", "create, change: at most N queues, and as many inboxes and bridges"},
+    {"queues", "N",
+     "create, change: it owns at most N queues and endpoints, and as many inboxes and bridges"},
     {"overlap", "DURATION", "rotate, change: how long the previous secret stays valid from now (1h)"},
     {"out", "FILE", "create, rotate: write the token to this file. Only rotate replaces a file"},
 };

@@ -53,7 +53,7 @@ Page {
         revoke.query = last ? {
             open: true
         } : {};
-        let text = qsTr("Requests with it are refused from now on, and its open streams are closed.");
+        let text = qsTr("Requests with it are refused from now on, and its open streams are closed. Its sessions and endpoints end, and its queues are orphaned.");
         if (last)
             text = qsTr("It is the last one. Without it the cluster is open: everybody who reaches it may do everything.");
         else if (token.name === root.cluster.identity.name && !you.embedded)

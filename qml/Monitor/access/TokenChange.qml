@@ -87,7 +87,7 @@ Panel {
                 Layout.preferredWidth: 2
                 // Rights that this field would cut or split wrongly can be changed with dsmsg token.
                 enabled: root.rights.length < allow.maximumLength && !root.token?.allow.some(right => right.includes(","))
-                hint: qsTr("Separated by commas: observe, send:NAME, as:NAME, read:NAME, consume:NAME, administer. A change ends the token's open streams.")
+                hint: qsTr("Separated by commas: observe, send:NAME, as:NAME, read:NAME, consume:NAME, administer. A lost right ends the token's open streams.")
                 label: qsTr("Rights")
                 mono: true
             }
