@@ -8,6 +8,7 @@
 #include "app/cli/mqtt/Text.h"
 #include "app/cli/mqtt/TextFile.h"
 #include "app/cli/output/Console.h"
+#include "app/cli/token/TokenOptions.h"
 #include "app/cli/words/Names.h"
 
 namespace dsmsg::cli::mqttParts {
@@ -60,8 +61,12 @@ void setUser(const CommandLine& line, const QStringList& words, Remote& remote)
     QJsonObject user;
     if (line.isSet("allow"))
         put(user, "allow", rightsGiven(line));
-    if (line.isSet("login"))
-        put(user, "login", line.choice("login", ""));
+    for (const char* option : {"login", "reach"}) {
+        if (line.isSet(option))
+            put(user, option, line.choice(option, ""));
+    }
+    if (!addTokenLimits(line, 0, user))
+        return remote.fail({}, ExitCode::Usage);
     if (line.isSet("password-file")) {
         const auto password = readPassword(line.text("password-file"));
         if (!password)
@@ -69,7 +74,9 @@ void setUser(const CommandLine& line, const QStringList& words, Remote& remote)
         put(user, "password", QString::fromUtf8(*password));
     }
     if (user.isEmpty())
-        return remote.fail(phrase("say what to set: --password-file, --allow or --login"), ExitCode::Usage);
+        return remote.fail(
+            phrase("say what to set: --password-file, --allow, --login, --reach or a limit such as --rate"),
+            ExitCode::Usage);
     put(user, "name", words.first());
     confirmDone(line, remote, remote.post(usersRoute, {user}), "the user '%1' is saved", words.first());
 }

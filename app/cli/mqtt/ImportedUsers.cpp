@@ -4,6 +4,7 @@
 #include "app/cli/calls/Members.h"
 #include "app/cli/mqtt/Accounts.h"
 #include "app/cli/mqtt/Text.h"
+#include <QRegularExpression>
 
 namespace dsmsg::cli::mqttParts {
 
@@ -84,6 +85,9 @@ void UserMaker::add(const QString& name, const Account& account, const char* log
     put(user, "name", name);
     put(user, "login", QLatin1String(login));
     put(user, "allow", QJsonArray::fromStringList(rights));
+    static const QRegularExpression anyFirstLevel(phrase("^(publish|subscribe):([#+]|[^/]*%c)"));
+    if (!rights.filter(anyFirstLevel).isEmpty())
+        put(user, "reach", phrase("mqtt"));
     if (!account.hash.isEmpty())
         put(user, "password_hash", account.hash);
     users.append(user);

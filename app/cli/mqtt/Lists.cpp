@@ -12,6 +12,7 @@
 #include "app/cli/mqtt/Text.h"
 #include "app/cli/output/Console.h"
 #include "app/cli/output/JsonTable.h"
+#include "app/cli/token/TokenText.h"
 #include "app/cli/words/Forms.h"
 #include "app/cli/words/Suggest.h"
 
@@ -119,7 +120,12 @@ QString optionalParameter(const char* key, const QStringList& words)
 void listUsers(const CommandLine& line, const QStringList& words, Remote& remote)
 {
     static constexpr ListColumn columns[] = {
-        {"name", "name", nameCell}, {"login", "login"}, {"created", "created", timeCell}, {"allow", "allow"}};
+        {"name", "name", nameCell},
+        {"login", "login"},
+        {"created", "created", timeCell},
+        {"reach", "reach"},
+        {"limits", "limits", [](const QJsonObject& user, const char*) { return limitsOf(user); }},
+        {"allow", "allow"}};
     const QJsonArray users = remote.list(usersRoute);
     if (words.isEmpty() || !remote.ok())
         return show(line, remote, users, columns, "there is no user");

@@ -38,6 +38,12 @@ constexpr CommandLine::Option optionRows[] = {
     {"allow", "RIGHT[,RIGHT...]", "user: replaces its rights; '' for none; may be given several times"},
     {"login", "HOW", "user: password, certificate (whose common name is NAME), either or both",
      "password certificate either both"},
+    {"reach", "HOW", "user: mqtt, if a right that begins with a wildcard is to reach no job or event; or all",
+     "mqtt all"},
+    {"rate", "N", "user: at most N messages a second, on each node; 0: no limit"},
+    {"connections", "N", "user: at most N connections, on each node"},
+    {"subscriptions", "N", "user: at most N filters of connected clients, on each node"},
+    {"queues", "N", "user: it makes at most N shared subscriptions"},
     {"all", "", "clear: TOPIC is a filter; clear all retained messages that match"},
     {"dry-run", "", "import: show the users and the settings, and do not ask the cluster"},
     {"listener", "PORT[,PORT...]",
@@ -62,9 +68,9 @@ CommandLine commandLine()
         "  delete-session ID       delete a session with its subscriptions\n"
         "  retained [FILTER]       show the retained messages\n"
         "  clear TOPIC             clear a retained message\n"
-        "  users [NAME]            show the users and their rights\n"
+        "  users [NAME]            show the users, their rights and their limits\n"
         "  user NAME OPTION...     create a user, or change what the options name\n"
-        "  delete-user NAME...     delete users\n"
+        "  delete-user NAME...     delete users, and end their sessions. See also: dsmsg token revoke user:NAME\n"
         "  import [FILE]           take over the users and rights of a mosquitto.conf, and retained messages\n\n"
         "Rights: publish:FILTER, subscribe:FILTER, and deny:FILTER, which overrides both. In a filter, %u is the user\n"
         "name and %c the client id. The user '' is the anonymous one, and '*' every certificate without a user.\n\n"

@@ -131,7 +131,8 @@ QJsonArray Remote::askMembers(Method method, const char* path, const QString& qu
 
 void Remote::fail(const QString& why, ExitCode code)
 {
-    complain(why);
+    if (!why.isEmpty())
+        complain(why);
     exitCode_ = code;
 }
 

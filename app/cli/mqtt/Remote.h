@@ -42,6 +42,7 @@ public:
     QJsonArray askMembers(Method method, const char* path, const QString& query,
                           const QJsonObject& body = {});
 
+    /// An empty `why`: the caller has complained already.
     void fail(const QString& why, ExitCode code = ExitCode::Refused);
     bool ok() const { return exitCode_ == ExitCode::Ok; }
     ExitCode exitCode() const { return exitCode_; }

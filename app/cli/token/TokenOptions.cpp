@@ -42,9 +42,18 @@ void warnOfTopicWildcards(const QJsonArray& rights)
     }
 }
 
-bool addTokenLimits(const CommandLine& line, QJsonObject& body)
+bool addTokenDuration(const CommandLine& line, const char* option, QStringView member, QJsonObject& body)
 {
-    const quint64 least = line.positional().first() == "change"_L1 ? 0 : 1;
+    const auto length = line.seconds(option, Milliseconds(0), longestTokenLife);
+    if (length && line.isSet(option))
+        body[member] = double(length->count()) / 1000;
+    return length.has_value();
+}
+
+} // namespace
+
+bool addTokenLimits(const CommandLine& line, quint64 least, QJsonObject& body)
+{
     QJsonObject limits;
     for (const char* name : tokenLimits) {
         const auto limit = line.number(name, 0, least, tokenLimitMax);
@@ -58,21 +67,12 @@ bool addTokenLimits(const CommandLine& line, QJsonObject& body)
     return true;
 }
 
-bool addTokenDuration(const CommandLine& line, const char* option, QStringView member, QJsonObject& body)
-{
-    const auto length = line.seconds(option, Milliseconds(0), longestTokenLife);
-    if (length && line.isSet(option))
-        body[member] = double(length->count()) / 1000;
-    return length.has_value();
-}
-
-} // namespace
-
 std::optional<QJsonObject> readTokenOptions(const CommandLine& line)
 {
     QJsonObject body;
     // An option that is ignored could leave a token with more rights than the operator thinks.
-    if (!line.fitsAction(tokenOptions) || !addTokenLimits(line, body) ||
+    if (!line.fitsAction(tokenOptions) ||
+        !addTokenLimits(line, line.positional().first() == "change"_L1 ? 0 : 1, body) ||
         !addTokenDuration(line, "expires", u"expires_in", body) ||
         !addTokenDuration(line, "overlap", u"overlap", body))
         return std::nullopt;

@@ -25,6 +25,9 @@ inline constexpr CommandLine::Option tokenOptions[] = {
 /// The options that are given, as members of a request to /tokens. Complains and returns nothing if one is
 /// wrong, or does not belong to the action.
 std::optional<QJsonObject> readTokenOptions(const CommandLine& line);
+/// Adds the limits that are given, each at least `least`. False: one is wrong, and it has complained.
+bool addTokenLimits(const CommandLine& line, quint64 least, QJsonObject& body);
+
 QString tokenPath(const QString& name);
 
 } // namespace dsmsg::cli
