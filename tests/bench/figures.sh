@@ -52,6 +52,7 @@ measure "Threads of the leader, with two socket threads" thread_times 2
 measure "TLS" "$bench/tls.sh" --rounds 3 --seconds 3 --programs "$programs"
 measure "Beside NATS and RabbitMQ" "$bench/table.sh" "${nats[@]}" "${rabbitmq[@]}"
 measure "Endpoints" "$bench/endpoints.py" "$programs" --rate 50
+measure "Customers" "$bench/customers.py" "$programs"
 measure "MQTT" "$bench/mqtt.sh" --rounds 1 "${rabbitmq[@]}"
 measure "Devices" env DSMSG_PROGRAMS="$programs" "$DSMSG_ROOT/build/release/python/python3" -B "$bench/devices.py"
 measure "Clients" "$bench/clients.py" "$programs" --rounds 1
