@@ -7,7 +7,6 @@ so a busy handler delays neither a timeout nor the extension of a lease."""
 
 import asyncio
 import atexit
-import os
 import selectors
 import socket
 import sys
@@ -17,12 +16,12 @@ from collections.abc import Callable, Coroutine, Iterator
 from contextlib import AbstractContextManager, contextmanager, nullcontext, suppress
 from functools import partial
 from logging import LogRecord
-from queue import SimpleQueue
 from typing import Any, Generic, TypeAlias, TypeVar
 
 from ._clock import monotonic
 from ._errors import logger
 from ._log import LogThread
+from ._threads import Runtime, new_queue, runtime
 
 T = TypeVar("T")
 GRACE = 4  #: seconds for which stopping waits for a cluster that does not answer
@@ -106,15 +105,15 @@ class Background(Mailbox):
         return threading.current_thread() is not self.thread and not sys.is_finalizing()
 
 
-_backgrounds: dict[int, Background] = {}  # by process id, because a thread does not survive a fork
+_backgrounds: dict[Runtime, Background] = {}
 _own = threading.local()
 
 
 def background() -> Background:
-    if found := _backgrounds.get(os.getpid()):
+    if found := _backgrounds.get(runtime()):
         return found
     made = Background()
-    found = _backgrounds.setdefault(os.getpid(), made)
+    found = _backgrounds.setdefault(runtime(), made)
     if found is made:
         made.log.thread.start()
         made.thread.start()
@@ -125,7 +124,7 @@ def background() -> Background:
 
 def is_for_this_thread(record: LogRecord) -> bool:
     """The filter of the log. It diverts the records of the background thread."""
-    found = _backgrounds.get(os.getpid())
+    found = _backgrounds.get(runtime())
     if not found or threading.current_thread() is not found.thread:
         return True
     with waiting():
@@ -204,10 +203,10 @@ class Operation(Generic[T]):
         thread = background()
         if not thread.can_be_waited_for():
             raise RuntimeError("dsmsg cannot be called from its own thread, or while Python exits")
-        replies: SimpleQueue[tuple[T, BaseException | None]] = SimpleQueue()
+        replies = new_queue()
         try:
             thread.post(self.start, replies.put)
-            result = replies.get()
+            result: tuple[T, BaseException | None] = replies.get()
         except BaseException:
             thread.post(self.cancel)
             raise
@@ -263,6 +262,6 @@ def _finish() -> None:
         if tasks := [task for task in thread.tasks if task.get_name() == "before exit"]:
             await asyncio.wait(tasks, timeout=GRACE)
 
-    if thread := _backgrounds.get(os.getpid()):
+    if thread := _backgrounds.get(runtime()):
         Call(finish, thread).wait()
         thread.log.flush()

@@ -6,12 +6,11 @@ import inspect
 import os
 import signal
 import sys
+import threading
 from collections.abc import Awaitable, Callable
 from concurrent.futures import wait
 from contextvars import copy_context
 from functools import partial
-from queue import SimpleQueue
-from threading import Lock, Thread, current_thread, main_thread
 from traceback import print_exception
 from typing import Any, NoReturn
 
@@ -23,6 +22,7 @@ from ._origin import is_in_work
 from ._session import Session
 from ._settlements import (PROGRESS_BYTES, RETURN, Job, Running, check_handler, ends_the_work,
                            of_batch, of_raised, of_returned)
+from ._threads import new_queue
 from ._wire import value_json
 from ._worker import Plan, Worker
 
@@ -107,19 +107,19 @@ class HandlerLoops:
     from being stopped, new jobs begin in the next loop."""
 
     def __init__(self) -> None:
-        self._lock = Lock()
+        self._lock = threading.Lock()
         self._jobs: dict[asyncio.AbstractEventLoop, set[Job]] = {}
         self._blocked: set[asyncio.AbstractEventLoop] = set()
 
     def run(self, jobs: list[Job], awaitable: Awaitable[Any]) -> Any:
-        async def outcome(claim: Lock) -> tuple[Any, BaseException | None]:
+        async def outcome(claim: threading.Lock) -> tuple[Any, BaseException | None]:
             try:
                 return await awaitable if claim.acquire(blocking=False) else None, None
             except BaseException as error:
                 return None, error
 
         # Either the loop gets the claim and begins, or this thread gets it and changes the loop.
-        loop, claim = self._free_loop(), Lock()
+        loop, claim = self._free_loop(), threading.Lock()
         self._jobs[loop].update(jobs)
         future = asyncio.run_coroutine_threadsafe(outcome(claim), loop)
         try:
@@ -150,7 +150,7 @@ class HandlerLoops:
             loop = asyncio.new_event_loop()
             if isinstance(loop, asyncio.BaseEventLoop):  # uvloop has a clock that no test freezes
                 setattr(loop, "time", monotonic)
-            Thread(target=self._serve, args=[loop], daemon=True).start()
+            threading.Thread(target=self._serve, args=[loop], daemon=True).start()
             self._jobs[loop] = set()
             return loop
 
@@ -166,8 +166,8 @@ class HandlerLoops:
 
 def work_in_threads(session: Session, plan: Plan, handler: Callable[[Any], Any]) -> None:
     check_handler(handler)
-    wakes: SimpleQueue[None] = SimpleQueue()
-    ends: SimpleQueue[None] = SimpleQueue()
+    wakes = new_queue()
+    ends = new_queue()
     loops = HandlerLoops()
     slots: set[object] = set()  # one for each runner that work() waits for
 
@@ -176,7 +176,7 @@ def work_in_threads(session: Session, plan: Plan, handler: Callable[[Any], Any])
             wakes.put(None)
 
     def serve(slot: object) -> None:
-        abandon = partial(replace, slot, current_thread())
+        abandon = partial(replace, slot, threading.current_thread())
         try:
             while not worker.is_stopping and slot in slots:
                 if not (jobs := worker.begin()):
@@ -201,23 +201,24 @@ def work_in_threads(session: Session, plan: Plan, handler: Callable[[Any], Any])
     def start_thread() -> None:
         slots.add(slot := object())
         try:
+            run = partial(context.copy().run, serve_in_thread, slot)
             with waiting():
-                Thread(target=context.copy().run, args=(serve_in_thread, slot), daemon=True).start()
+                threading.Thread(target=run, daemon=True).start()
         except RuntimeError:
             slots.discard(slot)
             raise
 
-    def replace(slot: object, thread: Thread) -> None:
+    def replace(slot: object, thread: threading.Thread) -> None:
         slots.discard(slot)
         ends.put(None)
-        if thread is main_thread():
+        if thread is threading.main_thread():
             blocked.append(thread)
         if not worker.is_stopping:
             start_thread()
         elif worker.error and blocked and hasattr(signal, "pthread_kill"):
             signal.pthread_kill(blocked.pop().ident or 0, signal.SIGINT)  # or work() never raises
 
-    blocked: list[Thread] = []  # the main thread, while it is in a handler that does not end
+    blocked: list[threading.Thread] = []  # the main thread, while its handler does not end
     worker, mark = session.worker(plan, wake), is_in_work.set(True)
     context = copy_context()
     try:

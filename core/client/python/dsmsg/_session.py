@@ -3,7 +3,6 @@
 
 import asyncio
 import math
-import os
 import weakref
 from collections.abc import Callable, Coroutine, Iterable
 from typing import Any, TypeAlias, TypeVar
@@ -17,6 +16,7 @@ from ._messages import Draft, Message
 from ._origin import is_in_work
 from ._outbox import Outbox, Parcel
 from ._reading import Inboxes, Subscription
+from ._threads import Runtime, runtime
 from ._values import Seconds, seconds_in
 from ._worker import Plan, Worker
 
@@ -43,14 +43,14 @@ class Session:
         self.is_stopped = False
         self.is_closed = False
         self.access = access
-        self._states: dict[int, State] = {}
+        self._states: dict[Runtime, State] = {}
         weakref.finalize(self, release, self._states).atexit = False
         background()  # Python starts no thread for a first call in an atexit function
 
     @property
     def state(self) -> State:
-        pid = os.getpid()
-        return self._states.get(pid) or self._states.setdefault(pid, State(self.access))
+        own = runtime()
+        return self._states.get(own) or self._states.setdefault(own, State(self.access))
 
     def open_state(self) -> State:
         if self.is_closed:
@@ -162,7 +162,7 @@ async def poll_among(polls: Polls, page: Coroutine[Any, Any, list[T]]) -> list[T
     return [] if poll.cancelled() else poll.result()
 
 
-def release(states: dict[int, State]) -> None:
+def release(states: dict[Runtime, State]) -> None:
     """Closes the connections of a client that was dropped without close()."""
-    if state := states.get(os.getpid()):
+    if state := states.get(runtime()):
         background().post(state.cluster.close)

@@ -3,10 +3,10 @@
 has result_expires as its ttl."""
 
 import math
+import queue
 from collections.abc import Callable, Generator, Iterable, Iterator
 from contextlib import closing, suppress
 from functools import cached_property, partial
-from queue import Empty, SimpleQueue
 from typing import Any
 
 from celery import states
@@ -17,6 +17,7 @@ from kombu.utils.encoding import bytes_to_str, ensure_bytes
 from .._clock import monotonic
 from .._errors import Unavailable
 from .._messages import Draft, Message
+from .._threads import new_queue
 from ._chords import Chord
 from ._follower import Follower
 from ._site import AT_ONCE, FOR_EVER, Site, site_at
@@ -124,7 +125,7 @@ class Backend(KeyValueStoreBackend):
         except Unavailable as error:
             raise TimeoutError(f"The operation timed out: {error}") from error
         yield from filter(None, found)
-        wakes: SimpleQueue[None] = SimpleQueue()
+        wakes = new_queue()
         follow = partial(Follower, site, wake=partial(wakes.put, None))
         if len(waiting) > AT_ONCE:  # one poll for all results costs less than one for each
             followers = {"": follow(site.topic("results") + "/+", since)}
@@ -147,7 +148,7 @@ class Backend(KeyValueStoreBackend):
                     next_interval = now + interval
                     if on_interval:
                         on_interval()
-                with suppress(Empty):
+                with suppress(queue.Empty):
                     wakes.get(timeout=min(end, next_interval) - now)
         finally:
             for follower in followers.values():

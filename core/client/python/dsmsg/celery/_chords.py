@@ -10,8 +10,8 @@ a week. The parts also carry the size, in the signature of the body, so a chord 
 behind a backlog needs no mark."""
 
 import math
+import threading
 from functools import lru_cache
-from threading import Lock
 from typing import Any
 
 from celery import maybe_signature, states
@@ -34,7 +34,7 @@ class Count:
     """What the marks of a chord say, as far as this process has read them."""
 
     def __init__(self) -> None:
-        self.lock = Lock()
+        self.lock = threading.Lock()
         self.seq = 0  #: of the last mark
         self._begin()
 

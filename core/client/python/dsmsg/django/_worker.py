@@ -3,12 +3,12 @@
 
 import math
 import os
+import time
 from collections.abc import Callable, Sequence
 from functools import partial
 from shlex import quote
 from socket import gethostname
 from threading import Thread
-from time import monotonic, sleep
 
 from django.utils.crypto import get_random_string
 
@@ -52,7 +52,7 @@ class Worker:
         self.is_stopping = True
         self._client.stop(timeout=timeout)
         if timeout is not None:
-            self._deadline = min(self._deadline, monotonic() + timeout + RETURN_SECONDS)
+            self._deadline = min(self._deadline, time.monotonic() + timeout + RETURN_SECONDS)
 
     def wait(self) -> None:
         self._join(self._threads)
@@ -73,7 +73,7 @@ class Worker:
     def _join(self, threads: list[Thread]) -> None:
         """Python cannot stop a thread, so one that outlasts the deadline is left behind."""
         for thread in threads:
-            while thread.is_alive() and monotonic() < self._deadline:
+            while thread.is_alive() and time.monotonic() < self._deadline:
                 thread.join(0.5)
 
     def _work(self, name: str) -> None:
@@ -95,7 +95,7 @@ class Worker:
             except Unavailable:
                 if self.is_stopping:
                     return
-                sleep(1)
+                time.sleep(1)
 
     def _bound(self, name: str) -> None:
         options, path = self._backend.settings, self._backend.path_of(name)
