@@ -15,6 +15,7 @@ from traceback import print_exception
 from typing import Any, NoReturn
 
 from ._background import in_thread, own_mailbox, value_of, waiting
+from ._children import handlers_of_worker, present_handlers
 from ._clock import monotonic
 from ._errors import logger
 from ._json import Encoder
@@ -220,6 +221,7 @@ def work_in_threads(session: Session, plan: Plan, handler: Callable[[Any], Any])
 
     blocked: list[threading.Thread] = []  # the main thread, while its handler does not end
     worker, mark = session.worker(plan, wake), is_in_work.set(True)
+    handlers = handlers_of_worker.set(present_handlers())
     context = copy_context()
     try:
         session.enlist(worker)
@@ -239,6 +241,7 @@ def work_in_threads(session: Session, plan: Plan, handler: Callable[[Any], Any])
                 ends.get()
         finally:
             is_in_work.reset(mark)
+            handlers_of_worker.reset(handlers)
             session.dismiss(worker).wait()
             loops.close()
     if worker.error:
@@ -271,6 +274,7 @@ async def work_in_tasks(session: Session, plan: Plan, handler: Callable[[Any], A
 
     async def serve() -> None:
         is_in_work.set(True)
+        handlers_of_worker.set(present_handlers())
         while not worker.is_stopping:
             if not (jobs := worker.begin()):
                 await wakes.get()
