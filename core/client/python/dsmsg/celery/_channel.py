@@ -15,7 +15,7 @@ from ._bindings import Binding
 from ._deliveries import REQUEUE, Consumer, Deliveries, rejection
 from ._envelope import Envelope
 from ._revocations import revocations_in
-from ._routing import Declaration, router_of
+from ._routing import Declaration, is_for_one_listener, router_of
 from ._site import Site
 
 ID = "dsmsg_id"  #: kept among the properties, which are the same object when kombu tries again
@@ -50,8 +50,9 @@ class Channel(base.StdChannel):
         numbers: dict[str, Any] = {}
         if not passive and queue not in queues:
             expires = bool((how.get("arguments") or {}).get("x-expires"))
+            is_exclusive = how.get("exclusive", False) or is_for_one_listener(queue)
             declared = Declaration(
-                how.get("durable", False), how.get("exclusive", False),
+                how.get("durable", False), is_exclusive,
                 how.get("auto_delete", False), expires,
             )
             if declared.exclusive or declared.auto_delete:

@@ -6,9 +6,12 @@ them up. A queue that belongs to one listener, as those for commands and events 
 nothing is stored for it, and it reads what is sent to its exchanges."""
 
 import math
+import re
 from dataclasses import dataclass, field
 from functools import cache
 from typing import Any
+
+from celery import current_app
 
 from .._clock import monotonic
 from .._errors import Refused, logger
@@ -23,6 +26,7 @@ KEEP_DONE = 600  #: seconds for which the monitor still shows a task
 LONGEST_WAIT = 14 * DAY  #: in a queue that would keep its done tasks for ever
 BROADCAST_TTL = 300
 SETTINGS_AGE = 300
+UUID = r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"
 
 
 @dataclass
@@ -42,6 +46,13 @@ class Declaration:
         is_copied = any(binding.kind == "fanout" for binding in self.bindings)
         is_brief = self.expires and not (self.durable and self.bindings)
         return self.exclusive or self.auto_delete and (is_copied or is_brief)
+
+
+def is_for_one_listener(queue: str) -> bool:
+    """Whether it is one of Celery's queues for commands, replies and events. They are streams also
+    if they are declared as durable, which RabbitMQ 4 demands of a queue that is not exclusive."""
+    prefix = current_app.conf.event_queue_prefix
+    return queue.endswith(".pidbox") or bool(re.fullmatch(rf"{re.escape(prefix)}\.{UUID}", queue))
 
 
 class Router:
