@@ -20,6 +20,7 @@ from .._messages import Draft, Message
 from .._threads import new_queue
 from ._chords import Chord
 from ._follower import Follower
+from ._options import warn_of_backend_settings
 from ._site import AT_ONCE, FOR_EVER, Site, site_at
 from ._url import Url
 
@@ -37,6 +38,7 @@ class Backend(KeyValueStoreBackend):
     def __init__(self, *arguments: Any, url: str | None = None, **options: Any):
         super().__init__(*arguments, url=url, **options)
         self._url = Url.read(url or "dsmsg://")
+        warn_of_backend_settings(self.app.conf)
 
     def __reduce__(self, args: Any = (), kwargs: Any = None) -> Any:
         return super().__reduce__(args, {**(kwargs or {}), "url": self.url})

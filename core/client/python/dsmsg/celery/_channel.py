@@ -14,6 +14,7 @@ from .._settlements import DONE
 from ._bindings import Binding
 from ._deliveries import REQUEUE, Consumer, Deliveries, rejection
 from ._envelope import Envelope
+from ._options import warn_of_arguments
 from ._revocations import revocations_in
 from ._routing import Declaration, is_for_one_listener, router_of
 from ._site import Site
@@ -58,6 +59,7 @@ class Channel(base.StdChannel):
             if declared.exclusive or declared.auto_delete:
                 declared.since = self._site.last_seq()
             else:
+                warn_of_arguments(queue, how.get("arguments"))
                 numbers = self._router.prepare(queue)
             queues[queue] = declared
         elif queue not in queues or not queues[queue].is_stream:

@@ -16,6 +16,7 @@ from kombu.transport import base
 from .._clock import monotonic
 from .._errors import Refused, Unavailable
 from ._channel import KINDS, Channel
+from ._options import warn_of_transport_options
 from ._routing import Declaration
 from ._site import site_at
 from ._stream import Stream
@@ -36,6 +37,7 @@ class Transport(base.Transport):
         self.exchanges: dict[str, str] = {}  #: the kind of each
         self.queues: dict[str, Declaration] = {}
         self._url = take_url(client)
+        warn_of_transport_options(client.transport_options)
         self._streams: dict[str, Stream] = {}
         self._channels: list[Channel] = []
         self._channel_ids = count(1)
