@@ -64,6 +64,8 @@ class TestCeleryOutages(CeleryTest):
         self.cluster.nodes[0].start("--disk-reserve-bytes", str(reserve))
         self.cluster.leader()
         self.assertRaises(Unavailable, self.client.send, 1, "other", timeout=0.5)
+        self.assertRegex(self.launch("from celery_app import *; add.delay(1, 1)").stderr,
+                         "Refused: .*disk")
         self.start_worker("-E")
         self.assertEqual(self.await_runs(2), ["total", "5"])
         await_that(lambda: "events are dropped" in self.logs(), self.logs)

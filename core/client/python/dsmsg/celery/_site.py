@@ -30,6 +30,7 @@ from .._clock import monotonic
 from .._cluster import Cluster, read_nodes
 from .._errors import Error, Refused, logger
 from .._messages import Draft, Message, Receipt
+from .._origin import is_in_job
 from .._queues import query
 from .._reading import messages_of
 from ._url import Url
@@ -92,7 +93,9 @@ class Site:
 
     def send(self, *drafts: Draft) -> list[Receipt]:
         try:
-            return self.client.send_many(brief(drafts), "quorum", self.timeout)
+            parcel = self.session.send(brief(drafts), "quorum", self.timeout)
+            parcel.waits_for_disk = is_in_job()  # a web request must not hang on a full cluster
+            return parcel.wait()
         except Refused as refusal:
             if refusal.status != 413:
                 raise
