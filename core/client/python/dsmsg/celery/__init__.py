@@ -4,13 +4,17 @@
 from typing import Any
 
 from celery import signals
+from celery.app import utils as reports
 from celery.app.backends import BACKEND_ALIASES
 from kombu.transport import TRANSPORT_ALIASES
+from kombu.utils.url import maybe_sanitize_url
 
 from .._origin import Process
 from ._backend import Backend
 from ._channel import Channel
+from ._options import warn_of_worker_settings
 from ._transport import Transport
+from ._url import Url
 
 __all__ = ["Backend", "Transport"]
 
@@ -31,6 +35,17 @@ def _mark_as_sender(**_: object) -> None:
     Process.is_worker = False
 
 
+def _check_settings(sender: Any, **_: object) -> None:
+    if str(sender.app.conf.broker_url).startswith("dsmsg"):
+        warn_of_worker_settings(sender.app.conf)
+
+
+def _without_secret(url: Any, *more: Any) -> Any:
+    """For `celery report` and `inspect conf`. Before 5.7 they cannot read a list of nodes."""
+    is_ours = isinstance(url, str) and url.startswith(("dsmsg://", "dsmsgs://"))
+    return Url.read(url).written("**") if is_ours else maybe_sanitize_url(url, *more)
+
+
 def _guard(request: Any, **_: object) -> None:
     if isinstance(channel := request.message.channel, Channel):
         channel.deliveries.guard(request)
@@ -39,6 +54,9 @@ def _guard(request: Any, **_: object) -> None:
 for _scheme in ("dsmsg", "dsmsgs"):
     TRANSPORT_ALIASES[_scheme] = "dsmsg.celery:Transport"
     BACKEND_ALIASES[_scheme] = "dsmsg.celery:Backend"
+if hasattr(reports, "maybe_sanitize_url"):
+    reports.maybe_sanitize_url = _without_secret
+signals.worker_init.connect(_check_settings)
 signals.worker_init.connect(_let_workers_mingle)
 signals.worker_init.connect(_mark_as_worker)
 signals.worker_process_init.connect(_mark_as_worker)  # a pool may spawn instead of forking
