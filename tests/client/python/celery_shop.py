@@ -24,10 +24,11 @@ class CeleryTest(unittest.TestCase):
     """Each test has a folder and a namespace. A subclass sets `url`."""
 
     url = ""
+    version = "celery"  # a line of pypi.list
 
     @classmethod
     def setUpClass(cls):
-        cls.installed = cls.enterClassContext(Installed("celery"))
+        cls.installed = cls.enterClassContext(Installed(cls.version))
 
     def setUp(self):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="dsmsg-")))

@@ -8,6 +8,7 @@ from celery_shop import CeleryTest
 from cluster import Cluster, await_that
 from dsmsg import Client
 from installed import SOURCE
+from processes import run
 
 
 class TestCelery(CeleryTest):
@@ -173,6 +174,35 @@ class TestCelery(CeleryTest):
         self.assertEqual((active, state, events), ([["never"]], "REVOKED", [True]))
         queues = {numbers.queue for numbers in self.client.queues(self.namespace)}
         self.assertEqual(queues, {f"{self.namespace}.celery", f"{self.namespace}.mail"})
+
+    def test_durable_queues_of_commands_and_events_store_nothing(self):
+        self.settings = {"control_queue_durable": True, "control_queue_exclusive": False,
+                         "event_queue_durable": True, "event_queue_exclusive": False}
+        self.test_inspect_events_and_terminate()
+
+    def celery(self, *arguments):
+        """What a command prints that is given the URL and no application."""
+        return run(self.installed.python, "-m", "celery", "-b", self.url, *arguments,
+                   cwd=self.folder, env=self.installed.environment).stdout
+
+    def test_commands_know_a_list_of_nodes_without_an_application(self):
+        self.url = self.url.replace("//", "//" + self.url.split("/")[2] + ",")
+        self.start_worker()
+        self.assertIn("answers; no token", self.celery("dsmsg"))
+        self.assertIn("pong", self.celery("inspect", "-d", "w1@test", "-t", "60", "ping"))
+        self.assertIn("transport:dsmsg", self.celery("report"))
+        self.assertIn(self.namespace, self.celery("inspect", "-d", "w1@test", "-t", "60", "conf"))
+
+    def test_options_of_other_brokers_are_named_in_warnings(self):
+        self.settings = {"broker_transport_options": {"visibility_timeout": 5, "max_retries": 1},
+                         "result_backend_transport_options": {"global_keyprefix": "a"}}
+        self.evaluate("""
+            from kombu import Queue
+            bounded = Queue("bounded", queue_arguments={"x-max-length": 5, "x-max-priority": 9})
+            [add.apply_async((1, 1), queue=bounded).id for _ in range(2)]
+        """)
+        self.assertEqual(sorted(re.findall(r"(\S+) of .* has no effect", self.said)),
+                         ["global_keyprefix", "visibility_timeout", "x-max-length"])
 
     def test_broadcasts_and_bindings_that_only_a_worker_knows(self):
         self.start_worker(FEED="yes")
