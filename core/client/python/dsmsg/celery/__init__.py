@@ -40,10 +40,10 @@ def _check_settings(sender: Any, **_: object) -> None:
         warn_of_worker_settings(sender.app.conf)
 
 
-def _without_secret(url: Any, *more: Any) -> Any:
+def _without_secret(url: Any, mask: str = "**") -> Any:
     """For `celery report` and `inspect conf`. Before 5.7 they cannot read a list of nodes."""
     is_ours = isinstance(url, str) and url.startswith(("dsmsg://", "dsmsgs://"))
-    return Url.read(url).written("**") if is_ours else maybe_sanitize_url(url, *more)
+    return Url.read(url).written(mask) if is_ours else maybe_sanitize_url(url, mask)
 
 
 def _guard(request: Any, **_: object) -> None:
