@@ -41,6 +41,7 @@ class Count:
     def _begin(self) -> None:
         self.begun = self.seq
         self.size = math.inf
+        self._largest = 0  # of the marks "size"
         self.added: set[str] = set()
         self.ended: set[str] = set()
         self.caller: str | None = None  #: the last part, until it has called the body
@@ -51,8 +52,8 @@ class Count:
         # A process that has not seen the beginning has 0 for it.
         if kind == "begun" or kind == "called" and (value in (0, self.begun) or not self.begun):
             self._begin()
-        elif kind == "size":
-            self.size = value
+        elif kind == "size":  # in Celery 5.3, a group inside the header later gives its own size
+            self.size = self._largest = max(self._largest, value)
         elif kind == "added":
             self.added.add(value)
         elif kind == "ended":
