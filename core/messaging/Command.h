@@ -37,7 +37,7 @@ struct CommandRules
     bool keepsHistories = true; ///< see QueueHead::historiesAfter
     /// The will of a client that moves to another node is not published.
     bool sparesWills = true;
-    bool marksHooks = true; ///< a new hook gets the keepingHookMark
+    bool marksHooks = true;  ///< a new hook gets the keepingHookMark
     bool keepsOwners = true; ///< what a token makes is noted in the OwnerLedger, and charged by it
 };
 
