@@ -21,7 +21,6 @@ struct QueueTraits
     };
 
     std::string_view noun = "queue";
-    std::string_view plural = "queues";
     Origin origin = Origin::FirstUse;
     /// The name under which workers take and settle the jobs of all such queues together. Empty: there is
     /// none.
@@ -38,7 +37,6 @@ struct QueueTraits
 inline constexpr QueueTraits plainTraits{};
 inline constexpr QueueTraits shareTraits{.origin = QueueTraits::Origin::Subscription, .warnsOfExpiry = false};
 inline constexpr QueueTraits endpointTraits{.noun = "endpoint",
-                                            .plural = "endpoints",
                                             .origin = QueueTraits::Origin::Request,
                                             .pool = messaging::endpointPool,
                                             .listsAttempts = true,
