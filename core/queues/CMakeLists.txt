@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 dsmsg_layer(queues WITHOUT_MOC
   SOURCES DecidedBatch.h JobTypes.h QueueQueries.h QueueRequests.h QueueRights.cpp QueueRights.h QueueTraits.h
-          dispatch/Attendance.h dispatch/Changes.cpp dispatch/Changes.h dispatch/Decision.cpp dispatch/Decision.h dispatch/FollowUps.cpp
+          dispatch/Attendance.cpp dispatch/Attendance.h
+          dispatch/Changes.cpp dispatch/Changes.h dispatch/Decision.cpp dispatch/Decision.h dispatch/FollowUps.cpp
           dispatch/FollowUps.h dispatch/JobLookup.cpp dispatch/JobPicker.cpp dispatch/JobPicker.h dispatch/JobTerms.h
           dispatch/LeaseClock.cpp dispatch/LeaseClock.h dispatch/OpenBatch.cpp dispatch/OpenBatch.h dispatch/QueueDispatcher.cpp
           dispatch/Leavers.cpp dispatch/Leavers.h

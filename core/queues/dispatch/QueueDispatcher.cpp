@@ -80,7 +80,7 @@ Result<DecidedBatch> QueueDispatcher::serve(const std::vector<QueueRequest>& req
     }
     leases_.begin(time.now);
     attendance_.begin(time.now);
-    attendance_.tidy(queues_.ledger());
+    attendance_.tidy(queues_.ledger(), time.now);
 
     DecidedBatch decided;
     deciders_->leavers.advance(decided); // first, or busy workers would keep it from their queues

@@ -255,6 +255,10 @@ Result<Reply> Settlements::serve(const SettleJobs& request, QueueKind& kind)
             *why = "the same lease stands twice in one request";
         objections.push_back(std::move(*why));
     }
+    const bool isHolder = !jobs.empty() && jobs.front() && jobs.front()->state == JobState::Leased &&
+                          objections.front().empty();
+    if (isHolder && !request.take) // a take notes its own worker
+        attendance_.note(request.queue, jobs.front()->note, batch_.time().now);
     // With `send` the request is atomic.
     if (!request.send.empty() && !std::ranges::all_of(objections, &std::string::empty))
         return refuseOrRepeat(request, kind, objections);

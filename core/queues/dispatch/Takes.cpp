@@ -47,7 +47,7 @@ Result<Reply> Takes::serve(const TakeJobs& request, std::uint64_t parts)
 {
     if (auto why = batch_.whyNotCreate(request.queue))
         return Reply{When::Now, std::move(*why)};
-    attendance_.note(request.queue, batch_.time().now);
+    attendance_.note(request.queue, request.worker, batch_.time().now);
     Decision& decision = batch_.decision(request.queue);
     if (decision.isExclusive)
         return Reply{When::NextBatch};
@@ -87,7 +87,7 @@ Result<Reply> Takes::serve(const TakeJobs& request, std::uint64_t parts)
         return Reply{When::NextBatch};
     if (request.wait > Milliseconds::zero())
         wakeups_.await(request.queue, std::max(wake, batch_.time().stamp + Duration(1)));
-    attendance_.note(request.queue, batch_.time().now + request.wait);
+    attendance_.note(request.queue, request.worker, batch_.time().now, request.wait);
     batch_.used().ranDry = true;
     return Reply{When::Later, {}, {}, standbyOf(decision, request)};
 }

@@ -80,8 +80,8 @@ Result<Reply> EndpointPool::take(const TakeJobs& request)
     if (request.wait > Milliseconds::zero() || wakeups_.isAwaited(request.queue))
         wakeups_.await(request.queue, std::min(line_.nextDue(), shares_.nextStep()));
     batch_.used().ranDry = batch_.used().ranDry || taken.messages.size() < request.max;
-    attendance_.note(request.queue,
-                     batch_.time().now + (taken.messages.empty() ? request.wait : Milliseconds()));
+    attendance_.note(request.queue, request.worker, batch_.time().now,
+                     taken.messages.empty() ? request.wait : Milliseconds());
     if (!taken.messages.empty())
         return Reply{When::Applied, std::move(taken)};
     return Reply{line_.nextDue() <= batch_.time().stamp ? When::NextBatch : When::Later};
