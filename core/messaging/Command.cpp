@@ -27,6 +27,7 @@ CommandRules rulesOfVersion(std::uint64_t version)
             version >= formatsOf(Release::V1_1).command,
             version >= formatsOf(Release::V1_1).command,
             version >= formatsOf(Release::V1_2).command,
+            version >= formatsOf(Release::V1_2).command,
             version >= formatsOf(Release::V1_2).command};
 }
 

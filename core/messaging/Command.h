@@ -39,6 +39,7 @@ struct CommandRules
     bool sparesWills = true;
     bool marksHooks = true;  ///< a new hook gets the keepingHookMark
     bool keepsOwners = true; ///< what a token makes is noted in the OwnerLedger, and charged by it
+    bool talliesJobs = true; ///< see queues::JobTallies
 };
 
 struct Batch

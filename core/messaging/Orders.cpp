@@ -384,8 +384,11 @@ Need needOfRecord(const Order& order)
 
 Need needOf(const Order& order)
 {
-    if (const auto* change = std::get_if<JobChange>(&order))
+    if (const auto* change = std::get_if<JobChange>(&order)) {
+        if (std::ranges::any_of(change->jobs, &Job::hasOutcomeFlags))
+            return {Release::V1_2, "fail"};
         return change->hasLaterFields() ? Need{Release::V1_1, "history"} : Need();
+    }
     if (std::holds_alternative<JobOffer>(order))
         return {Release::V1_1, "offer"};
     if (const std::string* by = tokenIn(order);

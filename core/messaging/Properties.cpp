@@ -31,7 +31,9 @@ std::size_t textBytes(const std::optional<Value>&)
 
 std::size_t textBytes(const std::optional<JobOptions>& options)
 {
-    return options ? options->unique.size() : 0;
+    return options
+               ? options->unique.size() + options->name.size() + options->ref.size() + options->summary.size()
+               : 0;
 }
 
 std::size_t textBytes(bool /*flag*/)
@@ -235,7 +237,18 @@ Need needOf(const Properties& properties)
         if (property.since > Release::V1_0 && isSet(properties.*member))
             need.add({property.since, property.name});
     });
+    if (properties.job && properties.job->hasLabels())
+        need.add(needOf(RecordView(*properties.job)));
     return need;
+}
+
+void dropLabels(Properties& properties)
+{
+    std::optional<JobOptions>& job = properties.job;
+    if (!job || job->hasOnlyLabels())
+        return job.reset();
+    for (std::string* label : {&job->name, &job->ref, &job->summary})
+        label->clear();
 }
 
 std::size_t taggedBytes(const Properties& properties)

@@ -111,6 +111,8 @@ std::optional<std::int8_t> nearestPriority(double number);
 /// Whether any tagged property (Property::isTagged()) is set.
 bool hasTagged(const Properties& properties);
 Need needOf(const Properties& properties);
+/// Takes the name, the reference and the summary off a job, for a cluster that cannot store them yet.
+void dropLabels(Properties& properties);
 
 /// Bytes of the texts of the tagged properties.
 std::size_t taggedBytes(const Properties& properties);

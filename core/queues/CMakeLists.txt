@@ -23,7 +23,8 @@ dsmsg_layer(queues WITHOUT_MOC
           state/DoneTimes.cpp state/DoneTimes.h state/JobHistories.cpp state/JobHistories.h state/JobIndex.cpp state/JobIndex.h
           state/JobIndexLists.cpp state/JobIndexQueues.cpp state/JobLedger.cpp state/JobLedger.h state/JobOptionTable.cpp
           state/JobOptionTable.h state/QueueHead.cpp state/QueueHead.h state/QueueLimits.h state/QueueRows.cpp state/QueueRows.h
-          state/OwnerLedger.cpp state/OwnerLedger.h
+          state/JobOutcomes.cpp state/JobTallies.cpp state/JobTallies.h state/OwnerLedger.cpp state/OwnerLedger.h
           state/QueueState.cpp state/QueueState.h state/QueueUpkeep.cpp state/ScheduleTable.cpp state/ScheduleTable.h state/UniqueJobs.cpp
           state/compat/LegacyQueues.cpp state/compat/LegacyQueues.h
+  COLD dispatch/JobSearch.cpp dispatch/JobSearch.h dispatch/QueueFigures.cpp
   DEPENDS dsmsg_base dsmsg_messaging)

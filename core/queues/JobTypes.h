@@ -20,6 +20,7 @@ using messaging::JobStatus;
 using messaging::QueueRule;
 using messaging::Schedule;
 using messaging::SetSchedule;
+using messaging::StatusSet;
 using messaging::Suspicion;
 
 } // namespace dsmsg::queues

@@ -9,7 +9,7 @@
 
 #include "core/messaging/FromLeader.h"
 #include "core/queues/JobTypes.h"
-#include "core/queues/state/QueueHead.h"
+#include "core/queues/state/JobTallies.h"
 #include <atomic>
 #include <functional>
 
@@ -31,6 +31,13 @@ struct BusyKey
     std::string key;
 };
 
+struct NameSummary
+{
+    std::string name;
+    std::array<std::uint64_t, messaging::openStatuses> open{}; ///< by JobStatus
+    std::optional<Tally> tally{}; ///< none: no attempt has ended, or the queue has too many names
+};
+
 struct QueueSummary
 {
     std::string queue;
@@ -50,12 +57,35 @@ struct QueueSummary
     messaging::EndpointHealth health{};
     std::uint64_t failedAttempts = 0; ///< of its next few delayed jobs; only with ShowQueues::onlyBusy
     std::uint64_t lateSchedules = 0;  ///< whose ticks have been due for a while; likewise
+    FailureStreak failing{};
+    // With ShowQueues::names.
+    std::optional<Tally> tally{};
+    std::vector<NameSummary> names{};
+    bool hasMoreNames = false;
 
-    /// The number of jobs that were sent to the queue: each of them is open, done or dropped.
+    /// The number of jobs that were sent to the queue: each of them is open, done, failed or dropped.
     std::uint64_t sent() const
     {
-        return ready + leased + delayed + dead + blocked + totals.done + totals.dropped;
+        return ready + leased + delayed + dead + blocked + totals.done + totals.failed + totals.dropped;
     }
+};
+
+/// What one worker does at one queue.
+struct WorkerSummary
+{
+    struct Held
+    {
+        Seq seq;
+        std::string name{};
+        UnixTime since{};
+    };
+    static constexpr std::size_t jobsMax = 20;
+
+    std::string worker;
+    std::string queue;
+    std::optional<UnixTime> asked{}; ///< none: it has not asked this leader lately
+    std::uint64_t leased = 0;
+    std::vector<Held> jobs{}; ///< the first `jobsMax` of them
 };
 
 struct QueueReport
@@ -74,6 +104,7 @@ struct QueueReport
     std::uint64_t done = 0;
     std::uint64_t withDead = 0; ///< the number of queues with dead jobs
     bool ownOnly = false;       ///< the client's rights do not cover all names
+    std::vector<WorkerSummary> workers{};
 };
 
 /// Asks for the summary of one queue, or for a page of all.
@@ -98,12 +129,34 @@ struct ShowQueues
     std::optional<Duration> idle{};
     messaging::TokenPtr principal{};
     bool onlyEndpoints = false; ///< only endpoints that the client may change and that match `search`
-    /// Only queues with open or dead jobs, late schedules, disabled endpoints, and paused queues that have
-    /// lost jobs. A leader before release 1.2 ignores it.
+    /// Only queues with open or dead jobs, a failure streak, late schedules, disabled endpoints, and paused
+    /// queues that have lost jobs. A leader before release 1.2 ignores it.
     bool onlyBusy = false;
+    /// Asks for tallies, too, and for up to so many names of jobs, which the queues share evenly.
+    std::size_t names = 0;
+    std::string namesAfter{};
+    /// Asks for up to `limit` summaries of the queues' workers, instead of those of the queues.
+    bool listsWorkers = false;
+
+    Need need() const
+    {
+        return listsWorkers || (queue && names > 0) ? Need{Release::V1_2, listsWorkers ? "workers" : "names"}
+                                                    : Need();
+    }
 };
 
-/// A job is named by its seq, or else by the id of its message.
+/// Selects the jobs with all the labels that are given.
+struct JobLabels
+{
+    std::string name{};
+    std::string ref{};
+
+    bool areGiven() const { return !name.empty() || !ref.empty(); }
+    Need need() const { return areGiven() ? Need{Release::V1_2, name.empty() ? "ref" : "name"} : Need(); }
+};
+
+/// A job is named by its seq, or else by the id of its message. An id that no message has stands for the
+/// newest job with that reference.
 struct JobName
 {
     Seq seq;
@@ -147,7 +200,7 @@ struct JobPage
 };
 
 /// Asks for a page of the jobs with one status: open ones in the order of JobIndex::next(), and
-/// settled ones by their seqs.
+/// settled ones by their seqs. Jobs that are selected by their labels all ascend by their seqs.
 struct ShowJobs
 {
     using Answer = messaging::FromLeader<JobPage>;
@@ -169,6 +222,13 @@ struct ShowJobs
     };
     Attempts attempts = Attempts::None;
     std::optional<bool> retrying{}; ///< only the jobs for which awaitsRetry() says this
+    JobLabels labels{};
+    bool hasAnyStatus = false; ///< with `labels`: `status` selects nothing
+
+    Need need() const
+    {
+        return status == JobStatus::Failed ? Need{Release::V1_2, "state=failed"} : labels.need();
+    }
 };
 
 struct Schedules

@@ -3,6 +3,7 @@
 // The requests that change a queue. The leader answers them (dispatch/QueueDispatcher.h).
 #pragma once
 
+#include <algorithm>
 #include <atomic>
 #include <memory>
 #include <string>
@@ -46,8 +47,7 @@ struct LeasedMessage
 struct TakenJobs
 {
     std::vector<LeasedMessage> messages; ///< in the order of dispatch; empty: none was ready in time
-    /// Every member runs at least this release, so a worker may use its features. Only a leader of
-    /// release 1.1 can say less.
+    /// Every member runs at least this release, so a worker may use its features.
     Release release = oldestMember;
 };
 
@@ -78,8 +78,17 @@ enum class SettleAction : std::uint8_t
     Return, ///< another worker may take it now; the attempt does not count
     Retry,  ///< the attempt has failed; the next follows after `after`, or after the backoff
     Dead,
-    Check ///< whether the lease could be extended; changes nothing
+    Check,  ///< whether the lease could be extended; changes nothing
+    Fail,   ///< the job has run and has failed, for good
+    Cancel, ///< the job is not to run, or has ended without an outcome
+    Resent  ///< the attempt has failed, and the worker has sent another job for the next one
 };
+
+/// Whether the action settles the job.
+inline bool isFinal(SettleAction action)
+{
+    return action == SettleAction::Done || action > SettleAction::Check;
+}
 
 struct JobResult
 {
@@ -87,9 +96,11 @@ struct JobResult
     SettleAction action = SettleAction::Done;
     std::optional<Duration> after;
     std::string reason;
-    std::string result{};   ///< of Done: one JSON value; empty: none
+    std::string result{};   ///< of Done or Fail: one JSON value; empty: none
     std::string progress{}; ///< of any action: one JSON value; empty: none
     std::optional<messaging::HttpAnswer> answer{};
+    std::optional<Duration> ran{}; ///< how long the attempt has run; none: since its lease began
+    bool once = false;             ///< of Extend: see Job::once
 
     std::size_t reportedBytes() const { return result.size() + progress.size(); }
 };
@@ -109,6 +120,11 @@ struct SettleJobs
 
     /// Whether the request only sends a test event to an endpoint.
     bool isTest() const { return results.empty() && !take && queue.starts_with(messaging::endpointPrefix); }
+    Need need() const
+    {
+        const auto isNew = [](const JobResult& one) { return one.action > SettleAction::Check || one.once; };
+        return std::ranges::any_of(results, isNew) ? Need{Release::V1_2, "this action"} : Need();
+    }
 };
 
 struct SettledJob
@@ -187,6 +203,9 @@ struct PurgeQueue
     std::string reason{}; ///< only the dead whose reason contains this
     Sweep sweep{};
     messaging::TokenPtr principal{};
+    JobLabels labels{}; ///< likewise
+
+    Need need() const { return labels.need(); }
 };
 
 /// Dead messages get all their attempts again. Jobs that await a retry only become due.
@@ -210,9 +229,29 @@ struct ReviveJobs
     Which which = Which::Dead;
     std::optional<UnixTime> since{};
     std::optional<UnixTime> until{}; ///< exclusive
+    JobLabels labels{};              ///< as `reason`
+
+    Need need() const { return labels.need(); }
 };
 
-/// The answer to PurgeQueue and ReviveJobs.
+/// Cancels or reruns the jobs with some labels, or all failed ones.
+struct ChangeJobs
+{
+    using Answer = messaging::FromLeader<JobCount>;
+    static constexpr bool isUnrepeatable = true; ///< a second run would find jobs that the first has rerun
+    std::string queue;
+    bool cancels = false; ///< false: it reruns them
+    std::optional<JobStatus>
+        status{}; ///< none: it cancels the waiting jobs, or reruns the dead and failed ones
+    JobLabels labels{};
+    std::string reason{}; ///< only those whose reason contains this
+    Sweep sweep{};
+    messaging::TokenPtr principal{};
+
+    static Need need() { return {Release::V1_2, "a change of many jobs"}; }
+};
+
+/// The answer to PurgeQueue, ReviveJobs and ChangeJobs.
 struct JobCount
 {
     std::uint64_t jobs = 0;
@@ -259,8 +298,8 @@ struct ChangeSchedule
     Need need() const { return schedule ? needOf(schedule->settings) : Need(); }
 };
 
-using QueueRequest =
-    std::variant<TakeJobs, SettleJobs, ChangeQueue, PurgeQueue, ReviveJobs, ChangeJob, ChangeSchedule>;
+using QueueRequest = std::variant<TakeJobs, SettleJobs, ChangeQueue, PurgeQueue, ReviveJobs, ChangeJob,
+                                  ChangeSchedule, ChangeJobs>;
 using QueueAnswer = std::variant<Error, TakenJobs, SettledJobs, QueueRule, JobCount, JobReport, Schedules>;
 
 inline const std::string& queueOf(const QueueRequest& request)

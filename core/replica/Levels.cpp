@@ -18,6 +18,11 @@ const Formats& formatsIn(const Engine& engine)
     return formatsAt(std::max(engine.core().configuration().level, levelOf(oldestMember)));
 }
 
+Release releaseOfMembers(const Engine& engine)
+{
+    return formatsIn(engine).release;
+}
+
 std::optional<Error> whyNotYet(const Need& need, const Engine& engine)
 {
     if (allKnow(need.release, engine))
@@ -41,6 +46,12 @@ std::optional<Error> whyNotYet(const Need& need, const Engine& engine)
                      Code::NeedsUpgrade};
     return Error{Error::Kind::Busy, "the cluster has just been formed or upgraded; try again in a moment",
                  Code::Unavailable};
+}
+
+void dropUnknownLabels(Draft& draft, const Engine& engine)
+{
+    if (draft.job && engine.core().configuration().level != 0 && !allKnow(Release::V1_2, engine))
+        messaging::dropLabels(draft);
 }
 
 Need needOf(const LeaderRequest& request)

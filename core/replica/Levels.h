@@ -20,11 +20,16 @@ namespace dsmsg::replica {
 bool allKnow(Release release, const Engine& engine);
 /// Whether a cluster of these members could carry out what has this need.
 bool isMetBy(const Need& need, const raft::Configuration& members);
+/// The release that all members run at least.
+Release releaseOfMembers(const Engine& engine);
 /// The formats that the cluster writes now.
 const Formats& formatsIn(const Engine& engine);
 
 /// Why the cluster cannot carry this out before it is upgraded; none: it can.
 std::optional<Error> whyNotYet(const Need& need, const Engine& engine);
 Need needOf(const LeaderRequest& request);
+/// A node of release 1.1 ignores the labels of a job. While one is a member, this node does so, too, so that
+/// senders go on through an upgrade.
+void dropUnknownLabels(Draft& draft, const Engine& engine);
 
 } // namespace dsmsg::replica

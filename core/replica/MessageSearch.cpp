@@ -43,7 +43,7 @@ std::optional<FoundMessage::AsJob> stateAsJob(const queues::QueueState& queues, 
         return FoundMessage::AsJob{head.name, status, job.attempts, queues::awaitsRetry(status, job)};
     }
     if (job.state == messaging::JobState::Cancelled)
-        return FoundMessage::AsJob{head.name, JobStatus::Cancelled, job.attempts};
+        return FoundMessage::AsJob{head.name, messaging::settledStatusOf(job), job.attempts};
     return FoundMessage::AsJob{
         head.name, JobStatus::Done,
         queues::attemptsOfDone(head, seq, queues.ledger().histories().find(head.name, seq))};

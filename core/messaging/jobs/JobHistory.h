@@ -48,6 +48,8 @@ struct Attempt
     std::string reason{};
     HttpAnswer answer{};
 
+    /// Whether its times are those of work on the job.
+    bool hasRun() const { return outcome != outcomes::leaseEnded && outcome != outcomes::postponed; }
     bool operator==(const Attempt&) const = default;
     static const Table table;
 };

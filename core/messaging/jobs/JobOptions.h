@@ -5,6 +5,9 @@
 
 namespace dsmsg::messaging {
 
+inline constexpr std::size_t jobNameBytesMax = 256; ///< of a name, and of a reference
+inline constexpr std::size_t jobSummaryBytesMax = 1024;
+
 /// What a message asks of the queues that hand it out. A setting that is unset is that of the queue.
 struct JobOptions
 {
@@ -13,9 +16,15 @@ struct JobOptions
     std::optional<std::uint32_t> attempts{};
     std::vector<Duration> backoff{};
     std::optional<Duration> maxTime{};
+    // The labels: they describe the job, and change nothing about when it runs.
+    std::string name{};    ///< its kind of work
+    std::string ref{};     ///< by which its sender knows it; several jobs may have the same
+    std::string summary{}; ///< a line that lists show instead of its payload
 
     /// Whether an open job of its name keeps the message from being stored.
     bool yields() const { return !unique.empty() && !replace; }
+    bool hasLabels() const { return !name.empty() || !ref.empty() || !summary.empty(); }
+    bool hasOnlyLabels() const { return unique.empty() && !attempts && backoff.empty() && !maxTime; }
     bool operator==(const JobOptions&) const = default;
     static const Table table;
 };

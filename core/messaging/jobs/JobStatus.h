@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <bitset>
 #include <cstddef>
 #include <cstdint>
 
@@ -15,10 +16,23 @@ enum class JobStatus : std::uint8_t
     Leased,
     Dead,
     Cancelled,
-    Done ///< or purged
+    Done,  ///< or purged
+    Failed ///< its worker has ended it with a failure
 };
 
 /// The states before this one are those of open jobs.
 inline constexpr std::size_t openStatuses = static_cast<std::size_t>(JobStatus::Cancelled);
+inline constexpr std::size_t allStatuses = static_cast<std::size_t>(JobStatus::Failed) + 1;
+
+/// Bit n stands for the JobStatus with the value n.
+using StatusSet = std::bitset<allStatuses>;
+
+inline StatusSet setOf(std::initializer_list<JobStatus> statuses)
+{
+    StatusSet set;
+    for (const JobStatus status : statuses)
+        set.set(static_cast<std::size_t>(status));
+    return set;
+}
 
 } // namespace dsmsg::messaging

@@ -44,7 +44,8 @@ constexpr Fields jobFields{{9, 11, 12}};
 constexpr Fields changeFields{{6, 8, 10}};
 constexpr std::uint64_t noteFields = 4;
 /// The flags of a job, from the lowest bit on.
-constexpr std::array jobFlags{&Job::stopping, &Job::ahead, &Job::expired};
+constexpr std::array jobFlags{&Job::stopping, &Job::ahead,  &Job::expired,
+                              &Job::once,     &Job::failed, &Job::resent};
 
 Duration readTime(CborReader& reader)
 {
@@ -161,6 +162,13 @@ std::optional<std::size_t> QueueRule::firstMatch(std::string_view recipient) con
 bool JobChange::hasLaterFields() const
 {
     return lengthOf(*this) == Later || std::ranges::any_of(jobs, &Job::hasFlags);
+}
+
+JobStatus settledStatusOf(const std::optional<Job>& record)
+{
+    if (!record || record->state != JobState::Cancelled)
+        return JobStatus::Done;
+    return record->failed ? JobStatus::Failed : JobStatus::Cancelled;
 }
 
 Duration noteworthyWait(Duration wait)

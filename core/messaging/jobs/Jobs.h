@@ -19,6 +19,7 @@
 #include "core/base/Ids.h"
 #include "core/messaging/Message.h"
 #include "core/messaging/jobs/Endpoint.h"
+#include "core/messaging/jobs/JobStatus.h"
 #include "core/messaging/records/Record.h"
 #include "core/messaging/topics/TopicFilter.h"
 
@@ -29,6 +30,9 @@ inline constexpr std::size_t queuesMax = 50'000;
 inline constexpr std::size_t workerBytesMax = 200;
 inline constexpr std::size_t reasonBytesMax = 4096;
 inline constexpr std::size_t changesMax = 4096; ///< jobs that one entry changes
+
+/// How long a queue keeps a failed job at least, whatever its `keepDone`.
+inline constexpr Duration failedJobTime = std::chrono::days(7);
 
 /// The hash of a text, such as a take id. Never 0, which stands for none.
 std::uint64_t hashOf(std::string_view text);
@@ -88,7 +92,7 @@ enum class JobState : std::uint8_t
     Waiting, ///< until it is due, or for a worker
     Leased,
     Dead,
-    Cancelled ///< settled; the record stays as long as the message
+    Cancelled ///< settled without success; the record stays as long as the message
 };
 
 /// Whether a job may have crashed its worker, and is therefore isolated from other jobs.
@@ -111,16 +115,24 @@ struct Job
     UnixTime at{};              ///< Waiting: not before; else since when
     std::string note;           ///< Leased: the worker's name; else why it failed last
     Suspicion suspicion = Suspicion::None;
-    UnixTime due{}; ///< Leased: when it became due; 0: as its message says
+    UnixTime due{};        ///< Leased: when it became due; 0: unknown
     bool stopping = false; ///< Leased: it is cancelled unless this attempt succeeds
     bool ahead = false;    ///< Leased: it was taken in advance, and is not known to have begun
     bool expired = false;  ///< Cancelled: by its ttl
+    bool once = false;     ///< Leased: it has begun, and is dead if its lease ends
+    bool failed = false;   ///< Cancelled: it has run to its end, and has failed
+    bool resent = false;   ///< Cancelled: its attempt has failed, and another job makes the next one
 
     /// The job with the same unique name that runs instead of this one; 0: none.
     Seq successor() const { return Seq(state == JobState::Cancelled ? take : 0); }
-    bool hasFlags() const { return stopping || ahead || expired; }
+    bool hasFlags() const { return stopping || ahead || expired || hasOutcomeFlags(); }
+    /// Whether it has a flag that release 1.1 cannot read.
+    bool hasOutcomeFlags() const { return once || failed || resent; }
     bool operator==(const Job&) const = default;
 };
+
+/// The status of a job that is not open, by its record.
+JobStatus settledStatusOf(const std::optional<Job>& record);
 
 /// The wait as Job::time stores it; 0 if it is out of range.
 Duration noteworthyWait(Duration wait);

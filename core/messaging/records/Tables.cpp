@@ -72,8 +72,11 @@ constexpr Field httpAnswer[]{
 };
 
 constexpr Field jobOptions[]{
-    {4, "unique", member<&JobOptions::unique>, name, Both, V1_1, "while a job of this name is open, the message is not stored, and the answer names that job"},
-    {5, "replace", member<&JobOptions::replace>, plain, Both, V1_1, "with unique: the message is stored, and the waiting job of its name is cancelled"},
+    {6, "name", member<&JobOptions::name>, text(jobNameBytesMax), Both, V1_2, "its kind of work; jobs are counted, listed and changed by it"},
+    {7, "ref", member<&JobOptions::ref>, text(jobNameBytesMax), Both, V1_2, "a reference by which its sender finds it; several jobs may have the same"},
+    {8, "summary", member<&JobOptions::summary>, text(jobSummaryBytesMax), Both, V1_2, "a line that lists show instead of the payload"},
+    {4, "unique", member<&JobOptions::unique>, name, Both, V1_1, "while a job with this text is open, the message is not stored, and the answer names that job"},
+    {5, "replace", member<&JobOptions::replace>, plain, Both, V1_1, "with unique: the message is stored, and the waiting job with the same text is cancelled"},
     {1, "attempts", member<&JobOptions::attempts>, countLimit, Both, V1_1, "as the setting of a queue, for this job"},
     {2, "backoff", member<&JobOptions::backoff>, pauses, Both, V1_1, "likewise"},
     {3, "max_time", member<&JobOptions::maxTime>, leaseLimit, Both, V1_1, "likewise"},

@@ -48,6 +48,18 @@ messaging::Headers QueueInspector::readingsOf(const ShowJob& request) const
     return readings;
 }
 
+Seq QueueInspector::newestWithRef(const std::string& queue, const std::string& ref) const
+{
+    const std::string list = queues_.options().listOfRef(ref);
+    auto seq = queues_.options().hasLabels() ? queues_.rows().seqBefore(list, {}) : std::nullopt;
+    for (std::size_t left = queues_.limits().slice; seq && left > 0; --left) {
+        if (queues_.ledger().takes(queue, queues_.options().recipientIn(list, *seq)))
+            return *seq;
+        seq = queues_.rows().seqBefore(list, *seq);
+    }
+    return {};
+}
+
 /// A message of another queue counts as one that does not exist.
 Result<std::optional<messaging::StoredMessage>> QueueInspector::find(const ShowJob& request)
 {
@@ -63,7 +75,8 @@ Result<std::optional<messaging::StoredMessage>> QueueInspector::find(const ShowJ
         if (!found->empty() && queues_.ledger().takes(request.queue, found->front().message.recipient))
             return std::optional(std::move(found->front()));
     }
-    return std::optional<messaging::StoredMessage>();
+    const Seq byRef = request.job.seq ? Seq() : newestWithRef(request.queue, request.job.msgId);
+    return byRef ? reader_.bySeq(byRef) : std::optional<messaging::StoredMessage>();
 }
 
 /// A page of the queue's last attempts. Those of removed messages are missing: their histories are gone.

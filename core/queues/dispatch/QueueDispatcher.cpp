@@ -37,6 +37,7 @@ struct QueueDispatcher::Deciders
     Result<Reply> serve(const ChangeJob& request, QueueKind&) { return changes.serve(request); }
     Result<Reply> serve(const PurgeQueue& request, QueueKind&) { return sweeps.serve(request); }
     Result<Reply> serve(const ReviveJobs& request, QueueKind&) { return sweeps.serve(request); }
+    Result<Reply> serve(const ChangeJobs& request, QueueKind&) { return sweeps.serve(request); }
     Result<Reply> serve(const ChangeSchedule& request, QueueKind&) { return scheduler.serve(request); }
 
     OpenBatch batch;

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/queues/QueueRights.h"
+#include "core/queues/dispatch/JobSearch.h"
 #include "core/queues/dispatch/kinds/Listing.h"
 
 namespace dsmsg::queues {
@@ -38,13 +39,25 @@ messaging::StoredMessage withOnly(Seq seq)
     return bare;
 }
 
-bool isBusy(const TrackedQueue& queue, const QueueHead* head)
+/// Whether the streak is a concern. A job that has failed may never come again, so time ends it, too.
+bool isRecent(const FailureStreak& streak, UnixTime now)
+{
+    return streak.jobs > 0 && std::chrono::abs(now - streak.last) < std::chrono::hours(1);
+}
+
+bool isBusy(const TrackedQueue& queue, const QueueHead* head, UnixTime now)
 {
     const auto has = [&](JobStatus status) { return queue.count(status) > 0; };
     return has(JobStatus::Ready) || has(JobStatus::Leased) || has(JobStatus::Delayed) ||
            has(JobStatus::Dead) || has(JobStatus::Blocked) ||
            (head != nullptr &&
-            (!head->rule.disabled.empty() || (head->rule.paused && head->totals.expired > 0)));
+            (!head->rule.disabled.empty() || (head->rule.paused && head->totals.expired > 0) ||
+             isRecent(head->failing, now)));
+}
+
+bool isSearch(const ShowJobs& request)
+{
+    return request.labels.areGiven() || request.status == JobStatus::Failed;
 }
 
 void addTo(QueueReport& report, const TrackedQueue& queue, const QueueHead* head)
@@ -143,6 +156,8 @@ Result<QueueSummary> QueueInspector::summary(const TrackedQueue& queue, std::siz
         summary.rule = head->rule;
         summary.totals = head->totals;
         summary.health = head->health;
+        if (isRecent(head->failing, time_.stamp))
+            summary.failing = head->failing;
     }
     for (JobIndex::Place place; summary.leases.size() < detail;) {
         const auto seq = queues_.index().next(queue, JobStatus::Leased, place);
@@ -176,6 +191,8 @@ std::uint64_t QueueInspector::failedAttempts(const TrackedQueue& queue) const
 
 Result<QueueInspector::Shown<ShowQueues>> QueueInspector::answer(const ShowQueues& request)
 {
+    if (request.listsWorkers)
+        return Shown<ShowQueues>{workers(request)};
     if (!request.queue)
         return list(request);
     if (isPool(*request.queue))
@@ -185,9 +202,10 @@ Result<QueueInspector::Shown<ShowQueues>> QueueInspector::answer(const ShowQueue
         return Shown<ShowQueues>{*denial};
     const bool shows = !denial; // its details name the keys of messages
     return withQueue<ShowQueues>(*request.queue, [&](const TrackedQueue& queue) -> Result<Shown<ShowQueues>> {
-        const auto one = summary(queue, shows ? request.detail : 0);
+        auto one = summary(queue, shows ? request.detail : 0);
         if (!one)
             return one.error();
+        addNames({&*one, 1}, request);
         return Shown<ShowQueues>{
             QueueReport{{*one}, 1, one->dead, false, time_.stamp, machine_.applied().index}, one->counted};
     });
@@ -257,7 +275,8 @@ Result<QueueInspector::Shown<ShowQueues>> QueueInspector::list(const ShowQueues&
         exact = exact && queue.isExact();
         const QueueHead* head = queues_.ledger().find(*name);
         if ((request.idle && !lacksWorkers(queue, *request.idle)) ||
-            (request.onlyBusy && !isBusy(queue, head) && queues_.schedules().late(*name, time_.stamp) == 0))
+            (request.onlyBusy && !isBusy(queue, head, time_.stamp) &&
+             queues_.schedules().late(*name, time_.stamp) == 0))
             continue;
         addTo(report, queue, head);
         if (request.after.empty() || *name > request.after)
@@ -278,6 +297,7 @@ Result<QueueInspector::Shown<ShowQueues>> QueueInspector::list(const ShowQueues&
         report.queues.push_back(std::move(*one));
     }
     report.more = next < found.size();
+    addNames(report.queues, request);
     if (auto written = queues_.writeIfOverdue(); !written)
         return written.error();
     return Shown<ShowQueues>{std::move(report), exact};
@@ -286,11 +306,9 @@ Result<QueueInspector::Shown<ShowQueues>> QueueInspector::list(const ShowQueues&
 void QueueInspector::addHistory(const std::string& queue, Seq seq, JobReport& report) const
 {
     report.history = queues_.ledger().histories().find(queue, seq);
-    if (report.status != JobStatus::Done) {
+    if (report.status < JobStatus::Done)
         report.history.result.clear(); // of an earlier run
-        return;
-    }
-    if (const QueueHead* head = queues_.ledger().find(queue))
+    if (const QueueHead* head = report.status == JobStatus::Done ? queues_.ledger().find(queue) : nullptr)
         report.job.attempts = attemptsOfDone(*head, seq, report.history);
 }
 
@@ -302,7 +320,7 @@ JobReport QueueInspector::report(const TrackedQueue& queue, Seq seq) const
         report.job = queues_.ledger().job(*head, seq).value_or(Job());
     const auto indexed = queues_.index().job(queue, seq);
     if (!indexed) {
-        report.status = report.job.state == JobState::Cancelled ? JobStatus::Cancelled : JobStatus::Done;
+        report.status = messaging::settledStatusOf(report.job);
         return report;
     }
     report.status = indexed->status;
@@ -357,10 +375,15 @@ Result<JobPage> QueueInspector::page(const TrackedQueue& queue, const ShowJobs& 
     JobPage page;
     JobIndex::Place place = request.after;
     std::size_t bytes = 0;
+    std::optional<JobSearch> search;
+    if (isSearch(request))
+        search.emplace(queues_, queue, request.labels,
+                       request.hasAnyStatus ? StatusSet().set() : messaging::setOf({request.status}));
     for (std::size_t looked = 0;; ++looked) {
         const JobIndex::Place before = place;
-        const auto seq = request.backwards ? queues_.index().previous(queue, request.status, place)
-                                           : queues_.index().next(queue, request.status, place);
+        const auto seq = search ? search->next(Seq(messaging::lastNumberIn(place)), request.backwards)
+                         : request.backwards ? queues_.index().previous(queue, request.status, place)
+                                             : queues_.index().next(queue, request.status, place);
         if (!seq)
             return page;
         if (page.jobs.size() == request.limit || bytes >= shownBytesMax ||
@@ -368,6 +391,10 @@ Result<JobPage> QueueInspector::page(const TrackedQueue& queue, const ShowJobs& 
             page.next = before;
             return page;
         }
+        if (search)
+            place = JobIndex::placeOf(*seq);
+        if (search && !search->selected(*seq))
+            continue;
         JobReport job = report(queue, *seq);
         const std::string_view reason = job.status != JobStatus::Leased ? job.job.note : std::string_view();
         if (reason.find(request.reason) == std::string_view::npos ||
@@ -382,7 +409,7 @@ Result<JobPage> QueueInspector::page(const TrackedQueue& queue, const ShowJobs& 
     }
 }
 
-/// No index has the settled jobs, so this reads one page of the queue's messages.
+/// No index has all settled jobs, so this reads one page of the queue's messages.
 Result<JobPage> QueueInspector::settledPage(const TrackedQueue& queue, const ShowJobs& request)
 {
     constexpr std::size_t readMin = 250;
@@ -428,8 +455,9 @@ Result<QueueInspector::Shown<ShowJobs>> QueueInspector::answer(const ShowJobs& r
         if (!queue.isExact())
             return Shown<ShowJobs>{stillReading(), false};
         auto jobs = request.attempts != ShowJobs::Attempts::None ? attemptPage(queue, request)
-                    : request.status < JobStatus::Cancelled      ? page(queue, request)
-                                                                 : settledPage(queue, request);
+                    : request.status < JobStatus::Cancelled || isSearch(request)
+                        ? page(queue, request)
+                        : settledPage(queue, request);
         if (!jobs)
             return jobs.error();
         return Shown<ShowJobs>{std::move(*jobs)};

@@ -81,7 +81,16 @@ private:
                           const ShowJobs& request) const;
     UnixTime expiryOf(const std::string& queue, const Job& job) const;
 
+    // --- QueueFigures.cpp ---
+    /// Adds the tallies and the names that the request asks for.
+    void addNames(std::span<QueueSummary> queues, const ShowQueues& request);
+    QueueReport workers(const ShowQueues& request);
+    /// Adds the workers that hold jobs of the queue, or have asked for some. False: some jobs are missing.
+    bool addWorkers(const std::string& queue, std::vector<WorkerSummary>& workers);
+
     // --- JobLookup.cpp ---
+    /// The newest job with a reference; 0: none.
+    Seq newestWithRef(const std::string& queue, const std::string& ref) const;
     /// The message of a job; none: the queue has no such job.
     Result<std::optional<messaging::StoredMessage>> find(const ShowJob& request);
     /// Each id space and id that the request may mean, the likeliest first.

@@ -14,6 +14,8 @@ namespace {
 
 constexpr const char* leaseEnded = "its lease ended: the worker has died, or took too long";
 constexpr const char* ranTooLong = "its lease ended: it has run for its max_time";
+constexpr const char* leaseEndedOnce =
+    "its lease ended after it had begun: the worker has died, or was cut off. It may have run in part";
 
 /// Cuts out the middle of a long reason, because a traceback names its error at the beginning or the end.
 std::string shortened(std::string_view reason, std::size_t bytesMax)
@@ -34,11 +36,17 @@ std::size_t storedBytes(const JobResult& result)
            (result.answer ? result.answer->body.size() : 0);
 }
 
-/// Whether a late result leaves a dead job dead. Later messages of its key may have overtaken the job, so
-/// only an administrator revives it.
-bool staysDead(const Job& job, const JobResult& result)
+/// Whether a result that counts leaves the job as it is: it is a repeat, or is late for a dead job. Later
+/// messages of its key may have overtaken that job, so only an administrator revives it.
+bool changesNothing(const Job& job, const JobResult& result)
 {
-    return job.state == JobState::Dead && result.action != SettleAction::Done;
+    return job.state == JobState::Cancelled || (job.state == JobState::Dead && !isFinal(result.action));
+}
+
+/// To a worker, a failed job is done.
+SettledJob settledAs(JobState state, const Job& job)
+{
+    return {job.failed ? std::nullopt : std::optional(state), {}, {}, {}};
 }
 
 } // namespace
@@ -59,14 +67,17 @@ Result<std::string> Settlements::objection(const Decision& decision, const std::
         return std::string(result.action == SettleAction::Done && !sends ? ""
                                                                          : "the message is done already");
     }
-    if (job->state == JobState::Cancelled)
-        return std::string("the lease ended, and the job was cancelled");
     const bool isHolder = job->lease == result.lease.number;
+    if (job->state == JobState::Cancelled && isHolder && result.action > SettleAction::Check && !sends)
+        return std::string(); // a repeat
+    if (job->state == JobState::Cancelled)
+        return std::string(job->failed ? "the job has failed already"
+                                       : "the lease ended, and the job was cancelled");
     if (!isHolder && job->state == JobState::Leased)
         return std::string("the lease ended, and another worker has the message now");
     if (!isHolder && job->attempts == 0 && job->lease > result.lease.number)
         return std::string("the lease ended, and the job is to run anew");
-    if (result.action == SettleAction::Done)
+    if (result.action == SettleAction::Done || (isHolder && isFinal(result.action)))
         return std::string(); // late, but no other worker holds the message
     if (!isHolder)
         return std::string("the lease ended, and another worker has had the message since");
@@ -96,14 +107,16 @@ void Settlements::addToHistory(Decision& decision, const Job& job, std::string_v
         attempt = history.empty() ? Attempt{job.attempts, {}, job.at} : history.back();
     }
     attempt.ended = batch_.time().stamp;
+    if (result.ran)
+        attempt.began = std::max(attempt.began, attempt.ended - *result.ran);
     attempt.outcome = outcome;
     attempt.answer = result.answer.value_or(messaging::HttpAnswer());
     attempt.reason = shortened(reason, messaging::attemptReasonBytesMax);
     batch_.used().noteBytes += attempt.worker.size() + attempt.reason.size() + attempt.answer.body.size();
 }
 
-JobState Settlements::release(Decision& decision, const Job& job, Job next, std::string_view outcome,
-                              const JobResult& result)
+SettledJob Settlements::release(Decision& decision, const Job& job, Job next, std::string_view outcome,
+                                const JobResult& result)
 {
     const bool isLeased = job.state == JobState::Leased;
     decision.released += isLeased ? 1U : 0U;
@@ -111,20 +124,21 @@ JobState Settlements::release(Decision& decision, const Job& job, Job next, std:
         next = released(job, JobState::Cancelled, batch_.time().stamp, "it was cancelled while it ran");
         outcome = outcomes::cancelled;
     }
-    addToHistory(decision, job, isLeased ? outcome : std::string_view(), next.note, result);
-    const JobState state = next.state;
+    addToHistory(decision, job, isLeased || isFinal(result.action) ? outcome : std::string_view(), next.note,
+                 result);
+    SettledJob settled = settledAs(next.state, next);
     batch_.record(decision, std::move(next));
-    return state;
+    return settled;
 }
 
 SettledJob Settlements::settle(QueueKind& kind, Decision& decision, const Job& job, const JobResult& result,
                                std::size_t reasonBytes)
 {
-    if (staysDead(job, result))
-        return {JobState::Dead, {}, {}, {}};
+    if (changesNothing(job, result))
+        return settledAs(job.state, job);
     const bool isLeased = job.state == JobState::Leased;
     if (result.action == SettleAction::Done) {
-        if (!isLeased || job.attempts != 1 || result.reportedBytes() > 0 || result.answer ||
+        if (!isLeased || job.attempts != 1 || result.reportedBytes() > 0 || result.answer || result.ran ||
             batch_.ledger().histories().has(decision.queue(), job.seq))
             addToHistory(decision, job, outcomes::done, {}, result);
         decision.released += isLeased ? 1U : 0U;
@@ -141,6 +155,7 @@ SettledJob Settlements::settle(QueueKind& kind, Decision& decision, const Job& j
     if (result.action == SettleAction::Extend) {
         Job next = job;
         next.ahead = false;
+        next.once = job.once || result.once;
         next.time = std::max(std::min(result.after.value_or(job.time), allowed),
                              batch_.leases().left(decision.queue(), job, batch_.time().now));
         const SettledJob extended{
@@ -159,10 +174,15 @@ SettledJob Settlements::settle(QueueKind& kind, Decision& decision, const Job& j
         // A job that is given back without a reason or a delay had not begun.
         outcome =
             next.time > Duration::zero() || !next.note.empty() ? outcomes::postponed : std::string_view();
+    } else if (isFinal(result.action)) {
+        next = released(job, JobState::Cancelled, batch_.time().stamp, std::move(reason));
+        next.failed = result.action == SettleAction::Fail;
+        next.resent = result.action == SettleAction::Resent;
+        outcome = result.action == SettleAction::Cancel ? outcomes::cancelled : outcome;
     } else {
         next = kind.afterFailure(decision, job, result, std::move(reason));
     }
-    return {release(decision, job, std::move(next), outcome, result), {}, {}, {}};
+    return release(decision, job, std::move(next), outcome, result);
 }
 
 Decision& Settlements::decisionOf(const SettleJobs& request, const JobResult& result)
@@ -251,7 +271,8 @@ Result<Reply> Settlements::serve(const SettleJobs& request, QueueKind& kind)
         auto why = objection(decision, job, result, !request.send.empty());
         if (!why)
             return why.error();
-        if (job && why->empty() && !staysDead(*job, result) && !changed.emplace(&decision, job->seq).second)
+        if (job && why->empty() && !changesNothing(*job, result) &&
+            !changed.emplace(&decision, job->seq).second)
             *why = "the same lease stands twice in one request";
         objections.push_back(std::move(*why));
     }
@@ -278,7 +299,7 @@ Result<Reply> Settlements::serve(const SettleJobs& request, QueueKind& kind)
                              objections[i],
                              {},
                              {},
-                             job && (job->stopping || job->state == JobState::Cancelled)});
+                             job && (job->stopping || (job->state == JobState::Cancelled && !job->failed))});
     }
     const bool changes = batch_.used().changes != before || !request.send.empty();
     return takeAlong(request, kind, changes ? When::Applied : When::Now, std::move(settled));
@@ -344,10 +365,13 @@ void Settlements::endLeases()
             next = waiting(*job, batch_.time().stamp, {}, leaseEnded);
             --next.attempts;
         }
+        if (job->once)
+            next = released(*job, JobState::Dead, batch_.time().stamp, isOver ? ranTooLong : leaseEndedOnce);
         if (next.state == JobState::Waiting && !isBlameless)
             next.suspicion =
                 next.attempts > 1 || terms.isLast(next.attempts + 1) ? Suspicion::Apart : Suspicion::Alone;
-        release(decision, *job, std::move(next), isOver ? outcomes::timedOut : outcomes::leaseEnded, {});
+        release(decision, *job, std::move(next), isOver ? outcomes::timedOut : outcomes::leaseEnded,
+                {.lease = {}, .action = SettleAction::Retry, .after = {}, .reason = {}});
     }
 }
 

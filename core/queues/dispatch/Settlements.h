@@ -35,8 +35,8 @@ private:
     SettledJob settle(QueueKind& kind, Decision& decision, const Job& job, const JobResult& result,
                       std::size_t reasonBytes);
     /// Records `next`, which follows a lease that has not succeeded, and how the attempt has ended.
-    JobState release(Decision& decision, const Job& job, Job next, std::string_view outcome,
-                     const JobResult& result);
+    SettledJob release(Decision& decision, const Job& job, Job next, std::string_view outcome,
+                       const JobResult& result);
     /// Adds the reported progress and the ended attempt to the job's history. Empty `outcome`: none ends.
     void addToHistory(Decision& decision, const Job& job, std::string_view outcome, std::string_view reason,
                       const JobResult& result);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/queues/dispatch/Sweeps.h"
 
+#include "core/queues/dispatch/JobSearch.h"
+
 namespace dsmsg::queues {
 
 template <class Request, class Change>
@@ -19,8 +21,9 @@ Result<Reply> Sweeps::sweepDead(Request request, const Change& change)
         if (!seq)
             return decision.finished(sweep);
         sweep.through = *seq;
-        if (auto job = batch_.jobOf(decision, *seq);
-            job && job->note.find(request.reason) != std::string::npos) {
+        if (auto job = batch_.jobOf(decision, *seq); job &&
+                                                     job->note.find(request.reason) != std::string::npos &&
+                                                     hasLabels(batch_.state(), *seq, request.labels)) {
             change(std::move(*job));
             ++sweep.jobs;
         }
@@ -62,7 +65,8 @@ Result<Reply> Sweeps::purgeAll(Decision& decision)
 void Sweeps::reviveIfSelected(Decision& decision, Seq seq, ReviveJobs& request)
 {
     auto job = batch_.jobOf(decision, seq);
-    if (!job || decision.isTouched(seq) || job->note.find(request.reason) == std::string::npos)
+    if (!job || decision.isTouched(seq) || job->note.find(request.reason) == std::string::npos ||
+        !hasLabels(batch_.state(), seq, request.labels))
         return;
     const bool isDelayed = job->state == JobState::Waiting && job->at > batch_.time().stamp;
     if (request.which == ReviveJobs::Which::Dead && job->state == JobState::Dead) {
@@ -118,6 +122,68 @@ Result<Reply> Sweeps::serve(const ReviveJobs& request)
         reviveIfSelected(decision, rest.seqs.back(), rest);
     return Reply{decision.change.empty() ? When::Now : When::Applied, JobCount{rest.sweep.jobs},
                  rest.seqs.empty() ? std::nullopt : std::optional<QueueRequest>(rest)};
+}
+
+Result<void> Sweeps::changeSelected(Decision& decision, Seq seq, JobStatus status, ChangeJobs& request)
+{
+    const UnixTime now = batch_.time().stamp;
+    Job job = batch_.jobOf(decision, seq).value_or(Job{.seq = seq, .note = {}});
+    if (job.note.find(request.reason) == std::string::npos || batch_.guard().isBeingRemoved(seq))
+        return {};
+    job.time = {};
+    job.lease = 0; // a late result from its last worker does not undo this
+    if (request.cancels) {
+        job.state = JobState::Cancelled;
+        job.at = now;
+        batch_.record(decision, std::move(job));
+    } else if (status == JobStatus::Dead) {
+        batch_.revive(decision, std::move(job), now);
+    } else {
+        constexpr std::size_t bytesPerStep = 1024;
+        const auto read = batch_.reader().bySeqs({&seq, 1});
+        if (!read)
+            return read.error();
+        if (read->empty())
+            return {};
+        batch_.used().work += 8 + messaging::carriedBytes(read->front().message) / bytesPerStep;
+        batch_.reopen(decision, read->front(), now);
+    }
+    ++request.sweep.jobs;
+    return {};
+}
+
+/// Goes by seq, so a job that ends again meanwhile is not run twice.
+Result<Reply> Sweeps::serve(ChangeJobs request)
+{
+    using enum JobStatus;
+    if (auto why = batch_.whyNotCreate(request.queue))
+        return Reply{When::Now, std::move(*why)};
+    Decision& decision = batch_.decision(request.queue);
+    if (!decision.isUndisturbed() || !batch_.hasRoom())
+        return Reply{When::NextBatch};
+    const auto prepared = batch_.prepare(decision);
+    if (!prepared)
+        return prepared.error();
+    if (!*prepared || !decision.tracked->isExact())
+        return Reply{When::NextBatch};
+    Sweep& sweep = request.sweep;
+    if (!sweep.end)
+        sweep.end = batch_.machine().applied().lastSeq;
+    const JobSearch search(batch_.state(), *decision.tracked, request.labels,
+                           request.status    ? messaging::setOf({*request.status})
+                           : request.cancels ? messaging::setOf({Ready, Delayed, Blocked})
+                                             : messaging::setOf({Dead, Failed}));
+    for (bool isFirst = true; std::exchange(isFirst, false) || batch_.hasTime(); ++batch_.used().work) {
+        const auto seq = search.next(sweep.through, false);
+        if (!seq || *seq > sweep.end)
+            return decision.finished(sweep);
+        sweep.through = *seq;
+        const auto status = search.selected(*seq);
+        if (auto changed = status ? changeSelected(decision, *seq, *status, request) : Result<void>();
+            !changed)
+            return changed.error();
+    }
+    return decision.unfinished(std::move(request));
 }
 
 } // namespace dsmsg::queues

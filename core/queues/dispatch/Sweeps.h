@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Serves an operator's requests for many jobs: purges them, revives the dead, or runs the retries. Such a
+// Serves an operator's requests for many jobs: purges, cancels, revives or reruns them. Such a
 // request takes as many batches as it needs, and carries its progress in a Sweep.
 #pragma once
 
@@ -19,6 +19,7 @@ public:
 
     Result<Reply> serve(const PurgeQueue& request);
     Result<Reply> serve(const ReviveJobs& request);
+    Result<Reply> serve(ChangeJobs request);
 
 private:
     Result<Reply> purgeAll(Decision& decision);
@@ -28,6 +29,8 @@ private:
     /// Revives the job or makes it due, if the request selects it.
     void reviveIfSelected(Decision& decision, Seq seq, ReviveJobs& request);
     Result<Reply> runRetries(Decision& decision, ReviveJobs request);
+    /// Cancels or reruns a job with the request's labels and status, if it has its reason.
+    Result<void> changeSelected(Decision& decision, Seq seq, JobStatus status, ChangeJobs& request);
 
     OpenBatch& batch_;
     Replays& replays_;

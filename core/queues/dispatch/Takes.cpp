@@ -79,7 +79,7 @@ Result<Reply> Takes::serve(const TakeJobs& request, std::uint64_t parts)
         allowed =
             std::min(allowed, (std::max<std::size_t>(queue.count(JobStatus::Ready), 1) + parts - 1) / parts);
     const std::size_t changes = batch_.used().changes;
-    if (TakenJobs taken = handOut(decision, request, allowed); !taken.messages.empty())
+    if (TakenJobs taken = handOut(decision, request, allowed, take); !taken.messages.empty())
         return Reply{When::Applied, std::move(taken)};
     if (batch_.used().changes != changes) // it has found only expired or outdated jobs
         return Reply{When::Applied, {}, request};
@@ -194,10 +194,9 @@ bool Takes::cancelOutdated(Decision& decision, Seq seq)
     return batch_.used().changes != before;
 }
 
-TakenJobs Takes::handOut(Decision& decision, const TakeJobs& request, std::size_t most)
+TakenJobs Takes::handOut(Decision& decision, const TakeJobs& request, std::size_t most, std::uint64_t take)
 {
     const Duration asked = request.lease.value_or(decision.rule().lease);
-    const std::uint64_t take = request.takeId.empty() ? 0 : messaging::hashOf(request.takeId);
     const std::size_t bytesBefore = batch_.used().messageBytes;
     const std::size_t bytesMax = takenBytesMax(budget_->free() - std::min(budget_->free(), bytesBefore));
     TakenJobs taken;
@@ -231,9 +230,9 @@ TakenJobs Takes::handOut(Decision& decision, const TakeJobs& request, std::size_
         picker->pop();
         const Duration allowed = terms.timeAllowed(batch_.time().stamp, batch_.time().stamp);
         const Duration lease = std::min(asked, allowed);
-        batch_.record(decision, {next->seq, JobState::Leased, attempt, ++decision.leases, 0, take, lease,
-                                 batch_.time().stamp, request.worker, next->suspicion,
-                                 before ? next->due : UnixTime(), false, isAhead});
+        batch_.record(decision,
+                      {next->seq, JobState::Leased, attempt, ++decision.leases, 0, take, lease,
+                       batch_.time().stamp, request.worker, next->suspicion, next->due, false, isAhead});
         ++decision.handedOut;
         batch_.used().messageBytes += next->bytes;
         taken.messages.push_back({nullptr,

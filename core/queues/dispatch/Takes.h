@@ -26,8 +26,8 @@ public:
     /// How many more jobs the pause and the rate of the queue allow, and `concurrency` unless it is 0. Lowers
     /// `wake` to when the rate allows more.
     std::size_t allowance(const Decision& decision, std::uint32_t concurrency, UnixTime& wake) const;
-    /// Leases up to `most` jobs of a prepared queue. The result lacks their messages.
-    TakenJobs handOut(Decision& decision, const TakeJobs& request, std::size_t most);
+    /// Leases up to `most` jobs of a prepared queue. The result lacks their messages. `take`: see Job::take.
+    TakenJobs handOut(Decision& decision, const TakeJobs& request, std::size_t most, std::uint64_t take = 0);
     /// Puts the messages into all answers of the batch, with one read.
     Result<void> readMessages(std::vector<Reply>& replies);
     /// Drops the rounds of a queue that was purged or forgotten.

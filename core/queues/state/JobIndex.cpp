@@ -10,8 +10,6 @@ namespace dsmsg::queues {
 
 namespace {
 
-constexpr std::size_t hashedNameBytes = 24;
-
 bool hasAge(const IndexedJob* job)
 {
     return job != nullptr && job->status != JobStatus::Delayed && job->status != JobStatus::Dead;
@@ -32,20 +30,11 @@ JobStatus statusOfWaiting(const IndexedJob& job, UnixTime now, bool isFree)
 
 } // namespace
 
-std::string shortName(std::string_view text)
-{
-    if (text.size() < hashedNameBytes)
-        return std::string(text);
-    std::string name(text.substr(0, hashedNameBytes - sizeof(std::uint64_t)));
-    messaging::appendNumber(name, messaging::hashOf(text));
-    return name;
-}
-
 std::uint64_t IndexedJob::keyHash() const
 {
     if (key.empty())
         return 0;
-    return key.size() < hashedNameBytes ? messaging::hashOf(key) : messaging::lastNumberIn(key);
+    return key.size() < shortNameBytesMax ? messaging::hashOf(key) : messaging::lastNumberIn(key);
 }
 
 void IndexedJob::follow(const Job& job)
@@ -168,6 +157,25 @@ void JobIndex::relist(TrackedQueue& queue, const IndexedJob* before, const Index
     }
     if (isBlocked(before) != isBlocked(after))
         countBlocked(queue, isBlocked(after) ? after->key : before->key, isBlocked(after));
+    if (!(after != nullptr ? after : before)->name.empty())
+        relistByName(queue, before, after);
+}
+
+void JobIndex::relistByName(const TrackedQueue& queue, const IndexedJob* before, const IndexedJob* after)
+{
+    if (before != nullptr && after != nullptr && before->status == after->status)
+        return;
+    const std::string& name = (after != nullptr ? after : before)->name;
+    Counts counts = countsOfName(queue, name);
+    if (before != nullptr) {
+        --counts[static_cast<std::size_t>(before->status)];
+        rows_.erase(withSeq(listOfName(queue, before->status, name), before->seq));
+    }
+    if (after != nullptr) {
+        ++counts[static_cast<std::size_t>(after->status)];
+        rows_.put(withSeq(listOfName(queue, after->status, name), after->seq), {});
+    }
+    putCountsOfName(queue, name, counts);
 }
 
 void JobIndex::countBlocked(const TrackedQueue& queue, const std::string& key, bool more)

@@ -30,15 +30,13 @@ struct IndexedJob
     std::string key{};                 ///< shortName() of the message's key
     std::string group{};               ///< shortName() of its group
     std::optional<UnixTime> expires{}; ///< the end of its ttl
+    std::string name{};                ///< JobOptions::name
 
     bool waits() const { return status != JobStatus::Leased && status != JobStatus::Dead; }
     void follow(const Job& job);
     /// hashOf() the whole key; 0: it has none.
     std::uint64_t keyHash() const;
 };
-
-/// A text itself if it is short, else its beginning and its hash. Similar names stay neighbours in the index.
-std::string shortName(std::string_view text);
 
 struct TrackedQueue
 {
@@ -123,6 +121,12 @@ public:
     std::optional<Seq> next(const TrackedQueue& queue, JobStatus status, Place& place) const;
     /// As next(), backwards, in a list that ascends by seqs. The empty place lies behind the last job.
     std::optional<Seq> previous(const TrackedQueue& queue, JobStatus status, Place& place) const;
+    /// The prefix of the list of a name's jobs with that open status, for QueueRows::seqAfter().
+    std::string listOfName(const TrackedQueue& queue, JobStatus status, std::string_view name) const;
+    using Counts = std::array<std::uint64_t, messaging::openStatuses>;
+    Counts countsOfName(const TrackedQueue& queue, std::string_view name) const;
+    /// The next name that has open jobs; empty: none.
+    std::string nameAfter(const TrackedQueue& queue, std::string_view after) const;
     /// The ready jobs of one suspicion, priority and group.
     struct Lane
     {
@@ -155,7 +159,9 @@ private:
         DelayedJobs,
         AllJobs,
         JobsByKey,
-        ReadyJobs
+        ReadyJobs,
+        CountsByName,
+        JobsByName
     };
     /// Sorts the rows of one job key: its jobs by state, and then the count of its blocked jobs.
     enum Rank : char
@@ -187,6 +193,8 @@ private:
     void update(TrackedQueue& queue, const IndexedJob* before, IndexedJob* after);
     void reline(const TrackedQueue& queue, const IndexedJob* before, const IndexedJob* after);
     void relist(TrackedQueue& queue, const IndexedJob* before, const IndexedJob* after);
+    void relistByName(const TrackedQueue& queue, const IndexedJob* before, const IndexedJob* after);
+    void putCountsOfName(const TrackedQueue& queue, std::string_view name, const Counts& counts);
     void countBlocked(const TrackedQueue& queue, const std::string& key, bool more);
     /// Gives a waiting job the status that it has now. `front`: of its key, if that is known.
     void sort(TrackedQueue& queue, Seq seq, const Front* front = nullptr);

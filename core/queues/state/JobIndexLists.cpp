@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The keys and values of the index, and reading its lists. Most keys end with the seq of a job. Only AllJobs
-// has values: status, suspicion, recorded, priority, bytes, received, due - received, key, group, and expires
-// if it has a ttl.
+// The keys and values of the index, and reading its lists. Most keys end with the seq of a job. A value of
+// AllJobs is status, suspicion, recorded, priority, bytes, received, due - received, key, group, and then, if
+// the job has a ttl or a name, expires or null, and the name. A value of CountsByName is the counts.
 #include "core/queues/state/JobIndex.h"
 
 namespace dsmsg::queues {
@@ -11,12 +11,6 @@ namespace {
 
 constexpr std::uint64_t timeOffset = std::uint64_t{1} << 63; // makes times before 1970 sort first
 constexpr std::size_t laneBytes = QueueRows::listBytes + 2;  // up to the priority
-
-void appendName(std::string& key, std::string_view name)
-{
-    key += static_cast<char>(name.size());
-    key += name;
-}
 
 } // namespace
 
@@ -53,14 +47,12 @@ std::string JobIndex::laneKey(const TrackedQueue& queue, const Lane& lane) const
     std::string key = rows_.key(queue.number, ReadyJobs);
     key += static_cast<char>(lane.suspicion);
     key += static_cast<char>(messaging::priorityMax - lane.priority);
-    appendName(key, lane.group);
-    return key;
+    return withName(std::move(key), lane.group);
 }
 
 std::string JobIndex::lineKey(const TrackedQueue& queue, std::string_view key, Rank rank) const
 {
-    std::string line = rows_.key(queue.number, JobsByKey);
-    appendName(line, key);
+    std::string line = withName(rows_.key(queue.number, JobsByKey), key);
     line += static_cast<char>(rank);
     return line;
 }
@@ -90,6 +82,10 @@ void JobIndex::put(const TrackedQueue& queue, const IndexedJob& job)
     writer_.bytes(job.group);
     if (job.expires && keepsExpiries_)
         writer_.integer(job.expires->time_since_epoch().count());
+    else if (!job.name.empty())
+        writer_.null();
+    if (!job.name.empty())
+        writer_.bytes(job.name);
     rows_.put(rows_.key(queue.number, AllJobs, job.seq.value), writer_.buffer());
 }
 
@@ -107,8 +103,12 @@ std::optional<IndexedJob> JobIndex::decode(Seq seq, std::string_view value) cons
     job.due = job.received + Duration(reader.integer());
     job.key = reader.bytes();
     job.group = reader.bytes();
-    if (!reader.finished())
-        job.expires = UnixTime(Duration(reader.integer()));
+    if (!reader.finished()) {
+        if (!reader.skipNull())
+            job.expires = UnixTime(Duration(reader.integer()));
+        if (!reader.finished())
+            job.name = reader.bytes();
+    }
     if (reader.finished() && status < messaging::openStatuses)
         return job;
     rows_.damaged();
@@ -137,32 +137,48 @@ std::optional<Seq> JobIndex::next(const TrackedQueue& queue, JobStatus status, P
     return Seq(messaging::lastNumberIn(place));
 }
 
-/// The rows can only be searched forwards. So this search steps back by growing distances, and then bisects.
 std::optional<Seq> JobIndex::previous(const TrackedQueue& queue, JobStatus status, Place& place) const
 {
-    const std::uint64_t end = place.empty() ? UINT64_MAX : messaging::lastNumberIn(place);
-    const auto firstFrom = [&](std::uint64_t from) {
-        const auto row = rows_.first(rows_.key(queue.number, listOf(status), from), QueueRows::listBytes);
-        return row ? std::min(messaging::lastNumberIn(row->key), end) : end;
-    };
-    std::uint64_t clear = end; // no job lies between this and `end`
-    std::uint64_t found = end;
-    while (found == end) {
-        if (clear == 0)
-            return std::nullopt;
-        const std::uint64_t from = clear - std::min(clear, end - clear + 1);
-        found = firstFrom(from);
-        clear = found == end ? from : clear;
+    const Seq end(messaging::lastNumberIn(place));
+    const auto found =
+        place.empty() || end ? rows_.seqBefore(rows_.key(queue.number, listOf(status)), end) : std::nullopt;
+    if (found)
+        place = placeOf(*found);
+    return found;
+}
+
+std::string JobIndex::listOfName(const TrackedQueue& queue, JobStatus status, std::string_view name) const
+{
+    return withName(rows_.key(queue.number, JobsByName) + static_cast<char>(status), shortName(name));
+}
+
+JobIndex::Counts JobIndex::countsOfName(const TrackedQueue& queue, std::string_view name) const
+{
+    Counts counts{};
+    if (const auto value = rows_.find(rows_.key(queue.number, CountsByName).append(name))) {
+        CborReader reader(*value);
+        for (std::uint64_t& count : counts)
+            count = reader.unsignedInteger();
     }
-    while (found + 1 < clear) {
-        const std::uint64_t middle = found + (clear - found) / 2;
-        if (const std::uint64_t later = firstFrom(middle); later == end)
-            clear = middle;
-        else
-            found = later;
-    }
-    place = placeOf(Seq(found));
-    return Seq(found);
+    return counts;
+}
+
+void JobIndex::putCountsOfName(const TrackedQueue& queue, std::string_view name, const Counts& counts)
+{
+    const std::string key = rows_.key(queue.number, CountsByName).append(name);
+    if (counts == Counts{})
+        return rows_.erase(key);
+    writer_.clear();
+    for (const std::uint64_t count : counts)
+        writer_.unsignedInteger(count);
+    rows_.put(key, writer_.buffer());
+}
+
+std::string JobIndex::nameAfter(const TrackedQueue& queue, std::string_view after) const
+{
+    const auto row =
+        rows_.first(rows_.key(queue.number, CountsByName).append(after) + '\0', QueueRows::listBytes);
+    return std::string(row ? row->key.substr(QueueRows::listBytes) : "");
 }
 
 std::optional<JobIndex::Lane> JobIndex::laneAt(std::string_view from, std::size_t prefixBytes) const
@@ -189,11 +205,7 @@ std::optional<JobIndex::Lane> JobIndex::laneAfter(const TrackedQueue& queue, con
 
 std::optional<Seq> JobIndex::next(const TrackedQueue& queue, const Lane& lane, Seq after) const
 {
-    std::string from = laneKey(queue, lane);
-    const std::size_t prefixBytes = from.size();
-    messaging::appendNumber(from, after.value + 1);
-    const auto row = rows_.first(from, prefixBytes);
-    return row ? std::optional(Seq(messaging::lastNumberIn(row->key))) : std::nullopt;
+    return rows_.seqAfter(laneKey(queue, lane), after);
 }
 
 std::vector<JobIndex::BusyKey> JobIndex::busyKeys(const TrackedQueue& queue, std::size_t limit) const

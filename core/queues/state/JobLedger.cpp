@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A queue has two lists: its jobs by seq, and its marks, 64 seqs in a row. DoneTimes adds two more, and
-// QueueTraits::listsAttempts one of the last attempts.
+// A queue has two lists: its jobs by seq, and its marks, 64 seqs in a row. DoneTimes adds two more,
+// JobOutcomes.cpp one, and QueueTraits::listsAttempts one of the last attempts.
 #include "core/queues/state/JobLedger.h"
 
 #include <algorithm>
@@ -33,18 +33,6 @@ void noteStart(QueueHead& queue, UnixTime at)
     starts.push_back({at, 1});
 }
 
-void countTransition(JobTotals& totals, const std::optional<Job>& before, const Job& job)
-{
-    // A job that is given back has its attempt taken off.
-    if (job.state == JobState::Waiting && before && before->state == JobState::Leased &&
-        before->attempts == job.attempts)
-        ++totals.retried;
-    if (job.state == JobState::Dead && (!before || before->state != JobState::Dead))
-        ++totals.dead;
-    if (job.state == JobState::Cancelled)
-        ++totals.dropped;
-}
-
 } // namespace
 
 Result<void> JobLedger::load(const std::vector<messaging::StatePart>& parts)
@@ -52,6 +40,7 @@ Result<void> JobLedger::load(const std::vector<messaging::StatePart>& parts)
     heads_.clear();
     filtered_ = {};
     changed_.clear();
+    tallies_.reset();
     if (auto old = legacy_.load(parts); !old)
         return old;
     for (const auto& [name, queue] : legacy_.all())
@@ -165,7 +154,7 @@ QueueHead* JobLedger::open(const std::string& name, bool paged)
 void JobLedger::touch(QueueHead& queue)
 {
     changed_.insert(queue.name);
-    if (!keepsHistories_ || queue.historiesAfter)
+    if (!rules_.keepsHistories || queue.historiesAfter)
         return;
     queue.historiesAfter = queue.reach;
     queue.beganAfter = queue.rule.filter ? queue.through : Seq(); // release 1.0 has not noted it
@@ -225,6 +214,7 @@ void JobLedger::forget(const std::string& queue)
         legacy_.set({queue, std::nullopt});
     else
         rows_.drop(found->second.number);
+    tallies_.forget(queue);
     unlistFilters(found->second);
     changed_.erase(queue);
     heads_.erase(found);
@@ -240,7 +230,7 @@ std::vector<Seq> JobLedger::change(QueueHead& queue, const JobChange& change, Un
     }
     if (change.anew)
         beginAnew(queue, change);
-    else if (keepsHistories_ && queue.rule.filter && change.jobs.empty() && change.settled.empty() &&
+    else if (rules_.keepsHistories && queue.rule.filter && change.jobs.empty() && change.settled.empty() &&
              change.dropped.empty() && !(queue.traits().keepsJobsOnNewFilter && queue.reach))
         queue.beganAfter =
             std::max(queue.beganAfter, change.through); // a new filter skips the stored messages
@@ -252,8 +242,10 @@ std::vector<Seq> JobLedger::change(QueueHead& queue, const JobChange& change, Un
 
 bool JobLedger::reopen(QueueHead& queue, Seq seq)
 {
-    if (queue.number == 0 || isOpen(queue, seq, job(queue, seq), queue.through))
+    const auto record = job(queue, seq);
+    if (queue.number == 0 || isOpen(queue, seq, record, queue.through))
         return false;
+    listSettled(queue, seq, messaging::settledStatusOf(record), options_.jobNameOf(seq), false);
     put(queue, {.seq = seq, .note = {}});
     doneTimes_.erase(queue.number, seq);
     histories_.reopened(queue.name, seq);
@@ -272,6 +264,7 @@ void JobLedger::beginAnew(QueueHead& queue, const JobChange& change)
         put(queue, job);
     if (queue.historiesAfter)
         queue.historiesAfter = std::max(*queue.historiesAfter, change.through);
+    queue.failing = {};
     JobTotals& totals = queue.totals;
     totals.dropped = std::max(totals.dropped + totals.done, change.sent + replaced.size()) - totals.done;
 }
@@ -279,25 +272,36 @@ void JobLedger::beginAnew(QueueHead& queue, const JobChange& change)
 std::vector<Seq> JobLedger::changeRows(QueueHead& queue, const JobChange& change, UnixTime stamp)
 {
     const Seq before = std::exchange(queue.through, std::max(queue.through, change.through));
-    const auto noteDone = [&](Seq seq) {
-        if (queue.rule.keepDone)
-            doneTimes_.note(queue.number, {stamp, seq});
+    const auto noteDone = [&](Seq seq, Duration keptAtLeast) {
+        if (const auto kept = queue.rule.keepDone)
+            doneTimes_.note(queue.number, {stamp + std::max(keptAtLeast - *kept, Duration::zero()), seq});
     };
-    const auto settleAll = [&](const std::vector<Seq>& seqs, std::uint64_t& total) {
-        for (const Seq seq : seqs) {
-            if (const auto record = job(queue, seq); isOpen(queue, seq, record, before)) {
-                settle(queue, seq, record.has_value());
-                noteDone(seq);
-                ++total;
-            }
-        }
-    };
+    std::set<Seq> timed;
     for (const JobNote& note : change.notes) {
-        if (isOpen(queue, note.seq, job(queue, note.seq), before))
-            addToHistory(queue, note);
+        const auto record = job(queue, note.seq);
+        if (!isOpen(queue, note.seq, record, before))
+            continue;
+        addToHistory(queue, note);
+        if (const auto& attempt = note.attempt;
+            attempt && record && attempt->hasRun() && timed.insert(note.seq).second)
+            noteTimes(queue, *record, attempt->began, attempt->ended);
     }
-    settleAll(change.settled, queue.totals.done);
-    settleAll(change.dropped, queue.totals.dropped);
+    for (const std::vector<Seq>* seqs : {&change.settled, &change.dropped}) {
+        for (const Seq seq : *seqs) {
+            const auto record = job(queue, seq);
+            if (!isOpen(queue, seq, record, before))
+                continue;
+            settle(queue, seq, record.has_value());
+            noteDone(seq, {});
+            if (seqs == &change.dropped) {
+                ++queue.totals.dropped;
+                continue;
+            }
+            if (record && !timed.contains(seq))
+                noteTimes(queue, *record, record->at, stamp);
+            noteTransition(queue, seq, record, nullptr, stamp);
+        }
+    }
     std::vector<Seq> voided;
     for (const Job& next : change.jobs) {
         if (next.lease > queue.leases) {
@@ -306,13 +310,13 @@ std::vector<Seq> JobLedger::changeRows(QueueHead& queue, const JobChange& change
                 noteStart(queue, next.at);
         }
         if (const auto record = job(queue, next.seq); isOpen(queue, next.seq, record, before)) {
-            countTransition(queue.totals, record, next);
+            noteTransition(queue, next.seq, record, &next, stamp);
             if (next.attempts == 0 && record &&
                 record->state != JobState::Leased) // a replayed job ends the throttling
                 queue.health.throttledUntil = {};
             put(queue, next);
             if (next.state == JobState::Cancelled)
-                noteDone(next.seq);
+                noteDone(next.seq, next.failed ? messaging::failedJobTime : Duration::zero());
             if (next.expired)
                 countExpiry(queue);
             queue.reach = std::max(queue.reach, next.seq);
@@ -393,14 +397,16 @@ void JobLedger::removed(QueueHead& queue, Seq seq)
         return legacy_.removed(queue.name, seq);
     const auto record = job(queue, seq);
     const bool open = isOpen(queue, seq, record, queue.through);
-    if (!open)
+    if (!open) {
         doneTimes_.erase(queue.number, seq);
+        listSettled(queue, seq, messaging::settledStatusOf(record), options_.jobNameOf(seq), false);
+    }
     if (!open && !record)
         return;
     settle(queue, seq, record.has_value());
     queue.totals.dropped += open ? 1U : 0U;
     touch(queue);
-    if (open && keepsHistories_)
+    if (open && rules_.keepsHistories)
         countExpiry(queue);
 }
 
@@ -412,6 +418,7 @@ std::vector<messaging::StatePart> JobLedger::takeChanges()
         writeQueueHead(writer_, queue);
         rows_.putHead(queue.number, writer_.buffer());
     }
+    tallies_.write();
     return legacy_.takeChanges();
 }
 

@@ -11,9 +11,12 @@
 #include <map>
 #include <set>
 
+#include "core/messaging/Command.h"
 #include "core/messaging/topics/FilterTree.h"
 #include "core/queues/state/DoneTimes.h"
 #include "core/queues/state/JobHistories.h"
+#include "core/queues/state/JobOptionTable.h"
+#include "core/queues/state/JobTallies.h"
 #include "core/queues/state/QueueHead.h"
 #include "core/queues/state/QueueRows.h"
 #include "core/queues/state/compat/LegacyQueues.h"
@@ -25,9 +28,10 @@ class JobLedger
 public:
     using Heads = std::map<std::string, QueueHead, std::less<>>;
 
-    /// `rows` outlives the ledger.
-    explicit JobLedger(QueueRows& rows)
+    /// Both arguments outlive the ledger.
+    JobLedger(QueueRows& rows, const JobOptionTable& options)
         : rows_(rows)
+        , options_(options)
     {
     }
     Result<void> load(const std::vector<messaging::StatePart>& parts);
@@ -59,14 +63,17 @@ public:
     bool isOpen(const QueueHead& queue, Seq seq, std::string_view key) const;
     const DoneTimes& doneTimes() const { return doneTimes_; }
     const JobHistories& histories() const { return histories_; }
+    const JobTallies& tallies() const { return tallies_; }
+    /// The prefix of the list of a name's jobs with that settled status, for QueueRows::seqAfter(). The empty
+    /// name has all failed jobs, and no others. A purge of the whole queue empties these lists.
+    std::string listOfSettled(const QueueHead& queue, JobStatus status, std::string_view name) const;
     /// The job and the end of an attempt, by its number in QueueHead::health. None: it is no longer listed.
     std::optional<std::pair<Seq, UnixTime>> listedAttempt(const QueueHead& queue, std::uint64_t number) const;
     const LegacyQueues& legacy() const { return legacy_; }
     /// Null: the queue has no lines.
     const LegacyQueue* withLines(const QueueHead& queue) const;
 
-    /// See CommandRules::keepsHistories.
-    void keepHistories(bool keeps) { keepsHistories_ = keeps; }
+    void beginCommand(const messaging::CommandRules& rules) { rules_ = rules; }
     /// Creates the queue if needed. With `paged`, moves it out of LegacyQueues, unless it has lines. Null:
     /// the limit of queues is reached.
     QueueHead* open(const std::string& queue, bool paged);
@@ -116,11 +123,22 @@ private:
     void dropPassedMarks(const QueueHead& queue);
     std::optional<Job> decode(Seq seq, std::string_view value) const;
 
+    // --- JobOutcomes.cpp ---
+    /// An open job gets the record `job`; null: it is done.
+    void noteTransition(QueueHead& queue, Seq seq, const std::optional<Job>& before, const Job* job,
+                        UnixTime stamp);
+    /// An attempt has run to its end. It is not timed unless `lease` is its lease.
+    void noteTimes(const QueueHead& queue, const Job& lease, UnixTime began, UnixTime ended);
+    /// Puts a settled job into its lists, or takes it out.
+    void listSettled(const QueueHead& queue, Seq seq, JobStatus status, const std::string& name, bool lists);
+
     QueueRows& rows_;
+    const JobOptionTable& options_;
+    JobTallies tallies_{rows_};
     DoneTimes doneTimes_{rows_};
     JobHistories histories_{rows_};
-    /// CommandRules::keepsHistories of the command being applied, so an old log replays as it was written.
-    bool keepsHistories_ = false;
+    /// Those of the command being applied, so an old log replays as it was written.
+    messaging::CommandRules rules_{.keepsHistories = false, .talliesJobs = false};
     /// The last queue in which an open job has expired, until takeExpiry(). Not replicated.
     std::string expiredIn_;
     LegacyQueues legacy_;

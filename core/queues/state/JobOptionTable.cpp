@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // A row under the seq of a message holds its encoded options, its unique name, and when it expires. A row in
-// the list of a name is that name and the seq, and holds the expiry again. The rows belong to no queue,
-// because a message may come before its queue.
+// the list of a name is that name and the seq, and holds the expiry again. A row in the list of a reference
+// holds the recipient. The rows belong to no queue, because a message may come before its queue.
 #include "core/queues/state/JobOptionTable.h"
-#include "core/queues/state/JobIndex.h"
 
 namespace dsmsg::queues {
 
@@ -13,17 +12,12 @@ namespace {
 constexpr char optionList = 'O';
 constexpr char uniqueList = 'U';
 constexpr char unlistedList = 'V';
-
-std::string keyInList(std::string name, Seq seq)
-{
-    messaging::appendNumber(name, seq.value);
-    return name;
-}
+constexpr char refList = 'X'; ///< its bare prefix is the row of `hasLabels_`
 
 std::string keyOfUnlisted(std::string name, Seq seq)
 {
     name[QueueRows::listBytes - 1] = unlistedList;
-    return keyInList(std::move(name), seq);
+    return withSeq(std::move(name), seq);
 }
 
 } // namespace
@@ -31,6 +25,17 @@ std::string keyOfUnlisted(std::string name, Seq seq)
 void JobOptionTable::load()
 {
     wasUsed_ = rows_.first(rows_.key(0, optionList)).has_value();
+    hasLabels_ = rows_.find(rows_.key(0, refList)).has_value();
+}
+
+std::string JobOptionTable::listOfRef(std::string_view ref) const
+{
+    return withName(rows_.key(0, refList), shortName(ref));
+}
+
+std::string JobOptionTable::recipientIn(const std::string& list, Seq seq) const
+{
+    return std::string(rows_.find(withSeq(list, seq)).value_or(""));
 }
 
 std::optional<JobOptions> JobOptionTable::find(Seq seq) const
@@ -48,16 +53,14 @@ std::optional<JobOptions> JobOptionTable::find(Seq seq) const
 JobOptionTable::Name JobOptionTable::nameOf(std::string_view unique, std::string_view recipient,
                                             std::string_view idSpace) const
 {
-    const std::string name = shortName(unique);
     // The separator is a byte that no UTF-8 text has.
-    return rows_.key(0, uniqueList,
-                     messaging::hashOf(std::string(idSpace).append("\xff").append(recipient))) +
-           static_cast<char>(name.size()) + name;
+    const std::uint64_t scope = messaging::hashOf(std::string(idSpace).append("\xff").append(recipient));
+    return withName(rows_.key(0, uniqueList, scope), shortName(unique));
 }
 
 std::optional<JobOptionTable::Named> JobOptionTable::next(const Name& name, Seq after) const
 {
-    const auto row = rows_.first(keyInList(name, after.next()), name.size());
+    const auto row = rows_.first(withSeq(name, after.next()), name.size());
     if (!row)
         return std::nullopt;
     return Named{Seq(messaging::lastNumberIn(row->key)),
@@ -87,6 +90,11 @@ void JobOptionTable::add(const messaging::MessageView& message, Seq seq)
     wasUsed_ = true;
     JobOptions options = jobOptionsIn(message);
     const std::string unique = std::exchange(options.unique, {});
+    if (options.hasLabels() && !std::exchange(hasLabels_, true))
+        rows_.put(rows_.key(0, refList), {});
+    options.summary.clear();
+    if (!options.ref.empty())
+        rows_.put(withSeq(listOfRef(options.ref), seq), message.recipient);
     std::string expiry;
     messaging::appendNumber(
         expiry,
@@ -96,27 +104,31 @@ void JobOptionTable::add(const messaging::MessageView& message, Seq seq)
     writer.bytes(unique.empty() ? Name() : nameOf(unique, message.recipient, message.idSpace));
     writer.bytes(expiry);
     rows_.put(rows_.key(0, optionList, seq.value), writer.buffer());
-    list(seq);
+    if (!unique.empty())
+        list(seq);
 }
 
 void JobOptionTable::list(Seq seq)
 {
     if (const auto [name, expiry] = entryOf(seq); !name.empty())
-        rows_.put(keyInList(name, seq), expiry);
+        rows_.put(withSeq(name, seq), expiry);
 }
 
 void JobOptionTable::unlist(const Name& name, Seq seq)
 {
-    rows_.erase(keyInList(name, seq));
+    rows_.erase(withSeq(name, seq));
     rows_.put(keyOfUnlisted(name, seq), {});
 }
 
 void JobOptionTable::removed(Seq seq)
 {
-    if (!wasUsed_)
+    const auto options = find(seq);
+    if (!options)
         return;
+    if (!options->ref.empty())
+        rows_.erase(withSeq(listOfRef(options->ref), seq));
     if (const Name name = nameOf(seq); !name.empty()) {
-        rows_.erase(keyInList(name, seq));
+        rows_.erase(withSeq(name, seq));
         rows_.erase(keyOfUnlisted(name, seq));
     }
     rows_.erase(rows_.key(0, optionList, seq.value));

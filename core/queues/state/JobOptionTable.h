@@ -2,6 +2,7 @@
 //
 // The options of the kept messages that have some. A leader finds them here without reading a message. The
 // table also lists the messages of each unique name that may be open; the ledger says whether they are.
+// Another list has the messages of each reference.
 #pragma once
 
 #include "core/messaging/MessageCodec.h"
@@ -22,8 +23,19 @@ public:
     void load();
 
     bool wasUsed() const { return wasUsed_; }
-    /// The options of a message, without its unique name.
+    /// Whether a message with labels was stored, which release 1.1 cannot read.
+    bool hasLabels() const { return hasLabels_; }
+    /// The options of a message, without its unique name and its summary.
     std::optional<JobOptions> find(Seq seq) const;
+    /// JobOptions::name of a message.
+    std::string jobNameOf(Seq seq) const
+    {
+        return hasLabels_ ? find(seq).value_or(JobOptions()).name : std::string();
+    }
+    /// The prefix of the list of the messages with a reference, for QueueRows::seqAfter().
+    std::string listOfRef(std::string_view ref) const;
+    /// The recipient of a message in that list.
+    std::string recipientIn(const std::string& list, Seq seq) const;
 
     /// A unique name with its recipient and its id space, as a prefix of keys.
     using Name = std::string;
@@ -53,6 +65,8 @@ private:
     QueueRows& rows_;
     /// False only while the table has no row, so plain jobs need no lookup. load() and each write set it.
     bool wasUsed_ = false;
+    /// As `wasUsed_`, for messages with labels. A row keeps it.
+    bool hasLabels_ = false;
 };
 
 } // namespace dsmsg::queues

@@ -9,12 +9,15 @@ namespace {
 
 constexpr std::uint64_t ledgerHeadFields = 10;
 constexpr std::uint64_t laterHeadFields = 13;
+constexpr std::uint64_t failedHeadFields = 17;
 
 } // namespace
 
 void writeQueueHead(CborWriter& writer, const QueueHead& queue)
 {
-    writer.array(queue.historiesAfter ? laterHeadFields : ledgerHeadFields);
+    writer.array(!queue.historiesAfter     ? ledgerHeadFields
+                 : queue.totals.failed > 0 ? failedHeadFields
+                                           : laterHeadFields);
     writer.text(queue.name);
     for (const std::uint64_t number : {queue.through.value, queue.reach.value, queue.leases})
         writer.unsignedInteger(number);
@@ -31,6 +34,12 @@ void writeQueueHead(CborWriter& writer, const QueueHead& queue)
         return;
     for (const std::uint64_t number : {queue.historiesAfter->value, queue.beganAfter.value, totals.expired})
         writer.unsignedInteger(number);
+    if (totals.failed > 0) {
+        writer.unsignedInteger(totals.failed);
+        writer.text(queue.failing.name);
+        writer.unsignedInteger(queue.failing.jobs);
+        writer.integer(queue.failing.last.time_since_epoch().count());
+    }
     if (queue.rule.isEndpoint())
         writeRecord(writer, queue.health);
 }
@@ -38,7 +47,7 @@ void writeQueueHead(CborWriter& writer, const QueueHead& queue)
 QueueHead readQueueHead(CborReader& reader, std::uint64_t rows)
 {
     const std::uint64_t fields = reader.array();
-    if (fields != ledgerHeadFields && fields != laterHeadFields)
+    if (fields != ledgerHeadFields && fields != laterHeadFields && fields != failedHeadFields)
         reader.fail();
     QueueHead queue{std::string(reader.text()), rows};
     for (std::uint64_t* number : {&queue.through.value, &queue.reach.value, &queue.leases})
@@ -51,10 +60,15 @@ QueueHead readQueueHead(CborReader& reader, std::uint64_t rows)
         const UnixTime at(messaging::readDuration(reader, messaging::timeMax));
         queue.starts.push_back({at, reader.unsignedInteger()});
     }
-    if (fields == laterHeadFields) {
+    if (fields != ledgerHeadFields) {
         for (std::uint64_t* number :
              {&queue.historiesAfter.emplace().value, &queue.beganAfter.value, &totals.expired})
             *number = reader.unsignedInteger();
+        if (fields == failedHeadFields) {
+            totals.failed = reader.unsignedInteger();
+            queue.failing = {std::string(reader.text()), reader.unsignedInteger(),
+                             UnixTime(messaging::readDuration(reader, messaging::timeMax))};
+        }
         if (queue.rule.isEndpoint())
             messaging::readRecord(reader, queue.health);
     }

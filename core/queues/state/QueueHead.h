@@ -18,8 +18,19 @@ struct JobTotals
     std::uint64_t dropped = 0; ///< cancelled, purged or removed
     /// The dropped jobs that their ttl or a removal has ended while they were open.
     std::uint64_t expired = 0;
+    std::uint64_t failed = 0; ///< ended by their workers with a failure; neither done nor dropped
 
     bool operator==(const JobTotals&) const = default;
+};
+
+/// The latest jobs of one name, if they have all failed.
+struct FailureStreak
+{
+    static constexpr std::uint64_t jobsMin = 3;
+
+    std::string name{};     ///< empty: they have none, or one that is not tallied
+    std::uint64_t jobs = 0; ///< 0: there is no streak
+    UnixTime last{};
 };
 
 /// Leases that began at about the same time, the last of them at `at`.
@@ -54,6 +65,8 @@ struct QueueHead
     Seq beganAfter{}; ///< the messages up to here match its filter, but were never its jobs
     /// Updated after each attempt if the queue has QueueTraits::listsAttempts; otherwise empty.
     messaging::EndpointHealth health{};
+    /// The streak that has grown last, until a job of its name succeeds.
+    FailureStreak failing{};
 
     const QueueTraits& traits() const { return traitsOf(name, rule); }
     /// A query for the messages to its name, or for those that match its filter.
@@ -69,8 +82,8 @@ struct QueueHead
 };
 
 /// A head is [name, through, reach, leases, rule, done, retried, dead, dropped, [at, count, ...]]. Since
-/// release 1.1 it goes on with [histories after, began after, expired]. The health of an endpoint follows the
-/// array.
+/// release 1.1 it goes on with [histories after, began after, expired], and once a job has failed, with
+/// [failed, name, jobs and last of the streak]. The health of an endpoint follows the array.
 void writeQueueHead(CborWriter& writer, const QueueHead& queue);
 /// Reads what writeQueueHead() has written. `rows` becomes QueueHead::number.
 QueueHead readQueueHead(CborReader& reader, std::uint64_t rows);

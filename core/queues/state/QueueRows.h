@@ -44,6 +44,11 @@ public:
         return {bytes.data(), bytes.size()};
     }
 
+    /// In a list whose keys are `prefix` and a seq: the first one after `after`.
+    std::optional<Seq> seqAfter(const std::string& prefix, Seq after) const;
+    /// In such a list: the last one before `before`. For 0, the last of all.
+    std::optional<Seq> seqBefore(const std::string& prefix, Seq before) const;
+
 private:
     std::array<char, listBytes + sizeof(std::uint64_t)> keyBytes(std::uint64_t queue, char list,
                                                                  std::uint64_t number) const
@@ -62,5 +67,12 @@ private:
     /// The numbers without a head that still have rows. load() finds them again, and tidy() ends them.
     std::set<std::uint64_t> dropped_;
 };
+
+/// A text itself if it is short, else its beginning and its hash. Similar names stay neighbours in a list.
+std::string shortName(std::string_view text);
+inline constexpr std::size_t shortNameBytesMax = 24;
+/// `prefix`, followed by the length of a shortName() and that name.
+std::string withName(std::string prefix, std::string_view name);
+std::string withSeq(std::string prefix, Seq seq);
 
 } // namespace dsmsg::queues

@@ -31,6 +31,7 @@ Result<void> QueueState::load(const std::vector<messaging::StatePart>& parts)
     options_.load();
     owners_.load();
     hasLaterMark_ = std::ranges::count(parts, messaging::laterFieldsMark, &messaging::StatePart::key) > 0;
+    hasMark12_ = std::ranges::count(parts, messaging::release12Mark, &messaging::StatePart::key) > 0;
     if (hasLaterMark_)
         index_.keepExpiries();
     for (const auto& [name, head] : ledger_.all())
@@ -47,7 +48,7 @@ void QueueState::beginCommand(const messaging::CommandRules& rules, UnixTime sta
     else
         ownerlessRoom_ = access.hasQueueLimits() ? 0 : owners_.limitOf(Possession::Queue) / 10;
     stamp_ = stamp;
-    ledger_.keepHistories(rules.keepsHistories);
+    ledger_.beginCommand(rules);
     if (rules.keepsHistories)
         index_.keepExpiries();
 }
@@ -136,8 +137,10 @@ bool QueueState::carryOut(const JobChange& operation)
         for (const Seq seq : *seqs)
             index_.erase(queue, seq);
     }
-    for (const Job& job : operation.jobs)
+    for (const Job& job : operation.jobs) {
         index_.change(queue, job);
+        hasOutcomeFlags_ = hasOutcomeFlags_ || job.hasOutcomeFlags();
+    }
     return true;
 }
 
@@ -160,6 +163,8 @@ Result<void> QueueState::write()
     std::vector<messaging::StatePart> parts = ledger_.takeChanges();
     if (hasLaterFields && !std::exchange(hasLaterMark_, true))
         parts.push_back({std::string(messaging::laterFieldsMark), "1"});
+    if ((options_.hasLabels() || hasOutcomeFlags_) && !std::exchange(hasMark12_, true))
+        parts.push_back({std::string(messaging::release12Mark), "1"});
     for (const messaging::StatePart& part : parts) {
         if (auto set = store_.setPart(part); !set)
             return set;

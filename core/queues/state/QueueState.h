@@ -136,9 +136,9 @@ private:
     QueueRows replicated_;
     /// The rows of the index. Upkeep changes them, too, so they differ between nodes.
     QueueRows local_;
-    JobLedger ledger_{replicated_};
-    ScheduleTable schedules_{replicated_};
     JobOptionTable options_{replicated_};
+    JobLedger ledger_{replicated_, options_};
+    ScheduleTable schedules_{replicated_};
     OwnerLedger owners_{replicated_, limits_.shared};
     JobIndex index_{local_};
     /// See voided(). Valid after carryOut() of a JobChange has returned true.
@@ -152,6 +152,9 @@ private:
     bool holdsWrites_ = false;
     /// The store has the laterFieldsMark. write() adds it with the first row that release 1.0 cannot read.
     bool hasLaterMark_ = false;
+    /// The same for the release12Mark. `hasOutcomeFlags_`: a job has got a flag that needs it.
+    bool hasMark12_ = false;
+    bool hasOutcomeFlags_ = false;
 };
 
 /// The IndexedJob::expires of a message that is cancelled instead of handed out: see messaging::Token::reach.
@@ -161,6 +164,16 @@ inline constexpr UnixTime notForWorkers{Duration(1)};
 /// filter takes it, because it has asked for topics. `queue`: null stands for one without a filter.
 bool isKeptFromWorkers(const messaging::Message& message, const QueueHead* queue);
 bool isKeptFromWorkers(const messaging::MessageView& message, const QueueHead* queue);
+
+inline std::string jobNameIn(const messaging::Message& message)
+{
+    return message.job ? message.job->name : std::string();
+}
+
+inline std::string jobNameIn(const messaging::MessageView& message)
+{
+    return message.job.empty() ? std::string() : jobOptionsIn(message).name;
+}
 
 /// The job of a message that no operation has touched.
 IndexedJob indexedJobOf(const auto& message, Seq seq, std::int8_t priority, const QueueHead* queue)
@@ -173,7 +186,8 @@ IndexedJob indexedJobOf(const auto& message, Seq seq, std::int8_t priority, cons
             .due = std::max(message.receiveTs, message.at.value_or(message.receiveTs)),
             .key = shortName(message.key),
             .group = shortName(message.group),
-            .expires = isKeptFromWorkers(message, queue) ? notForWorkers : expires};
+            .expires = isKeptFromWorkers(message, queue) ? notForWorkers : expires,
+            .name = jobNameIn(message)};
 }
 
 } // namespace dsmsg::queues

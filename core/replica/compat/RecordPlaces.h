@@ -40,7 +40,16 @@ struct ReleaseFlag
     Value& release;
 };
 
+/// The level of that release, after its ReleaseFlag. A release that this one does not know arrives as this
+/// one.
+template <class Value>
+struct LaterRelease
+{
+    Value& release;
+};
+
 // clang-format off
+template <class Value> LaterRelease<Value> laterRelease(Value& release) { return {release}; }
 template <class Value> ReleaseFlag<Value> releaseFlag(Value& release) { return {release}; }
 template <class Patch, class Value> IfGiven<Patch, Value> ifGiven(Patch& patch, Value& value) { return {patch, value}; }
 template <class Patch, class Value> IsGiven<Patch, Value> isGiven(Patch& patch, Value& value) { return {patch, value}; }
@@ -56,6 +65,17 @@ inline void parts(Out& out, const ReleaseFlag<const Release>& flag)
 inline void parts(In& in, ReleaseFlag<Release>& flag)
 {
     flag.release = in.cbor().boolean() ? Release::V1_1 : Release::V1_0;
+}
+
+inline void parts(Out& out, const LaterRelease<const Release>& later)
+{
+    out.item(std::uint64_t{levelOf(later.release)});
+}
+
+inline void parts(In& in, LaterRelease<Release>& later)
+{
+    const std::uint64_t level = std::min<std::uint64_t>(in.cbor().unsignedInteger(), levelOf(thisRelease));
+    later.release = formatsAt(static_cast<std::uint8_t>(level)).release;
 }
 
 template <class Patch, class Value>

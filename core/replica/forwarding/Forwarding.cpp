@@ -59,6 +59,7 @@ void Forwarding::accept(Forwarded forwarded, ServerId client)
         open.since = now;
         open.holder = self_;
         open.token = std::exchange(submission.token, first_ + open_.size() - 1);
+        dropUnknownLabels(submission.draft, engine_);
         // Every node refuses it: a leader of an earlier version would drop what it does not know.
         if (auto why = whyNotYet(messaging::needOf(submission.draft), engine_)) {
             engine_.ports().watcher.turnedAway(1);

@@ -18,7 +18,7 @@ using LeaderRequest =
                  PreviewRetention, RemoveMessage, ChangeToken, NoteBridge, ForceDelivery, ChangeMembers,
                  TransferLeadership, queues::ShowJob, queues::ChangeJob, queues::ShowSchedules,
                  queues::ChangeSchedule, AmendToken, ChangeHook, ExchangeSessions, ChangeUsers, SetRoom,
-                 ShowRoom, RemoveOwner>;
+                 ShowRoom, RemoveOwner, queues::ChangeJobs>;
 using LeaderAnswer =
     std::variant<Redirected, Error, queues::TakenJobs, queues::SettledJobs, messaging::QueueRule,
                  queues::JobCount, queues::QueueReport, queues::JobPage, Seq, messaging::RetentionRule,

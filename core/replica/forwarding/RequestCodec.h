@@ -30,14 +30,16 @@ void parts(auto& io, A<Draft> auto& v)
     record(io, v.msgId, v.sender, v.recipient, v.payload, v.ts, v.clock, v.delay, properties);
 }
 
+void parts(auto& io, A<queues::JobLabels> auto& v) { record(io, v.name, v.ref); }
 void parts(auto& io, A<queues::TakeJobs> auto& v) { record(io, v.queue, v.max, v.lease, v.takeId, v.worker, v.wait, v.ahead); }
 void parts(auto& io, A<messaging::HttpAnswer> auto& v) { record(io, later(v)); }
-void parts(auto& io, A<queues::JobResult> auto& v) { record(io, v.lease.seq, v.lease.number, v.action, v.after, v.reason, v.result, v.progress, v.lease.endpoint, v.answer); }
+void parts(auto& io, A<queues::JobResult> auto& v) { record(io, v.lease.seq, v.lease.number, v.action, v.after, v.reason, v.result, v.progress, v.lease.endpoint, v.answer, v.ran, v.once); }
 void parts(auto& io, A<queues::SettleJobs> auto& v) { record(io, v.queue, v.results, v.send, v.take); }
-void parts(auto& io, A<queues::PurgeQueue> auto& v) { record(io, v.queue, v.what, v.reason); }
-void parts(auto& io, A<queues::ReviveJobs> auto& v) { record(io, v.queue, v.seqs, v.reason, v.which, v.since, v.until); }
-void parts(auto& io, A<queues::ShowQueues> auto& v) { record(io, v.queue, v.after, v.limit, v.detail, v.search, v.sort, v.offset, v.idle, v.onlyEndpoints, v.onlyBusy); }
-void parts(auto& io, A<queues::ShowJobs> auto& v) { record(io, v.queue, v.status, v.after, v.limit, v.reason, v.backwards, v.brief, v.attempts, v.retrying); }
+void parts(auto& io, A<queues::PurgeQueue> auto& v) { record(io, v.queue, v.what, v.reason, v.labels); }
+void parts(auto& io, A<queues::ReviveJobs> auto& v) { record(io, v.queue, v.seqs, v.reason, v.which, v.since, v.until, v.labels); }
+void parts(auto& io, A<queues::ChangeJobs> auto& v) { record(io, v.queue, v.cancels, v.status, v.labels, v.reason); }
+void parts(auto& io, A<queues::ShowQueues> auto& v) { record(io, v.queue, v.after, v.limit, v.detail, v.search, v.sort, v.offset, v.idle, v.onlyEndpoints, v.onlyBusy, v.names, v.namesAfter, v.listsWorkers); }
+void parts(auto& io, A<queues::ShowJobs> auto& v) { record(io, v.queue, v.status, v.after, v.limit, v.reason, v.backwards, v.brief, v.attempts, v.retrying, v.labels, v.hasAnyStatus); }
 void parts(auto& io, A<queues::ShowJob> auto& v) { record(io, v.queue, v.job.seq, v.job.msgId, v.job.idSpace, v.wait); }
 void parts(auto& io, A<queues::ChangeJob> auto& v) { record(io, v.queue, v.job.seq, v.job.msgId, v.action, v.at, v.delay, v.job.idSpace); }
 void parts(auto& io, A<queues::ShowSchedules> auto& v) { record(io, v.queue); }
@@ -92,7 +94,7 @@ void parts(In& in, std::shared_ptr<const T>& shared)
 }
 
 void parts(auto& io, A<queues::LeasedMessage> auto& v) { record(io, v.message, v.lease.seq, v.lease.number, v.attempt, v.until, v.expires, v.allowed, v.lease.endpoint, v.endpoint); }
-void parts(auto& io, A<queues::TakenJobs> auto& v) { record(io, v.messages, releaseFlag(v.release)); }
+void parts(auto& io, A<queues::TakenJobs> auto& v) { record(io, v.messages, releaseFlag(v.release), laterRelease(v.release)); }
 void parts(auto& io, A<queues::SettledJob> auto& v) { record(io, v.state, v.lost, v.until, v.expires, v.isCancelled); }
 void parts(auto& io, A<queues::SentMessage> auto& v) { record(io, v.msgId, v.seq, v.duplicate, v.yielded, v.isDropped); }
 void parts(auto& io, A<queues::SettledJobs> auto& v) { record(io, v.results, v.sent, v.taken); }
@@ -100,18 +102,25 @@ void parts(auto& io, A<queues::JobCount> auto& v) { record(io, v.jobs); }
 void parts(auto& io, A<messaging::Job> auto& v) { record(io, v.seq, v.state, v.attempts, v.lease, v.key, v.take, v.time, v.at, v.note, v.stopping); }
 void parts(auto& io, A<queues::BusyKey> auto& v) { record(io, v.waiting, v.first, v.key); }
 void parts(auto& io, A<queues::HeldLease> auto& v) { record(io, v.job, v.expires); }
-void parts(auto& io, A<queues::JobTotals> auto& v) { record(io, v.done, v.retried, v.dead, v.dropped, v.expired); }
+void parts(auto& io, A<queues::JobTotals> auto& v) { record(io, v.done, v.retried, v.dead, v.dropped, v.expired, v.failed); }
+void parts(auto& io, A<queues::FailureStreak> auto& v) { record(io, v.name, v.jobs, v.last); }
+void parts(auto& io, A<queues::TimeSpread> auto& v) { record(io, v.counts, v.microseconds); }
+void parts(auto& io, A<queues::Tally> auto& v) { record(io, v.totals, v.waiting, v.running); }
+void parts(auto& io, A<queues::NameSummary> auto& v) { record(io, v.name, v.open, v.tally); }
+void parts(auto& io, A<queues::WorkerSummary::Held> auto& v) { record(io, v.seq, v.name, v.since); }
+void parts(auto& io, A<queues::WorkerSummary> auto& v) { record(io, v.worker, v.queue, v.asked, v.leased, v.jobs); }
 
 void parts(auto& io, A<queues::QueueSummary> auto& v)
 {
     record(io, v.queue, v.rule, v.counted, v.ready, v.leased, v.delayed, v.dead, v.blocked, v.oldestAge,
-           v.leases, v.keys, v.totals, v.exists, v.idle, later(v.health), v.failedAttempts, v.lateSchedules);
+           v.leases, v.keys, v.totals, v.exists, v.idle, later(v.health), v.failedAttempts, v.lateSchedules,
+           v.failing, v.tally, v.names, v.hasMoreNames);
 }
 
 void parts(auto& io, A<queues::QueueReport> auto& v)
 {
     record(io, v.queues, v.matching, v.dead, v.more, v.at, v.applied, v.ready, v.delayed, v.blocked, v.leased,
-           v.done, v.withDead, v.ownOnly);
+           v.done, v.withDead, v.ownOnly, v.workers);
 }
 
 void parts(auto& io, A<messaging::Attempt> auto& v) { record(io, later(v)); }

@@ -124,6 +124,8 @@ void RequestForwarding::attempt(const OpenPtr& open)
     if (leader == nullptr) // this node was removed, and names a member
         return finish(open, std::get<Redirected>(*elsewhere));
 
+    for (Draft& draft : draftsIn(open->request))
+        dropUnknownLabels(draft, engine_);
     if (auto why = whyNotYet(needOf(open->request), engine_))
         return why->kind == Error::Kind::Busy ? retry(open, std::move(*why)) : finish(open, std::move(*why));
     if (!engine_.ports().links.pass(leader->server,

@@ -30,6 +30,8 @@ void RequestServing::serve(LeaderRequest request, const Requester& requester, An
             return answer(std::move(*denial));
         screening_.bind(request, requester.credential);
     }
+    for (Draft& draft : draftsIn(request))
+        dropUnknownLabels(draft, engine_);
     if (auto why = whyNotYet(needOf(request), engine_))
         return answer(std::move(*why));
     execute_(request, std::move(answer));

@@ -104,16 +104,33 @@ inline void parts(In& in, messaging::steps::Progress& progress)
     progress = messaging::readProgress(in.cbor());
 }
 
+template <std::size_t Size>
+void parts(Out& out, const std::array<std::uint64_t, Size>& numbers)
+{
+    out.cbor().array(Size);
+    for (const std::uint64_t number : numbers)
+        out.item(number);
+}
+
+template <std::size_t Size>
+void parts(In& in, std::array<std::uint64_t, Size>& numbers)
+{
+    if (in.cbor().array() != Size)
+        return in.fail();
+    for (std::uint64_t& number : numbers)
+        in.item(number);
+}
+
 /// The last value of each enumeration.
 inline constexpr std::tuple lastValues{Error::Kind::OverLimit,
                                        messaging::Credential::Kind::Vouched,
                                        messaging::Act::Deliver,
                                        messaging::JobState::Cancelled,
-                                       messaging::JobStatus::Done,
+                                       messaging::JobStatus::Failed,
                                        messaging::Holder::Kind::Unclaimed,
                                        queues::ShowQueues::Sort::Dead,
                                        queues::ChangeJob::Action::Stop,
-                                       queues::SettleAction::Check,
+                                       queues::SettleAction::Resent,
                                        queues::PurgeQueue::What::Queue,
                                        queues::ReviveJobs::Which::All,
                                        queues::ShowJobs::Attempts::Failed,

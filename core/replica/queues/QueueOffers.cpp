@@ -13,8 +13,9 @@ constexpr std::size_t offeredBytesMax = std::size_t{32} * 1024;
 /// Whether the place of the job in its queue follows from its seq alone.
 bool isPlainJob(const messaging::Message& message)
 {
-    return message.key.empty() && message.group.empty() && !message.at && !message.ttl && !message.job &&
-           message.priority.value_or(0) == 0 && messaging::carriedBytes(message) <= offeredBytesMax;
+    return message.key.empty() && message.group.empty() && !message.at && !message.ttl &&
+           (!message.job || message.job->hasOnlyLabels()) && message.priority.value_or(0) == 0 &&
+           messaging::carriedBytes(message) <= offeredBytesMax;
 }
 
 bool isRepeatOf(const queues::QueueRequest& request, const queues::QueueRequest& first)

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/messaging/Allowance.h"
+#include "core/replica/Levels.h"
 
 namespace dsmsg::replica {
 
@@ -40,6 +41,8 @@ void UnansweredRequests::answer(const PendingRequest& pending, queues::QueueAnsw
     --count_;
     if (pending.principal && --countByToken_[pending.principal->name] == 0)
         countByToken_.erase(pending.principal->name);
+    if (queues::TakenJobs* taken = takenIn(result))
+        taken->release = releaseOfMembers(engine_);
     pending.respond(std::move(result));
 }
 

@@ -53,7 +53,7 @@ bool DoneScan::skips(const StoredMessage& stored) const
 Result<void> DoneScan::takeTimed(const queues::QueueHead& queue, Progress& progress, UnixTime latest,
                                  RemovalDraft& draft)
 {
-    const std::uint64_t settled = queue.totals.done + queue.totals.dropped;
+    const std::uint64_t settled = queue.totals.done + queue.totals.dropped + queue.totals.failed;
     if (settled == progress.settled && progress.oldestDone > latest)
         return {};
     const queues::DoneTimes& times = ledger_.doneTimes();

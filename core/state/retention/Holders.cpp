@@ -162,6 +162,9 @@ Hold Holders::ofSettledJob(const queues::QueueHead& queue, const StoredMessage& 
         const UnixTime doneAt =
             ledger_.doneTimes().find(queue.number, stored.seq).value_or(message.receiveTs);
         until = std::max(until, doneAt + *queue.rule.keepDone);
+        if (const auto job = queue.totals.failed > 0 ? ledger_.job(queue, stored.seq) : std::nullopt;
+            job && job->failed)
+            until = std::max(until, job->at + failedJobTime);
     }
     // A test event stays for a minute, so that the client that asked for it can see its attempt.
     if (respect.keepDone && message.group == testGroup)
