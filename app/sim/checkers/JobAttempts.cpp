@@ -34,12 +34,14 @@ void JobAttempts::onChange(const ClusterView&, const Step& step)
 
 void JobAttempts::checkEnd(const Step& step, const ModelJob& before, const messaging::Job& next)
 {
+    if (next.failed || next.resent)
+        return checkHistory(step, before, {outcomes::failed, outcomes::timedOut});
     if (next.state == JobState::Cancelled)
         return checkHistory(step, before, {outcomes::cancelled});
     const std::uint32_t most = before.setting(&messaging::JobOptions::attempts, step.before.rule.attempts);
     const bool counts = next.attempts == before.record->attempts;
-    const bool isLast = counts && most != 0 && next.attempts >= most;
     const bool isLost = next.note.starts_with("its lease ended");
+    const bool isLast = (counts && most != 0 && next.attempts >= most) || (isLost && before.record->once);
     if (isLost && counts == before.record->ahead)
         fail("the end of the lease of seq ", next.seq, " in entry ", step.entry.index,
              counts ? " costs an attempt that had not begun" : " costs no attempt");

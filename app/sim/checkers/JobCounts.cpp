@@ -40,7 +40,7 @@ queues::QueueSummary summaryOf(const ModelQueue& queue, UnixTime now, const queu
 std::string numbersOf(const queues::JobTotals& totals)
 {
     return text("totals ", totals.done, " done, ", totals.retried, " retried, ", totals.dead, " dead, ",
-                totals.dropped, " dropped, ", totals.expired, " expired");
+                totals.dropped, " dropped, ", totals.expired, " expired, ", totals.failed, " failed");
 }
 
 std::string numbersOf(const queues::QueueSummary& summary)
@@ -54,17 +54,31 @@ std::string numbersOf(const queues::QueueSummary& summary)
 bool fitsReport(const ModelQueue& queue, const queues::JobReport& report)
 {
     const ModelJob* job = queue.find(report.message->seq);
-    if (job == nullptr)
-        return report.status ==
-               (queue.cancelled.contains(report.message->seq) ? JobStatus::Cancelled : JobStatus::Done);
+    if (const Seq seq = report.message->seq; job == nullptr)
+        return report.status == (!queue.cancelled.contains(seq) ? JobStatus::Done
+                                 : queue.failed.contains(seq)   ? JobStatus::Failed
+                                                                : JobStatus::Cancelled);
     messaging::Job record = job->record ? *job->record : messaging::Job();
     record.suspicion = report.job.suspicion; // clients do not see these, so a forwarded report lacks them
     record.due = report.job.due;
     record.ahead = report.job.ahead;
+    record.once = report.job.once;
     return report.status < JobStatus::Cancelled && report.job == record &&
            (report.status == JobStatus::Leased) == job->is(JobState::Leased) &&
            (report.status == JobStatus::Dead) == job->is(JobState::Dead) &&
            (job->is(JobState::Dead) || hasUncertainAge(*job) || report.due == job->due);
+}
+
+bool fitsName(const ModelQueue& queue, UnixTime now, const queues::NameSummary& shown)
+{
+    decltype(shown.open) open{};
+    for (const auto& [job, status] : queue.statuses(now))
+        open[static_cast<std::size_t>(status)] += job->name() == shown.name ? 1U : 0U;
+    const queues::JobTotals totals = shown.tally ? shown.tally->totals : queues::JobTotals();
+    const auto ends = queue.ends.find(shown.name);
+    return open == shown.open &&
+           std::pair(totals.done, totals.failed) ==
+               (ends != queue.ends.end() ? ends->second : std::pair<std::uint64_t, std::uint64_t>());
 }
 
 } // namespace
@@ -80,6 +94,11 @@ void JobCounts::onQueueReport(const ClusterView&, const NodeView& node, const qu
             fail(nameOfSlot(node.slot), " says of ", summary.queue, " after entry ", report.applied, ": ",
                  numbersOf(summary), "; the model has ", expected,
                  summary.rule != queue.rule ? " and another rule" : "");
+        for (const queues::NameSummary& name : summary.names) {
+            if (!fitsName(queue, report.at, name))
+                fail(nameOfSlot(node.slot), " has other counts of the name ", name.name, " in ",
+                     summary.queue, " after entry ", report.applied);
+        }
         for (const queues::BusyKey& key : summary.keys) {
             const auto blocked = std::ranges::count_if(queue.statuses(report.at), [&](const auto& job) {
                 return job.second == JobStatus::Blocked && job.first->message->key == key.key;

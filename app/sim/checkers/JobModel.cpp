@@ -45,9 +45,15 @@ void recordJob(ModelQueue& queue, const messaging::Job& next, queues::JobTotals&
         return;
     ModelJob& job = found->second;
     if (next.state == JobState::Cancelled) {
+        queue.failed.erase(next.seq);
+        if (next.failed) {
+            queue.failed.insert(next.seq);
+            ++queue.ends[job.name()].second;
+        }
         jobs.erase(found);
         queue.cancelled.insert(next.seq);
-        ++totals.dropped;
+        ++(next.failed ? totals.failed : totals.dropped);
+        totals.retried += next.resent ? 1U : 0U;
         totals.expired += next.expired ? 1U : 0U;
         return;
     }
@@ -71,8 +77,11 @@ void changeJobs(ModelQueue& queue, const messaging::JobChange& change)
         totals.dropped += change.sent > 0 ? purged : 0; // a purge from before an upgrade counts none
         std::erase_if(queue.cancelled, [&](Seq seq) { return seq <= change.through; });
     }
-    for (const Seq seq : change.settled)
+    for (const Seq seq : change.settled) {
+        if (const ModelJob* job = queue.find(seq))
+            ++queue.ends[job->name()].first;
         totals.done += queue.open.erase(seq);
+    }
     for (const Seq seq : change.dropped)
         totals.dropped += queue.open.erase(seq);
     for (const messaging::Job& job : change.jobs)

@@ -34,6 +34,7 @@ struct ModelJob
     }
     messaging::Suspicion suspicion() const { return record ? record->suspicion : messaging::Suspicion::None; }
     int priority() const { return message->priority.value_or(0); }
+    std::string name() const { return message->job ? message->job->name : std::string(); }
     bool isStopping() const { return record && record->stopping; }
     /// The job's own setting, or else that of its queue.
     template <class Value>
@@ -52,7 +53,10 @@ struct ModelQueue
     messaging::QueueRule rule;
     queues::JobTotals totals;
     std::map<Seq, ModelJob> open;
-    std::set<Seq> cancelled;
+    std::set<Seq> cancelled; ///< or failed
+    std::set<Seq> failed;    ///< says which, for a job in `cancelled`
+    /// For each name, how many jobs are done, and how many have failed.
+    std::map<std::string, std::pair<std::uint64_t, std::uint64_t>> ends;
     std::map<std::string, messaging::Schedule> schedules;
 
     /// Null if the job is not open.

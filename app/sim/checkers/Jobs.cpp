@@ -131,7 +131,8 @@ void Jobs::onChange(const ClusterView& cluster, const Step& step)
         const ModelJob* before = step.before.find(job.seq);
         if (before == nullptr || !before->is(JobState::Leased) || job.state == JobState::Leased)
             continue;
-        if (job.lease != before->record->lease || (job.state == JobState::Cancelled && !before->isStopping()))
+        if (job.lease != before->record->lease ||
+            (job.state == JobState::Cancelled && !before->isStopping() && job.note != "no luck"))
             fail("entry ", step.entry.index, " takes seq ", job.seq, " of ", queue, " from its worker");
         if (!job.note.starts_with("its lease ended"))
             continue;

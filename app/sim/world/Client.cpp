@@ -95,9 +95,14 @@ void Client::makeJob(replica::Draft& message)
         message.at = trueTime(lab_.events.now()) + Duration(random_.between(-1000000, 3000000));
     else if (random_.chance(1, 4))
         message.delay = Duration(random_.between(0, 3000000));
+    messaging::JobOptions job;
+    if (random_.chance(1, 2)) {
+        job.name = text("kind", random_.below(3), random_.chance(1, 8) ? longTail : "");
+        job.ref = text("ref", random_.below(5));
+        message.job = job;
+    }
     if (random_.chance(2, 3))
         return;
-    messaging::JobOptions job;
     if (random_.chance(3, 4)) {
         job.unique = text("name", random_.below(3), random_.chance(1, 8) ? longTail : "");
         job.replace = random_.chance(1, 2);

@@ -93,7 +93,10 @@ SettleJobs JobWorker::action(const std::string& queue, const TakenJobs& taken)
         }
         constexpr std::array actions{SettleAction::Extend, SettleAction::Return, SettleAction::Retry,
                                      SettleAction::Dead};
-        result.action = actions[random_.below(actions.size())];
+        constexpr std::array ends{SettleAction::Fail, SettleAction::Cancel, SettleAction::Resent};
+        result.action =
+            random_.chance(1, 5) ? ends[random_.below(ends.size())] : actions[random_.below(actions.size())];
+        result.once = result.action == SettleAction::Extend && random_.chance(1, 3);
         if (result.action != SettleAction::Dead)
             result.after = milliseconds(random_.between(100, 1000));
         result.reason = "no luck";

@@ -66,6 +66,7 @@ void QueueManager::showQueues()
                                           : JobWorker::queueName(random_.below(JobWorker::queues));
     show.sort = static_cast<queues::ShowQueues::Sort>(random_.below(4));
     show.detail = random_.below(4);
+    show.names = 100 * random_.below(2);
     caller_.ask(show, 1, [this](const queues::QueueReport&) { lab_.coverage.seen(Kind::JobsReported); });
 }
 
@@ -166,6 +167,10 @@ void QueueManager::sweep(const std::string& queue)
 {
     constexpr std::array reasons{"", "luck", "lease ended"};
     const std::string reason = reasons[random_.below(reasons.size())];
+    if (random_.chance(1, 4))
+        return caller_.ask(
+            queues::ChangeJobs{queue, random_.chance(1, 3), {}, {text("kind", random_.below(3))}, reason}, 1,
+            [](const queues::JobCount&) {});
     if (random_.chance(3, 4))
         return caller_.ask(queues::ReviveJobs{queue, {}, reason}, 1,
                            [this](const queues::JobCount&) { lab_.coverage.seen(Kind::JobsRevived); });
