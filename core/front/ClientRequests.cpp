@@ -169,7 +169,8 @@ void Client::countQueues(std::size_t limit, Then<queues::QueueReport> then) cons
     if (auto failure = check(operations::observeNode, {}))
         return then(std::move(*failure));
     requests().askLeader(
-        {queues::ShowQueues{.queue = {}, .limit = limit, .sort = queues::ShowQueues::Sort::Worst},
+        {queues::ShowQueues{
+             .queue = {}, .limit = limit, .sort = queues::ShowQueues::Sort::Worst, .names = limit},
          replica::Requester::thisNode()},
         {}, withFailures(Code::Unavailable, expecting(std::move(then))));
 }

@@ -152,6 +152,31 @@ def queues(s: Session) -> None:
     s.ask("DELETE /queue/jobs?only=some", None, 400)
 
 
+def named_jobs(s: Session) -> None:
+    change, settle = "POST /queue/named/jobs", "POST /queue/named/settle"
+    for number in range(5):
+        labels = {"name": "resize", "ref": f"r{number}", "summary": "a cat"}
+        s.ask("POST /send", {"recipient": "named", "payload": 1, "msg_id": f"n{number}", "job": labels})
+    taken = s.ask("POST /queue/named/take", {"max": 4, "lease": HOUR, "worker": "w", "wait": 10})
+    ends = [{"do": "fail", "reason": "why", "result": 1, "ran": 0}, {"do": "resent"},
+            {"do": "cancel"}, {"do": "extend", "once": True}]
+    results = [{"lease": job["lease"]} | end for job, end in zip(taken["messages"], ends)]
+    s.ask(settle, {"results": results})
+    s.ask(settle, {"results": [results[0] | {"once": True}]}, 400)
+    for query in ("state=failed", "name=resize&order=newest", "ref=r4&state=ready"):
+        s.ask(f"GET /queue/named/jobs?{query}")
+    s.ask("GET /queue/named/job?id=r0")
+    s.ask("GET /find?id=n0")
+    s.ask("GET /queue/named/names?limit=5&after=a")
+    s.ask("GET /queue/named/names?limit=0", None, 400)
+    s.ask("GET /workers?search=named")
+    s.ask("POST /queue/named/revive", {"name": "resize", "ref": "r0"})
+    s.ask("DELETE /queue/named?only=dead&name=resize&ref=r0")
+    s.ask(change, {"do": "rerun", "state": "failed", "reason": "why"})
+    s.ask(change, {"do": "cancel", "name": "resize", "ref": "r4"})
+    s.ask(change, {"do": "cancel"}, 400)
+
+
 def queue_settings(s: Session) -> None:
     limits = {"concurrency": 5, "rate": 100, "rate_period": 0.5, "max_time": HOUR}
     s.ask("PUT /queue/limited", limits | {"paused": True})
@@ -474,7 +499,8 @@ def alone(s: Session) -> None:
 
 
 PARTS = (
-    sending, reading, streams, inboxes, queues, queue_settings, single_jobs, schedules, bridges,
+    sending, reading, streams, inboxes, queues, queue_settings, single_jobs, named_jobs,
+    schedules, bridges,
     hooks, endpoints, retention, the_node, members, broken_bodies, tokens, narrow_rights,
     missing_rights, handover,
 )

@@ -75,7 +75,15 @@ void judgeQueues(const front::QueueSurvey& survey, std::vector<Concern>& all)
         const bool isExplained = isEndpoint && judgeEndpoint(queue, all);
         if (!isEndpoint && queue.dead > 0)
             all.push_back({Trouble::DeadJobs, queue.queue, queue.dead});
-        if (!isEndpoint && !queue.rule.paused && trend.failures >= failedAttemptsMin)
+        if (const queues::FailureStreak& streak = queue.failing; streak.jobs > 0)
+            all.push_back({Trouble::FailingJobs,
+                           queue.queue,
+                           streak.jobs,
+                           {},
+                           streak.name.empty() ? "its latest jobs have failed"
+                                               : "the latest jobs named \"" + streak.name + "\" have failed",
+                           "dsmsg job NAME --state failed shows the reasons"});
+        else if (!isEndpoint && !queue.rule.paused && trend.failures >= failedAttemptsMin)
             all.push_back({Trouble::FailingJobs, queue.queue, trend.failures});
         if (queue.lateSchedules > 0)
             all.push_back({Trouble::LateSchedules, queue.queue, queue.lateSchedules});

@@ -63,8 +63,12 @@ void writeValue(Writer& json, const std::optional<messaging::JobOptions>& job)
 {
     const messaging::JobOptions options = job.value_or(messaging::JobOptions());
     json.beginObject();
-    if (!options.unique.empty())
-        json.field("unique", options.unique);
+    for (const auto& [name, text] :
+         {std::pair("name", &options.name), std::pair("ref", &options.ref),
+          std::pair("summary", &options.summary), std::pair("unique", &options.unique)}) {
+        if (!text->empty())
+            json.field(name, *text);
+    }
     if (options.replace)
         json.field("replace", true);
     if (options.attempts)

@@ -38,6 +38,13 @@ std::optional<Refusal> readJobName(const JsonValue& id, const JsonValue& idSpace
     return refusal ? refusal : unlessNamedOnce(!id.missing(), !seq.missing(), name);
 }
 
+void writeState(JsonWriter& json, messaging::JobStatus status)
+{
+    json.field("state", statusNames[static_cast<std::size_t>(std::min(status, messaging::JobStatus::Done))]);
+    if (status == messaging::JobStatus::Failed)
+        json.field("failed", true);
+}
+
 void writeCounts(JsonWriter& json, const queues::QueueSummary& queue)
 {
     json.field("ready", queue.ready)
@@ -55,6 +62,7 @@ void writeCounts(JsonWriter& json, const queues::QueueSummary& queue)
         .field("dead", queue.totals.dead)
         .field("dropped", queue.totals.dropped)
         .field("expired", queue.totals.expired)
+        .field("failed", queue.totals.failed)
         .endObject()
         .field("idle", queue.idle);
 }

@@ -9,6 +9,7 @@
 #include "core/api/concerns/ConcernOutput.h"
 #include "core/api/json/RaftNames.h"
 #include "core/api/metrics/PrometheusText.h"
+#include "core/api/metrics/QueueMetrics.h"
 
 namespace dsmsg::api {
 
@@ -179,40 +180,6 @@ void writeKept(PrometheusText& text, const StateFigures& figures)
                 "Messages that wait in the ten inboxes that hold most of them.");
     for (const front::InboxLag& inbox : figures.inboxes->behind)
         text.sample(inbox.waiting, {{"recipient", inbox.recipient}});
-}
-
-void writeQueues(PrometheusText& text, const queues::QueueReport& report)
-{
-    using Queue = queues::QueueSummary;
-    text.gauge("dsmsg_queues", "Leader: queues that have had a take or settings.", report.matching);
-    text.gauge("dsmsg_queue_dead_messages", "Leader: dead jobs of all queues.", report.dead);
-    text.family(Type::Gauge, "dsmsg_queue_messages",
-                "Leader: jobs by state, in the 1000 queues with the oldest jobs.");
-    for (const Queue& queue : report.queues) {
-        for (const auto& [state, messages] :
-             {std::pair("ready", queue.ready), std::pair("leased", queue.leased),
-              std::pair("delayed", queue.delayed), std::pair("blocked", queue.blocked),
-              std::pair("dead", queue.dead)})
-            text.sample(messages, {{"queue", queue.queue}, {"state", state}});
-    }
-    text.family(Type::Counter, "dsmsg_queue_jobs_total", "Leader: the totals of a queue, by event.");
-    for (const Queue& queue : report.queues) {
-        const queues::JobTotals& totals = queue.totals;
-        if (queue.counted) // a counter that is too low would look like a restart
-            text.sample(queue.sent(), {{"queue", queue.queue}, {"event", "sent"}});
-        for (const auto& [event, jobs] :
-             {std::pair("done", totals.done), std::pair("retried", totals.retried),
-              std::pair("dead", totals.dead), std::pair("dropped", totals.dropped),
-              std::pair("expired", totals.expired)})
-            text.sample(jobs, {{"queue", queue.queue}, {"event", event}});
-    }
-    text.family(Type::Gauge, "dsmsg_queue_oldest_age_seconds",
-                "Leader: time since the oldest open job of a queue became due.");
-    for (const Queue& queue : report.queues)
-        text.sample(queue.oldestAge.value_or(Duration()), {{"queue", queue.queue}});
-    text.family(Type::Gauge, "dsmsg_queue_paused", "Leader: 1 while a queue is paused.");
-    for (const Queue& queue : report.queues)
-        text.sample(std::uint64_t{queue.rule.paused ? 1U : 0U}, {{"queue", queue.queue}});
 }
 
 void writeBridges(PrometheusText& text, const node::NodeStatus& node)

@@ -4,6 +4,7 @@
 #include <array>
 #include <charconv>
 #include <cmath>
+#include <vector>
 
 namespace dsmsg::api {
 
@@ -54,11 +55,11 @@ void PrometheusText::head(std::string_view type, std::string_view name, std::str
 
 PrometheusText& PrometheusText::family(Type type, std::string_view name, std::string_view help)
 {
-    head(type == Type::Counter ? "counter" : "gauge", name, help);
+    head(type == Type::Counter ? "counter" : type == Type::Gauge ? "gauge" : "histogram", name, help);
     return *this;
 }
 
-void PrometheusText::name(std::string_view suffix, Labels labels)
+void PrometheusText::name(std::string_view suffix, Labels labels, std::string_view limit)
 {
     out_.append(family_).append(suffix);
     char separator = '{';
@@ -69,7 +70,9 @@ void PrometheusText::name(std::string_view suffix, Labels labels)
         out_ += '"';
         separator = ',';
     }
-    out_ += labels.size() == 0 ? " " : "} ";
+    if (!limit.empty())
+        out_.append(1, separator).append("le=\"").append(limit).append("\"");
+    out_ += labels.size() == 0 && limit.empty() ? " " : "} ";
 }
 
 PrometheusText& PrometheusText::sample(double value, Labels labels)
@@ -91,23 +94,31 @@ PrometheusText& PrometheusText::sample(std::uint64_t value, Labels labels)
 PrometheusText& PrometheusText::histogram(std::string_view familyName, std::string_view help,
                                           const Histogram& histogram)
 {
-    head("histogram", familyName, help);
-    for (unsigned exponent = exponentFirst; exponent <= exponentLast; ++exponent) {
-        std::string limit;
-        appendNumber(limit, toSeconds(Duration(std::int64_t{1} << exponent)));
-        name("_bucket", {{"le", limit}});
-        appendNumber(out_, histogram.countBelowPowerOfTwo(exponent));
+    std::vector<Bucket> buckets;
+    for (unsigned exponent = exponentFirst; exponent <= exponentLast; ++exponent)
+        buckets.push_back({Duration(std::int64_t{1} << exponent), histogram.countBelowPowerOfTwo(exponent)});
+    return family(Type::Histogram, familyName, help)
+        .histogramSamples(buckets, histogram.count(), toSeconds(histogram.sum()));
+}
+
+PrometheusText& PrometheusText::histogramSamples(std::span<const Bucket> buckets, std::uint64_t count,
+                                                 double sum, Labels labels)
+{
+    const auto line = [&](std::string_view suffix, std::string_view limit, std::uint64_t number) {
+        name(suffix, labels, limit);
+        appendNumber(out_, number);
         out_ += '\n';
+    };
+    for (const Bucket& bucket : buckets) {
+        std::string limit;
+        appendNumber(limit, toSeconds(bucket.limit));
+        line("_bucket", limit, bucket.within);
     }
-    name("_bucket", {{"le", "+Inf"}});
-    appendNumber(out_, histogram.count());
+    line("_bucket", "+Inf", count);
+    name("_sum", labels);
+    appendValue(out_, sum);
     out_ += '\n';
-    name("_sum", {});
-    appendValue(out_, toSeconds(histogram.sum()));
-    out_ += '\n';
-    name("_count", {});
-    appendNumber(out_, histogram.count());
-    out_ += '\n';
+    line("_count", {}, count);
     return *this;
 }
 

@@ -7,6 +7,7 @@
 
 #include <cstdint>
 #include <initializer_list>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -22,7 +23,8 @@ public:
     enum class Type : std::uint8_t
     {
         Counter,
-        Gauge
+        Gauge,
+        Histogram
     };
     struct Label
     {
@@ -56,10 +58,19 @@ public:
     /// In seconds; the limits are powers of two of a microsecond, from 64 us to 8.4 s, where the counts are
     /// exact.
     PrometheusText& histogram(std::string_view name, std::string_view help, const Histogram& histogram);
+    struct Bucket
+    {
+        Duration limit;
+        std::uint64_t within = 0; ///< the durations up to the limit
+    };
+    /// The samples of one histogram of its family. `sum`: in seconds.
+    PrometheusText& histogramSamples(std::span<const Bucket> buckets, std::uint64_t count, double sum,
+                                     Labels labels = {});
 
 private:
     void head(std::string_view type, std::string_view name, std::string_view help);
-    void name(std::string_view suffix, Labels labels);
+    /// `limit`: the value of a further label "le"; empty: there is none.
+    void name(std::string_view suffix, Labels labels, std::string_view limit = {});
 
     std::string& out_;
     std::string family_;

@@ -59,9 +59,8 @@ Response attemptsResponse(std::span<const queues::JobReport> jobs, const std::op
                 .field("msg_id", message.msgId)
                 .field("topic", message.recipient);
             message.idSpace.empty() ? json.key("id_space").null() : json.field("id_space", message.idSpace);
-            writeAttempt(
-                json.field("state", statusNames[static_cast<std::size_t>(job.status)]).field("due", job.due),
-                attempt);
+            writeState(json, job.status);
+            writeAttempt(json.field("due", job.due), attempt);
             if (!attempt.answer.isGiven())
                 json.key("answer").null();
             json.endObject();

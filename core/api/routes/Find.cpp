@@ -48,12 +48,8 @@ Response foundResponse(const Result<replica::FoundMessages>& found)
             json.field("id_space", message.idSpace);
         json.field("sender", message.sender).field("recipient", message.recipient).key("jobs").beginArray();
         for (const replica::FoundMessage::AsJob& job : message.jobs) {
-            json.beginObject()
-                .field("queue", job.queue)
-                .field("state", statusNames[static_cast<std::size_t>(job.status)])
-                .field("attempts", job.attempts)
-                .field("retrying", job.isRetrying)
-                .endObject();
+            writeState(json.beginObject().field("queue", job.queue), job.status);
+            json.field("attempts", job.attempts).field("retrying", job.isRetrying).endObject();
         }
         json.endArray().field("more_jobs", message.hasMoreJobs).endObject();
     }

@@ -58,7 +58,12 @@ void showQueue(const Request& request, const Caller& caller);
 void listQueues(const Request& request, const Caller& caller);
 void changeQueue(const Request& request, const Caller& caller);
 
-// Jobs.cpp
+// QueueFigures.cpp
+void listJobNames(const Request& request, const Caller& caller);
+void listWorkers(const Request& request, const Caller& caller);
+
+// Jobs.cpp, JobSweeps.cpp
+void changeJobs(const Request& request, const Caller& caller);
 void listJobs(const Request& request, const Caller& caller);
 void showJob(const Request& request, const Caller& caller);
 void changeJob(const Request& request, const Caller& caller);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The operators' routes for the jobs of a queue (QUEUES.md): list, find, change, revive and purge them.
+// The operators' routes for the jobs of a queue (QUEUES.md): list and find them, and change one.
 #include <array>
 
 #include <QByteArray>
@@ -43,7 +43,8 @@ void writeJob(JsonWriter& json, const queues::JobReport& report, bool brief = fa
         json.beginObject().field("seq", report.message->seq);
     else
         beginMessage(json, *report.message);
-    json.field("state", statusNames[static_cast<std::size_t>(report.status)]).field("attempts", job.attempts);
+    writeState(json, report.status);
+    json.field("attempts", job.attempts);
     const bool hasReason = report.status != JobStatus::Leased && !job.note.empty();
     json.field("reason", hasReason ? std::optional<std::string_view>(job.note) : std::nullopt)
         .field("due", report.due);
@@ -67,23 +68,21 @@ Response jobResponse(const queues::JobReport& report)
     return json.finish();
 }
 
-/// Refuses an empty reason: it would match every job, and may come from an unset variable in a script.
-std::optional<Refusal> emptyReason(bool given, const std::string& reason)
-{
-    return given && reason.empty()
-               ? std::optional(Refusal{400, "reason is empty; leave it out to mean all dead jobs"})
-               : std::nullopt;
-}
-
 std::optional<Refusal> readJobListing(const Request& request, const HttpLimits& limits,
                                       queues::ShowJobs& asked)
 {
     const auto query = Query::parse(request.query, limits.queryPairsMax);
     if (!query)
         return Refusal{400, query.error().text};
-    const auto status = named<JobStatus>(statusNames, query->find("state").value_or(""));
+    if (auto refusal = readLabels(*query, asked.labels))
+        return refusal;
+    asked.hasAnyStatus = asked.labels.areGiven() && !query->find("state");
+    const auto status = asked.hasAnyStatus ? JobStatus::Done
+                                           : named<JobStatus>(statusNames, query->find("state").value_or(""));
     if (!status)
-        return Refusal{400, "state must be ready, delayed, blocked, leased, dead, cancelled or done"};
+        return Refusal{
+            400,
+            "state must be ready, delayed, blocked, leased, dead, cancelled, done or failed; with name or ref it may be left out"};
     const QByteArray after = QByteArray::fromStdString(std::string(query->find("after").value_or("")));
     if (QByteArray::fromHex(after).toHex() != after)
         return Refusal{400, "after must be the next_after of the page before"};
@@ -91,7 +90,8 @@ std::optional<Refusal> readJobListing(const Request& request, const HttpLimits& 
     asked.backwards = order == "newest";
     if (order != "oldest" && !asked.backwards)
         return Refusal{400, "order must be oldest or newest"};
-    if (asked.backwards && (*status == JobStatus::Ready || *status == JobStatus::Delayed))
+    if (asked.backwards && !asked.labels.areGiven() &&
+        (*status == JobStatus::Ready || *status == JobStatus::Delayed))
         return Refusal{400, "ready and delayed jobs are listed in the order of their turns; leave order out"};
     if (auto refusal = readQueryFlag(*query, "brief", asked.brief))
         return refusal;
@@ -151,37 +151,6 @@ std::optional<Refusal> readJobChange(const Request& request, const Caller& calle
     if (!delay.missing() || !at.missing())
         return Refusal{400, R"(delay and at belong to "do": "reschedule")"};
     return std::nullopt;
-}
-
-std::optional<Refusal> readRevival(const Request& request, const Caller& caller, queues::ReviveJobs& revive)
-{
-    constexpr std::array<std::string_view, 3> names{"seqs", "reason", "which"};
-    std::array<JsonValue, names.size()> values;
-    auto refusal = changeRefusal(request, caller);
-    if (!refusal && !request.body.empty())
-        refusal = readArguments(request.body, caller.limits(), names, values);
-    if (!refusal)
-        refusal = readText("reason", values[1], messaging::reasonBytesMax, revive.reason);
-    if (!refusal)
-        refusal = emptyReason(!values[1].missing(), revive.reason);
-    if (values[2].raw == R"("retrying")")
-        revive.which = queues::ReviveJobs::Which::Retrying;
-    else if (!refusal && !values[2].missing() && values[2].raw != R"("dead")")
-        refusal = Refusal{400, R"(which must be "dead" or "retrying")"};
-    if (refusal || values[0].missing())
-        return refusal;
-    bool sound = values[0].kind == JsonKind::Array;
-    if (sound) {
-        forEachElement(values[0].raw, [&](const JsonValue& element) {
-            revive.seqs.emplace_back(decodeCounter(numberIn(element)).value_or(0));
-            sound = revive.seqs.back() && revive.seqs.size() <= messaging::changesMax;
-            return sound;
-        });
-    }
-    if (sound && !revive.seqs.empty())
-        return std::nullopt;
-    return Refusal{400, "seqs must be an array of the numbers of 1 to " +
-                            std::to_string(messaging::changesMax) + " messages; leave it out to revive all"};
 }
 
 } // namespace
@@ -254,37 +223,6 @@ void changeJob(const Request& request, const Caller& caller)
     if (const auto refusal = readJobChange(request, caller, change))
         return caller.refuse(*refusal);
     caller.administer(request, std::move(change), jobResponse);
-}
-
-void reviveJobs(const Request& request, const Caller& caller)
-{
-    queues::ReviveJobs revive{request.segment, {}};
-    if (const auto refusal = readRevival(request, caller, revive))
-        return caller.refuse(*refusal);
-    caller.administer(request, std::move(revive), CountedAs{"revived"});
-}
-
-void purgeQueue(const Request& request, const Caller& caller)
-{
-    constexpr std::array<std::string_view, 3> parameters{"only", "forget", "reason"};
-    if (const auto refusal = changeRefusal(request, caller, parameters))
-        return caller.refuse(*refusal);
-    const auto query = Query::parse(request.query, caller.limits().queryPairsMax);
-    const auto only = query ? query->find("only") : std::nullopt;
-    const auto reason = query ? query->find("reason") : std::nullopt;
-    queues::PurgeQueue purge{request.segment, queues::PurgeQueue::What::All,
-                             std::string(reason.value_or(""))};
-    if (only && *only != "dead")
-        return caller.refuse({400, "only=dead purges the dead jobs; without it all are settled"});
-    if (reason && !only)
-        return caller.refuse({400, "reason chooses among the dead jobs; add only=dead"});
-    if (const auto refusal = emptyReason(reason.has_value(), purge.reason))
-        return caller.refuse(*refusal);
-    if (only)
-        purge.what = queues::PurgeQueue::What::Dead;
-    else if (query && query->find("forget") == "true")
-        purge.what = queues::PurgeQueue::What::Queue;
-    caller.administer(request, std::move(purge), CountedAs{"settled"});
 }
 
 } // namespace dsmsg::api

@@ -70,6 +70,9 @@ inline std::optional<Refusal> readLimit(const Query& query, const HttpLimits& li
     return std::nullopt;
 }
 
+/// Reads the parameters `name` and `ref`.
+std::optional<Refusal> readLabels(const Query& query, queues::JobLabels& labels);
+
 /// Reads how a list of queues or of endpoints is searched, sorted and paged.
 std::optional<Refusal> readListing(const Request& request, const HttpLimits& limits,
                                    queues::ShowQueues& asked);

@@ -113,8 +113,8 @@ std::optional<Refusal> readReported(std::string_view name, const JsonValue& valu
 
 std::optional<Refusal> readResult(const JsonValue& value, const HttpLimits& limits, queues::JobResult& result)
 {
-    constexpr std::array<std::string_view, 7> names{"lease",  "do",       "after", "reason",
-                                                    "result", "progress", "answer"};
+    constexpr std::array<std::string_view, 9> names{"lease",    "do",     "after", "reason", "result",
+                                                    "progress", "answer", "ran",   "once"};
     std::array<JsonValue, names.size()> values;
     if (value.kind != JsonKind::Object)
         return Refusal{400, "each of results must be an object: {\"lease\": ..., \"do\": \"done\"}"};
@@ -133,11 +133,16 @@ std::optional<Refusal> readResult(const JsonValue& value, const HttpLimits& limi
         std::pair(std::string_view("\"retry\""), SettleAction::Retry),
         std::pair(std::string_view("\"dead\""), SettleAction::Dead),
         std::pair(std::string_view("\"check\""), SettleAction::Check),
+        std::pair(std::string_view("\"fail\""), SettleAction::Fail),
+        std::pair(std::string_view("\"cancel\""), SettleAction::Cancel),
+        std::pair(std::string_view("\"resent\""), SettleAction::Resent),
     };
     const auto action =
         std::ranges::find(actions, values[1].raw, &std::pair<std::string_view, SettleAction>::first);
     if (action == actions.end())
-        return Refusal{400, "do must be \"done\", \"extend\", \"return\", \"retry\", \"dead\" or \"check\""};
+        return Refusal{
+            400,
+            R"(do must be "done", "extend", "return", "retry", "dead", "check", "fail", "cancel" or "resent")"};
     result.action = action->second;
     if (!values[2].missing()) {
         const auto after = doubleIn(values[2]);
@@ -146,8 +151,18 @@ std::optional<Refusal> readResult(const JsonValue& value, const HttpLimits& limi
         if (!result.after)
             return Refusal{400, "after must be a number of seconds, from 0.1 to a year; 0 for no pause"};
     }
-    if (!values[4].missing() && result.action != SettleAction::Done)
-        return Refusal{400, R"(result belongs to "do": "done"; a failure has a reason)"};
+    if (!values[7].missing()) {
+        const auto seconds = doubleIn(values[7]);
+        if (!seconds || *seconds < 0 || *seconds > toSeconds(Duration(messaging::forms::leaseMost)))
+            return Refusal{400, "ran must be a number of seconds, from 0 to a year"};
+        result.ran = timeFromSeconds(*seconds).time_since_epoch();
+    }
+    result.once = values[8].raw == "true";
+    if (!values[8].missing() &&
+        (values[8].kind != JsonKind::Boolean || result.action != SettleAction::Extend))
+        return Refusal{400, R"(once is true or false, and belongs to "do": "extend")"};
+    if (!values[4].missing() && result.action != SettleAction::Done && result.action != SettleAction::Fail)
+        return Refusal{400, R"(result belongs to "do": "done" or "fail"; a failed attempt has a reason)"};
     if (!values[5].missing() && result.action == SettleAction::Check)
         return Refusal{400, R"(a check stores nothing; report progress with "do": "extend")"};
     auto refusal = readReported("result", values[4], messaging::resultBytesMax, result.result);

@@ -52,6 +52,10 @@ inline constexpr std::string_view settle = R"rules(
 - `done` settles the job. `extend` keeps it for `after` more seconds, up to its `max_time`. `return`
   gives it back, and the attempt does not count. `retry` has it come back after `after` seconds or the queue's
   backoff. `dead` makes it dead at once. `check` changes nothing, and is answered as an `extend` would be.
+- For a worker with its own rules of retrying, three more actions settle a job, each with a `reason`. `fail`: it
+  has failed for good. `cancel`: it is not to run. `resent`: the attempt has failed, and the worker has sent
+  another job for the next one; this job is cancelled, and counts as retried, too. These actions, `once` and
+  `ran` need the `release` 1.2.
 - A job that was cancelled while it runs cannot be extended: the result is `lost`, with the `reason_code`
   `job_cancelled`. `done` still counts, and any other action makes the job `cancelled`.
 - A late result counts unless another worker has the job now. Then its `status` is `lost`. The other results
@@ -63,7 +67,29 @@ inline constexpr std::string_view settle = R"rules(
 )rules";
 
 inline constexpr std::string_view jobs = R"rules(
-A page may be empty although `more` is true.
+A page may be empty although `more` is true. A failed job has the state `done` and `failed: true`, and is not
+listed with `state=done`. A purge of the whole queue takes its settled jobs out of the lists by `name` and of
+`state=failed`.
+)rules";
+
+inline constexpr std::string_view jobsChange = R"rules(
+Changes the jobs that were stored when the request began, in steps. Leased jobs stay as they are. A node does
+not repeat the request when its outcome is unknown, because jobs could run twice.
+)rules";
+
+inline constexpr std::string_view jobNames = R"rules(
+`waiting` and `running` beside `names` are those of all jobs of the queue, also the ones without a name. An
+attempt is timed when it ends, unless it is postponed or its lease runs out.
+
+A queue keeps totals and times for 1000 names, and a cluster for 100 000, but at least 10 for each queue. Beyond
+that, a new name takes the place of one that has been unused for a day. Until then it counts only for its queue,
+and its jobs are found and changed by name all the same. The figures outlive a purge, and go with the queue.
+)rules";
+
+inline constexpr std::string_view workers = R"rules(
+Has the workers that hold a job, or have asked in the last 5 minutes. After an election, an idle worker is listed
+again with its next take. The leader notes 10 000 workers of a queue, and 100 000 in all. A token without
+`observe` sees the queues that it may consume.
 )rules";
 
 inline constexpr std::string_view jobChange = R"rules(

@@ -32,10 +32,12 @@ Job = {...Content, recipient?: text "absent only after Prefer: return=minimal, u
     time_left?: num "seconds until its max_time is over", endpoint?: Destination "from the queue $endpoints"}
 Release = {release?: text "with jobs: the oldest release among the nodes, from 1.1 on"}
 Jobs = {...Ok, queue: text, ...Release, messages: Job[]}
-Verdict = exactly{lease: text "as it came with the message", do: 'done'|'extend'|'return'|'retry'|'dead'|'check',
+Verdict = exactly{lease: text "as it came with the message", do: 'done'|'extend'|'return'|'retry'|'dead'|'check'|'fail'|'cancel'|'resent',
     after?: num "seconds until the message comes back, or until the lease ends",
     reason?: text "why the attempt failed; of more than 4096 bytes, the first 1024 and the end are kept",
-    result?: any "with done: up to 64 KiB of JSON, kept as long as the message", progress?: any "up to 4 KiB of JSON",
+    ran?: num "seconds that the attempt has run, if it began later than its lease",
+    once?: bool "with extend: the job has begun, and is dead if its lease ends",
+    result?: any "with done or fail: up to 64 KiB of JSON, kept as long as the message", progress?: any "up to 4 KiB of JSON",
     answer?: exactly{...GivenAnswer} "of the receiver to which the worker has posted the job"}
 Settle = exactly{results: Verdict[] "up to 1000", send?: Draft[] "messages that are stored together with the results, or not at all",
     take?: Take "leases the next jobs, if some are ready"}
@@ -53,7 +55,8 @@ QueueCounts = {ready leased delayed dead blocked: int,
     ready_counted: bool "false: the leader still reads a backlog, and the numbers are too low",
     oldest_age: num|null "seconds since the oldest ready, blocked or leased job became due",
     totals: {sent done retried dead: int, dropped: int "cancelled, purged or removed",
-        expired: int "of those, the open jobs that their ttl or a removal has ended"},
+        expired: int "of those, the open jobs that their ttl or a removal has ended",
+        failed: int "ended by their workers with fail; these are not among the done"},
     idle: num "seconds since a worker last asked this leader; 0 while a job is leased"}
 Queue = {...Ok, ...QueueSummary, settings: QueueSettings, exists: bool "it has had a take or settings, or a hook sends to it",
     workers: {worker: text, leased: int, messages: {seq attempt: int, since expires: num}[]}[],
@@ -65,14 +68,30 @@ QueuesQuery = {limit?: int "size of the page, up to 1000, which is the default",
 Queues = {...Ok, queues: QueueSummary[], count: int "all that the search finds", more: bool,
     sums: {ready leased delayed dead blocked done queues_with_dead: int},
     own_only: bool "the token's rights do not cover all names"}
-Revival = exactly{seqs?: int[], reason?: text "only those whose reason contains it",
+JobLabels = {name? ref?: text "only the jobs that have exactly this one"}
+NamesQuery = {limit?: int "size of the page, up to 1000, which is the default", after?: text "only names after this one"}
+TimeSpread = {count: int "attempts", mean: num|null "seconds",
+    p50 p95: num|null "a limit of the histogram that this share has not exceeded; null: none, or over 6 hours"}
+JobTimes = {waiting: TimeSpread "from when a job was due until its attempt began", running: TimeSpread}
+JobNames = {...Ok, queue: text, ready_counted: bool, ...JobTimes, more: bool,
+    names: {name: text, ready delayed blocked leased dead: int, totals: {done failed retried dead: int}, ...JobTimes}[]}
+WorkersQuery = {search?: text "a part of the name of a queue"}
+LastAsked = {last_asked: num|null "when it last took, extended or settled; null: not in the last 5 minutes, or not at this leader"}
+Workers = {...Ok, now: num "the time of the cluster", more: bool "some workers or jobs are missing; narrow the search",
+    own_only: bool "the token's rights do not cover all names",
+    workers: {worker: text "as it has named itself; may be empty", ...LastAsked,
+        queues: {queue: text, ...LastAsked, leased: int, jobs: {seq: int, since: num, name?: text}[] "the first 20"}[]}[]}
+JobsChange = exactly{do: 'cancel'|'rerun', ...JobLabels, reason?: text "only those whose reason contains it",
+    state?: 'ready'|'delayed'|'blocked'|'dead'|'cancelled'|'done'|'failed' "default: the first three for cancel; dead and failed for rerun"}
+Revival = exactly{seqs?: int[], ...JobLabels, reason?: text "only those whose reason contains it",
     which?: 'dead'|'retrying' "default: dead. Jobs that await a retry become due, and keep the count of their attempts"}
-JobName = {id?: text "its msg_id", ...IdSpace, seq?: int}
+JobName = {id?: text "its msg_id, or else the ref of the newest job that has it", ...IdSpace, seq?: int}
 JobQuery = {...JobName, wait?: num "seconds to wait until it is done, dead or cancelled, up to 60; then it is shown as it is. A wait follows a job that has given way to one of the same unique name, and shows a purged job as cancelled"}
 JobChange = exactly{...JobName, do: 'cancel'|'run'|'rerun'|'reschedule', delay?: num "seconds from now", at?: num,
     running?: bool "with cancel: a leased job is cancelled, too"}
 JobState = 'ready'|'delayed'|'blocked'|'leased'|'dead'
 JobFacts = {state: JobState|'cancelled'|'done', attempts: int "of a done job, 0 means that it was purged, or done under release 1.0",
+    failed?: bool "it is done, and has failed",
     reason: text|null "why its last attempt failed", due: num|null,
     worker?: text, since? expires?: num "of its lease", died?: num,
     retrying?: bool "of a delayed job: it has had an attempt, and was not rescheduled since",
@@ -86,17 +105,17 @@ FoundJob = {...Ok, job: ShownJob}
 FindQuery = {id?: text "a msg_id in the common space, that of MQTT, or that of any token or hook; @SPACE/ID names another space",
     seqs?: text "up to 100, with commas between them"}
 FoundMessage = {seq: int, msg_id sender recipient: text, id_space?: text, more_jobs: bool "it is a job of over 50 queues",
-    jobs: {queue: text, state: JobState|'cancelled'|'done', attempts: int, retrying: bool}[] "in the queues whose jobs the token may see"}
-JobsQuery = {state: JobState|'cancelled'|'done', ...Limit, after?: text "next_after of the page before",
+    jobs: {queue: text, state: JobState|'cancelled'|'done', failed?: bool, attempts: int, retrying: bool}[] "in the queues whose jobs the token may see"}
+JobsQuery = {state?: JobState|'cancelled'|'done'|'failed' "needed unless name or ref is given", ...JobLabels, ...Limit, after?: text "next_after of the page before",
     reason?: text "only those whose reason contains it", brief?: bool "of each message only the seq",
     retrying?: bool "of the delayed jobs only those that await a retry, or only the others",
-    order?: 'oldest'|'newest' "newest: the highest seq first; not for ready and delayed jobs"}
+    order?: 'oldest'|'newest' "newest: the highest seq first; for ready and delayed jobs only with name or ref"}
 JobPage = {...Ok, jobs: AnyJob[], more: bool, next_after: text|null}
 ScheduleRequest = exactly{...ScheduleOptions, ...GivenSchedule,
     message?: exactly{payload?: any, sender? key? group?: text, priority? ttl?: num, headers?: any,
     job?: JobOptions, recipient?: text "for a queue with a filter: one that matches; default: the name of the queue"}}
 Schedule = {name: text, ...ShownSchedule, message: {sender recipient: text, payload: any, ...ShownProperties}}
-PurgeQuery = {only?: 'dead' "nothing but the dead jobs", reason?: text "of those, the ones whose reason contains it",
+PurgeQuery = {only?: 'dead' "nothing but the dead jobs", reason?: text "of those, the ones whose reason contains it", ...JobLabels,
     forget?: bool "the queue itself goes: the next take begins with the first message"}
 DeadMessage = {...Message, attempts: int, died: num, dead_reason: text}
 DeadMessages = {...Ok, messages: DeadMessage[], more: bool, next_after: int|null}
