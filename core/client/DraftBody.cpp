@@ -16,8 +16,12 @@ QByteArray draftSeconds(double seconds)
 QByteArray jobOptionsJson(const JobOptions& job)
 {
     QByteArrayList members;
-    if (!job.unique.isEmpty())
-        members += "\"unique\":" + jsonString(job.unique);
+    for (const auto& [member, text] :
+         {std::pair("\"name\":", &job.name), std::pair("\"ref\":", &job.ref),
+          std::pair("\"summary\":", &job.summary), std::pair("\"unique\":", &job.unique)}) {
+        if (!text->isEmpty())
+            members += member + jsonString(*text);
+    }
     if (job.replace)
         members += "\"replace\":true";
     if (job.attempts)

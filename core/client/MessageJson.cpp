@@ -33,11 +33,14 @@ std::optional<QList<double>> numbersOf(const JsonValue& list)
 std::optional<JobOptions> jobOptionsOf(const JsonValue& value)
 {
     const JsonObject object(value.raw);
-    const JobOptions job{textOf(object["unique"]), isTrue(object["replace"]), counterOf(object["attempts"]),
-                         numbersOf(object["backoff"]), numberOf(object["max_time"])};
-    const std::array<bool, 5> read{!job.unique.isEmpty(), object["replace"].kind == JsonKind::Boolean,
+    const JobOptions job{textOf(object["unique"]),      isTrue(object["replace"]),
+                         counterOf(object["attempts"]), numbersOf(object["backoff"]),
+                         numberOf(object["max_time"]),  textOf(object["name"]),
+                         textOf(object["ref"]),         textOf(object["summary"])};
+    const std::array<bool, 8> read{!job.unique.isEmpty(),    object["replace"].kind == JsonKind::Boolean,
                                    job.attempts.has_value(), job.backoff.has_value(),
-                                   job.maxTime.has_value()};
+                                   job.maxTime.has_value(),  !job.name.isEmpty(),
+                                   !job.ref.isEmpty(),       !job.summary.isEmpty()};
     const bool isWhole =
         value.kind == JsonKind::Object && std::ranges::count(read, true) == std::ranges::distance(object);
     return isWhole ? std::optional(job) : std::nullopt;
@@ -61,6 +64,12 @@ bool readMessage(const JsonObject& object, Message& message)
     message.priority = priorityOf(object["priority"]).value_or(0);
     message.group = textOf(object["group"]);
     message.headers = std::move(*headers);
+    if (const JsonValue options = object["job"]; !options.missing()) {
+        const JsonObject job(options.raw);
+        message.jobName = textOf(job["name"]);
+        message.jobRef = textOf(job["ref"]);
+        message.jobSummary = textOf(job["summary"]);
+    }
     message.json = bytesOf(object.raw());
     return true;
 }

@@ -98,7 +98,10 @@ void QueueAdmin::jobs(const JobsQuery& query, Receiver<JobPage> receiver) const
 {
     const QString parameters =
         QStringLiteral("limit=%1").arg(query.limit) +
-        andParameter("state", QLatin1String(jobStateNames.at(std::size_t(query.state)))) +
+        andParameter("state", QLatin1String(query.failed     ? "failed"
+                                            : query.anyState ? ""
+                                                             : jobStateNames.at(std::size_t(query.state)))) +
+        andParameter("name", query.name) + andParameter("ref", query.ref) +
         andParameter("reason", query.reason) + andParameter("after", query.after);
     askLeader(*client_, Route("listJobs").request(queue_, parameters), readJobPage, std::move(receiver));
 }
@@ -179,14 +182,41 @@ void QueueAdmin::runAt(const JobId& id, double ts, Receiver<JobStatus> receiver)
     change(id, R"("do":"reschedule","at":)" + QByteArray::number(ts, 'f', 6), std::move(receiver));
 }
 
+void QueueAdmin::changeAll(const char* action, const JobSelection& which,
+                           Receiver<QueueChange> receiver) const
+{
+    QByteArray body = QByteArray(R"({"do":")") + action + '"';
+    for (const auto& [member, text] :
+         {std::pair(",\"name\":", &which.name), std::pair(",\"ref\":", &which.ref),
+          std::pair(",\"state\":", &which.state), std::pair(",\"reason\":", &which.reason)}) {
+        if (!text->isEmpty())
+            body += member + jsonString(*text);
+    }
+    askLeader(*client_, Route("changeJobs").request(queue_, {}, body + '}'), readQueueChange,
+              std::move(receiver));
+}
+
+void QueueAdmin::cancelAll(const JobSelection& which, Receiver<QueueChange> receiver) const
+{
+    changeAll("cancel", which, std::move(receiver));
+}
+
+void QueueAdmin::rerunAll(const JobSelection& which, Receiver<QueueChange> receiver) const
+{
+    changeAll("rerun", which, std::move(receiver));
+}
+
 void QueueAdmin::revive(const DeadJobs& which, Receiver<QueueChange> receiver) const
 {
     QJsonObject body;
     if (!which.seqs.isEmpty())
         body.insert(QLatin1String("seqs"),
                     QJsonArray::fromVariantList({which.seqs.cbegin(), which.seqs.cend()}));
-    if (!which.reason.isEmpty())
-        body.insert(QLatin1String("reason"), which.reason);
+    for (const auto& [member, text] :
+         {std::pair("reason", &which.reason), std::pair("name", &which.name), std::pair("ref", &which.ref)}) {
+        if (!text->isEmpty())
+            body.insert(QLatin1String(member), *text);
+    }
     askLeader(*client_,
               Route("reviveJobs").request(queue_, {}, QJsonDocument(body).toJson(QJsonDocument::Compact)),
               readQueueChange, std::move(receiver));

@@ -44,6 +44,9 @@ public:
     void runAfter(const JobId& id, double delaySeconds, Receiver<JobStatus> receiver) const;
     void runAt(const JobId& id, double ts, Receiver<JobStatus> receiver) const;
 
+    /// These two leave leased jobs as they are.
+    void cancelAll(const JobSelection& which, Receiver<QueueChange> receiver) const;
+    void rerunAll(const JobSelection& which, Receiver<QueueChange> receiver) const;
     /// Gives dead jobs all their attempts again.
     void revive(const DeadJobs& which, Receiver<QueueChange> receiver) const;
     /// Settles the dead jobs whose reason contains `reason`; empty: all dead jobs.
@@ -61,6 +64,7 @@ public:
 private:
     QString queryFor(const JobId& id) const;
     void change(const JobId& id, const QByteArray& members, Receiver<JobStatus> receiver) const;
+    void changeAll(const char* action, const JobSelection& which, Receiver<QueueChange> receiver) const;
     void remove(const QString& query, Receiver<QueueChange> receiver) const;
 
     Client* client_;

@@ -57,6 +57,7 @@ std::optional<JobStatus> jobIn(const JsonObject& object)
     job.expires = numberOf(object["expires"]);
     job.died = numberOf(object["died"]);
     job.cancelling = isTrue(object["cancelling"]);
+    job.failed = isTrue(object["failed"]);
     job.result = bytesOf(object["result"].raw);
     job.progress = bytesOf(object["progress"].raw);
     job.history = listWith(object["history"], attemptIn).value_or(QList<JobAttempt>());
@@ -114,8 +115,9 @@ std::optional<QueueStatus> readQueueStatus(const JsonObject& answer)
     status.paused = isTrue(answer["paused"]);
     status.oldestAge = numberOf(answer["oldest_age"]);
     if (const JsonObject totals(answer["totals"].raw); !totals.isEmpty())
-        status.totals = {counter(totals["sent"]), counter(totals["done"]),    counter(totals["retried"]),
-                         counter(totals["dead"]), counter(totals["dropped"]), counter(totals["expired"])};
+        status.totals = {counter(totals["sent"]),  counter(totals["done"]),    counter(totals["retried"]),
+                         counter(totals["dead"]),  counter(totals["dropped"]), counter(totals["expired"]),
+                         counter(totals["failed"])};
     status.settings = readQueueSettings(answer).value_or(QueueSettings());
     status.json = bytesOf(answer.raw());
     return status;
@@ -146,7 +148,7 @@ std::optional<QueueSettings> readQueueSettings(const JsonObject& answer)
 
 std::optional<QueueChange> readQueueChange(const JsonObject& answer)
 {
-    for (const char* name : {"revived", "settled", "removed"})
+    for (const char* name : {"revived", "settled", "removed", "changed"})
         if (const auto count = counterOf(answer[name]))
             return QueueChange{*count, bytesOf(answer.raw())};
     return std::nullopt;

@@ -3,6 +3,9 @@
 // The values that a queue and its workers exchange: a leased message, and the result of the work on it.
 #pragma once
 
+#include <functional>
+#include <map>
+
 #include "core/client/Types.h"
 
 namespace dsmsg::client {
@@ -23,6 +26,17 @@ struct QueueJob
     QString lease;       ///< identifies the job in QueueWorker::settle()
     quint32 attempt = 1; ///< the first is 1
 };
+
+using JobReceiver = std::function<void(const QueueJob&)>;
+
+/// A receiver that passes each job to the receiver of its JobOptions::name, or else to `otherwise`.
+inline JobReceiver byName(std::map<QString, JobReceiver> receivers, JobReceiver otherwise)
+{
+    return [receivers = std::move(receivers), otherwise = std::move(otherwise)](const QueueJob& job) {
+        const auto found = receivers.find(job.message.jobName);
+        (found != receivers.end() ? found->second : otherwise)(job);
+    };
+}
 
 /// How the receiver of a webhook has answered. The cluster keeps it with the attempt.
 struct ReceiverAnswer

@@ -41,6 +41,7 @@ struct QueueStatus
         quint64 dead = 0;
         quint64 dropped = 0; ///< cancelled, purged or removed
         quint64 expired = 0; ///< the part of `dropped` that a ttl or a removal has ended while open
+        quint64 failed = 0;  ///< ended by their workers with a failure; not among `done`
     };
     QString queue;
     quint64 ready = 0;
@@ -115,6 +116,7 @@ struct JobStatus
     QByteArray result{};           ///< Done only: one JSON value; empty: none
     QByteArray progress{};         ///< in any state: one JSON value; empty: none
     QList<JobAttempt> history{};   ///< empty if the first attempt succeeded and reported nothing
+    bool failed = false;           ///< Done only: its worker has ended it with a failure
 
     bool hasEnded() const { return state >= JobState::Dead; }
 };
@@ -125,6 +127,21 @@ struct JobsQuery
     QString reason{};                 ///< only jobs whose reason contains it
     QString after{};                  ///< JobPage::nextAfter; empty: from the start
     quint32 limit = 50;
+    QString name{};        ///< only jobs with this JobOptions::name
+    QString ref{};         ///< only jobs with this JobOptions::ref
+    bool anyState = false; ///< with `name` or `ref`: instead of `state`, all jobs
+    bool failed = false;   ///< instead of `state`, the failed jobs
+};
+
+/// Selects jobs for QueueAdmin::cancelAll() or rerunAll(). It needs a name, a reference, or the state
+/// "failed".
+struct JobSelection
+{
+    QString name{};
+    QString ref{};
+    QString
+        state{}; ///< one of jobStateNames, or "failed"; empty: the waiting jobs, or the dead and failed ones
+    QString reason{}; ///< only jobs whose reason contains it
 };
 
 struct JobPage
@@ -133,14 +150,16 @@ struct JobPage
     QString nextAfter;     ///< empty: this is the last page
 };
 
-/// Selects dead jobs. With neither member set, it selects all of them.
+/// Selects dead jobs. With no member set, it selects all of them.
 struct DeadJobs
 {
     QList<quint64> seqs{};
     QString reason{}; ///< only jobs whose reason contains it
+    QString name{};   ///< only jobs with this JobOptions::name
+    QString ref{};    ///< only jobs with this JobOptions::ref
 };
 
-/// How many jobs were revived or purged, or how many schedules were removed.
+/// How many jobs were changed, or how many schedules were removed.
 struct QueueChange
 {
     quint64 count = 0;

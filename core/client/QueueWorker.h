@@ -58,7 +58,7 @@ public:
         Call::Observer observer{}; ///< called for every attempt; may be empty
         std::uint64_t seed = 0;    ///< of the jitter and of the ids of takes
     };
-    using Receiver = std::function<void(const QueueJob&)>;
+    using Receiver = JobReceiver;
     using Observer = std::function<void(const QueueWorkerState&)>;
     using Told = std::function<void(const QueueOutcome&)>;
 

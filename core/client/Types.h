@@ -54,8 +54,15 @@ struct JobOptions
     std::optional<quint64> attempts{};
     std::optional<QList<double>> backoff{};
     std::optional<double> maxTime{};
+    QString name{};    ///< its kind of work, by which jobs are counted, listed and routed
+    QString ref{};     ///< by which its sender finds it; several jobs may have the same
+    QString summary{}; ///< a line that lists show instead of the payload
 
-    bool isEmpty() const { return unique.isEmpty() && !replace && !attempts && !backoff && !maxTime; }
+    bool isEmpty() const
+    {
+        return unique.isEmpty() && !replace && !attempts && !backoff && !maxTime && name.isEmpty() &&
+               ref.isEmpty() && summary.isEmpty();
+    }
 };
 
 /// A message to send. Names and ids are up to 256 bytes of UTF-8, a payload up to 1 MiB, or as the nodes are
@@ -190,6 +197,9 @@ struct Message
     int priority = 0;
     QString group{};   ///< empty: none
     QString idSpace{}; ///< `msgId` is unique within it; empty: the common one
+    QString jobName{}; ///< these three are those of JobOptions
+    QString jobRef{};
+    QString jobSummary{};
 
     /// An id that also tells id spaces apart: `msgId` in the common space, and else "@SPACE/ID". The
     /// characters % and / in SPACE are written as in a URL.
