@@ -9,6 +9,7 @@
 #include "app/cli/Commands.h"
 #include "app/cli/calls/Members.h"
 #include "app/cli/calls/OneRequest.h"
+#include "app/cli/output/Confirm.h"
 #include "app/cli/output/MessageText.h"
 #include "app/cli/output/Texts.h"
 #include "app/cli/queue/JobList.h"
@@ -23,25 +24,31 @@ namespace jobParts {
 CommandLine commandLine()
 {
     static constexpr CommandLine::Page page{
-        "job", "[ACTION] QUEUE (ID | --seq SEQ | --state STATE | --all) [OPTIONS]",
-        "A job is a message in a queue. With the ID of the message, or --seq, it shows the job: its state, its\n"
-        "attempts, why the last one failed, its progress and its result. With --state it lists jobs.\n\n"
+        "job", "[ACTION] QUEUE (ID | --seq SEQ | --state STATE | --name NAME | --ref TEXT | --all) [OPTIONS]",
+        "A job is a message in a queue. With its ID or its reference, or --seq, it shows the job: its state, its\n"
+        "attempts, why the last one failed, its progress and its result. With --state, --name or --ref it lists jobs.\n\n"
         "--cancel, --run, --delay and --at change a job that is neither leased nor done. A dead job that is run or\n"
         "rescheduled gets all its attempts again. A job that awaits a retry is delayed; --run --all runs all of these now.\n\n"
-        "With --wait the exit code is 0 if the job is done, 1 if it is dead or cancelled, and 3 if it has not ended.",
+        "--cancel --all cancels the waiting jobs of a --name or --ref, and --rerun --all runs its dead and failed jobs\n"
+        "again. --state chooses others. --rerun --all --state failed needs no name.\n\n"
+        "With --wait the exit code is 0 if the job is done, 1 if it is dead, failed or cancelled, and 3 if it has not ended.",
         "  dsmsg job list orders\n"
         "  dsmsg job orders --state delayed\n"
         "  dsmsg job run orders --all --reason timeout\n"
         "  dsmsg job orders --state dead --reason timeout\n"
+        "  dsmsg job orders --name refund --state failed\n"
+        "  dsmsg job rerun orders --all --name refund\n"
         "  dsmsg job orders order-12\n"
         "  dsmsg job orders order-12 --wait 5m\n"
         "  dsmsg job orders order-12 --cancel\n"
         "  dsmsg job orders --seq 4711 --delay 2h"};
     static constexpr CommandLine::Option options[] = {
         {"state", "STATE",
-         "list the jobs that are ready, delayed, blocked (by their key), leased, dead, cancelled or done",
-         "ready delayed blocked leased dead cancelled done"},
-        {"reason", "TEXT", "list or run only jobs whose reason contains TEXT"},
+         "list the jobs that are ready, delayed, blocked (by their key), leased, dead, cancelled, done or failed",
+         "ready delayed blocked leased dead cancelled done failed"},
+        {"name", "NAME", "list or change only jobs of this name"},
+        {"ref", "TEXT", "list or change only jobs with this reference"},
+        {"reason", "TEXT", "list or change only jobs whose reason contains TEXT"},
         {"limit", "N", "list at most this many, 1 to 1000 (50)"},
         {"after", "CURSOR", "continue a list, from the CURSOR that it has named"},
         {"id-space", "NAME", "the id space of ID; '' is the common one (that of the token)"},
@@ -49,13 +56,20 @@ CommandLine commandLine()
         {"cancel", "", "no worker gets the job, and its key is free. The message stays readable"},
         {"running", "", "with --cancel: if a worker has the job, it is told to stop"},
         {"wait", "DURATION", "wait up to this long until the job is done, dead or cancelled"},
-        {"rerun", "", "run a done, cancelled or dead job again, with all its attempts"},
+        {"rerun", "", "run a done, failed, cancelled or dead job again, with all its attempts"},
         {"run", "", "make the job due now"},
-        {"all", "", "with --run: every job that awaits a retry, instead of ID"},
+        {"all", "",
+         "instead of ID. With --run: every job that awaits a retry; with --cancel or --rerun: those selected"},
+        {"yes", "", "do not ask before many jobs are cancelled or run again"},
         {"delay", "DURATION", "make it due after this long"},
         {"at", "TIME", "make it due at this time"},
     };
     return CommandLine(page, {options});
+}
+
+bool isListing(const CommandLine& line)
+{
+    return line.verb() == "list"_L1 || (!line.isSet("all") && (line.isSet("state") || hasLabels(line)));
 }
 
 /// Describes a conflict between the options; empty: there is none.
@@ -65,20 +79,28 @@ QString contradiction(const CommandLine& line)
     const QStringList words = line.positional();
     const auto changes =
         std::ranges::count_if(std::array{"cancel", "run", "rerun", "delay", "at", "wait"}, isSet);
-    const bool lists = line.isSet("state") || line.verb() == "list"_L1;
+    const bool lists = isListing(line);
+    if (QString wrong = emptyLabel(line); !wrong.isEmpty())
+        return wrong;
     if (words.isEmpty() || words.contains(QString()) ||
         words.size() + int(lists) + std::ranges::count_if(std::array{"seq", "all"}, isSet) != 2)
-        return u"takes a QUEUE, and one of ID, --seq, --state and --all"_s;
+        return u"takes a QUEUE, and one of ID, --seq, --state, --name, --ref and --all"_s;
     if (changes > (lists ? 0 : 1))
-        return u"use only one of --state, --cancel, --run, --rerun, --wait, --delay and --at"_s;
-    if (line.isSet("all") && !line.isSet("run"))
-        return u"--all needs --run"_s;
+        return u"use only one of --state, --cancel, --run, --rerun, --wait, --delay and --at; add --all to change many jobs"_s;
+    if (line.isSet("all") &&
+        (std::ranges::none_of(std::array{"run", "cancel", "rerun"}, isSet) || line.isSet("running")))
+        return u"--all needs --run, --cancel or --rerun, and leaves running jobs as they are"_s;
+    if (line.isSet("all") && line.isSet("run") && line.isSet("state"))
+        return u"--run --all takes no --state: it runs the jobs that await a retry"_s;
+    if (line.isSet("all") && !line.isSet("run") && !hasLabels(line) &&
+        line.choice("state", "") != "failed"_L1)
+        return u"--cancel --all and --rerun --all need --name, --ref or --state failed"_s;
     if (line.verb() == "set"_L1 && changes == 0)
         return u"set needs --delay or --at"_s;
     if (line.isSet("all") && line.isSet("reason") && line.text("reason").isEmpty())
         return u"--reason takes a TEXT; leave it out for all jobs that await a retry"_s;
     if ((!lists && (line.isSet("limit") || (line.isSet("reason") && !line.isSet("all")))) ||
-        (line.isSet("after") && !line.isSet("state")))
+        (line.isSet("after") && !line.isSet("state") && !hasLabels(line)))
         return u"--reason, --limit and --after need --state"_s;
     if (line.isSet("running") && !line.isSet("cancel"))
         return u"--running needs --cancel"_s;
@@ -90,8 +112,10 @@ QString contradiction(const CommandLine& line)
 int runRetrying(const CommandLine& line, client::Client& client)
 {
     QJsonObject body = objectWith({{"which", u"retrying"_s}});
-    if (line.isSet("reason"))
-        put(body, "reason", line.text("reason"));
+    for (const char* option : {"reason", "name", "ref"}) {
+        if (line.isSet(option))
+            put(body, option, line.text(option));
+    }
     const QString path = filled("/queue/%1/revive", encoded(line.positional().first()));
     return runOneRequest(client, {client::HttpRequest::Method::Post, path, {}, compact(body)},
                          client::Client::To::Leader, [&line](const QByteArray& answer) {
@@ -105,14 +129,38 @@ int runRetrying(const CommandLine& line, client::Client& client)
                          });
 }
 
-/// The state that --state names, or else all.
-QList<client::JobState> statesIn(const CommandLine& line)
+int changeAll(const CommandLine& line, const client::QueueAdmin& queue)
 {
-    QList<client::JobState> states;
-    for (std::size_t at = 0; at < client::jobStateNames.size(); ++at) {
-        if (!line.isSet("state") || line.choice("state", "") == QLatin1String(client::jobStateNames.at(at)))
-            states.append(client::JobState(at));
-    }
+    const bool cancels = line.isSet("cancel");
+    if (!line.isSet("yes") && canAsk() &&
+        !confirm(filled(cancels ? "cancels all such jobs of the queue %1"
+                                : "runs all such jobs of the queue %1 again",
+                        printable(line.positional().first())),
+                 u"go on?"_s))
+        return ExitCode::Refused;
+    const client::JobSelection which{line.text("name"), line.text("ref"), line.choice("state", ""),
+                                     line.text("reason")};
+    const auto show = showAndExit([&](const client::QueueChange& changed) {
+        line.isSet("json") ? print(changed.json)
+                           : print(filled(changed.count == 1 ? "%1 job is %2" : "%1 jobs are %2",
+                                          grouped(changed.count), cancels ? u"cancelled"_s : u"run again"_s));
+    });
+    cancels ? queue.cancelAll(which, show) : queue.rerunAll(which, show);
+    return QCoreApplication::exec();
+}
+
+/// The state that --state names, or else all. One list has all states of a name or a reference.
+QStringList statesIn(const CommandLine& line)
+{
+    if (line.isSet("state") || hasLabels(line))
+        return {line.choice("state", "")};
+    QStringList states;
+    for (const char* state : client::jobStateNames)
+        states.append(QLatin1String(state));
+    // An earlier node knows no such state.
+    const auto queue = lookUp(line, "/queue/"_L1 + encoded(line.positional().first()));
+    if (queue && integerAt(objectAt(*queue, "totals"), "failed") > 0)
+        states.append(u"failed"_s);
     return states;
 }
 
@@ -131,10 +179,12 @@ int run(const CommandLine& line)
     const QString name = line.positional().first();
     const client::QueueAdmin queue(
         client, name, line.isSet("id-space") ? std::optional(line.text("id-space")) : std::nullopt);
-    if (line.isSet("state") || line.isSet("all") || line.verb() == "list"_L1) {
+    if (isListing(line) || line.isSet("all")) {
         if (tellIfMissing(line, nouns::queue, name) && (!line.verb().isEmpty() || line.isSet("all")))
             return ExitCode::Refused;
-        return line.isSet("all") ? runRetrying(line, client) : listJobs(line, queue, statesIn(line));
+        if (!line.isSet("all"))
+            return listJobs(line, queue, statesIn(line));
+        return line.isSet("run") ? runRetrying(line, client) : changeAll(line, queue);
     }
     const client::JobId id = line.isSet("seq") ? client::JobId(*seq) : line.positional().last();
     const auto printJob = [&line](const client::JobStatus& job) {
@@ -146,9 +196,9 @@ int run(const CommandLine& line)
         if (!job)
             return exitWith(job.error());
         printJob(*job);
-        QCoreApplication::exit(job->state == client::JobState::Done ? ExitCode::Ok
-                               : job->hasEnded()                    ? ExitCode::Refused
-                                                                    : ExitCode::Unreachable);
+        QCoreApplication::exit(job->state == client::JobState::Done && !job->failed ? ExitCode::Ok
+                               : job->hasEnded()                                    ? ExitCode::Refused
+                                                                                    : ExitCode::Unreachable);
     };
     if (line.isSet("wait"))
         queue.wait(id, *wait, showEnd);

@@ -15,16 +15,41 @@
 
 namespace dsmsg::cli {
 
-int listJobs(const CommandLine& line, const client::QueueAdmin& queue, const QList<client::JobState>& states)
+bool hasLabels(const CommandLine& line)
+{
+    return line.isSet("name") || line.isSet("ref");
+}
+
+QString emptyLabel(const CommandLine& line)
+{
+    for (const char* option : {"name", "ref"}) {
+        if (line.isSet(option) && line.text(option).isEmpty())
+            return filled("--%1 takes a text; leave it out for all jobs", QLatin1String(option));
+    }
+    return {};
+}
+
+int listJobs(const CommandLine& line, const client::QueueAdmin& queue, const QStringList& states)
 {
     const auto limit = line.number("limit", 50, 1, 1000);
     if (!limit)
         return ExitCode::Usage;
+    const bool mixesStates = states.size() > 1 || states.first().isEmpty();
     QList<client::JobStatus> jobs;
     QStringList nextPages;
     int code = ExitCode::Ok;
     for (qsizetype at = 0; at < states.size() && code == ExitCode::Ok; ++at) {
-        client::JobsQuery query{states[at], line.text("reason"), line.text("after"), quint32(*limit)};
+        const auto known = std::ranges::find(client::jobStateNames, states[at].toStdString());
+        client::JobsQuery query{known != client::jobStateNames.end()
+                                    ? client::JobState(known - client::jobStateNames.begin())
+                                    : client::JobState::Done,
+                                line.text("reason"),
+                                line.text("after"),
+                                quint32(*limit),
+                                line.text("name"),
+                                line.text("ref"),
+                                states[at].isEmpty(),
+                                states[at] == "failed"_L1};
         do {
             queue.jobs(query, showAndExit([&](const client::JobPage& page) {
                            jobs += page.jobs;
@@ -34,17 +59,23 @@ int listJobs(const CommandLine& line, const client::QueueAdmin& queue, const QLi
             code = QCoreApplication::exec();
         } while (code == ExitCode::Ok && !query.after.isEmpty() && query.limit > 0);
         if (!query.after.isEmpty())
-            nextPages.append(filled(states.size() > 1 ? "--state %1 --after %2" : "--after %2",
-                                    nameOfState(query.state), query.after));
+            nextPages.append(
+                filled(states.size() > 1 ? "--state %1 --after %2" : "--after %2", states[at], query.after));
     }
     if (line.isSet("json")) {
         for (const client::JobStatus& job : std::as_const(jobs))
             print(messageJson(job.message));
     } else if (!jobs.isEmpty()) {
-        printShortened(jobsInWords(jobs, states.size() > 1).join(u'\n'), "dsmsg job QUEUE ID, or --json,");
+        printShortened(jobsInWords(jobs, mixesStates).join(u'\n'), "dsmsg job QUEUE ID, or --json,");
     } else if (code == ExitCode::Ok) {
-        print(filled(states.size() > 1 ? "there is no job%2" : "no job is %1%2", nameOfState(states.first()),
-                     line.text("reason").isEmpty() ? QString() : u" with such a reason"_s));
+        const QString with = line.isSet("name")              ? u" with such a name"_s
+                             : line.isSet("ref")             ? u" with such a reference"_s
+                             : line.text("reason").isEmpty() ? QString()
+                                                             : u" with such a reason"_s;
+        print(filled(mixesStates                     ? "there is no job%2"
+                     : states.first() == "failed"_L1 ? "no job has %1%2"
+                                                     : "no job is %1%2",
+                     states.first(), with));
     }
     std::ranges::for_each(nextPages, tellNextPage);
     return code;

@@ -9,8 +9,12 @@
 
 namespace dsmsg::cli {
 
-/// Takes --reason, --after, --limit and --json from `line`; the limit is for each state. Runs the event loop,
-/// and returns the exit code.
-int listJobs(const CommandLine& line, const client::QueueAdmin& queue, const QList<client::JobState>& states);
+/// Takes --name, --ref, --reason, --after, --limit and --json from `line`; the limit is for each state. The
+/// empty state stands for all. Runs the event loop, and returns the exit code.
+int listJobs(const CommandLine& line, const client::QueueAdmin& queue, const QStringList& states);
+/// Whether `line` has --name or --ref.
+bool hasLabels(const CommandLine& line);
+/// Describes an empty --name or --ref, which may come from an unset variable; empty: there is none.
+QString emptyLabel(const CommandLine& line);
 
 } // namespace dsmsg::cli

@@ -38,6 +38,16 @@ QString priorityOrNothing(int priority)
     return priority == 0 ? QString() : QString::number(priority);
 }
 
+QString stateOf(const client::JobStatus& job)
+{
+    return job.failed ? u"failed"_s : nameOfState(job.state);
+}
+
+QString summaryOrPayload(const client::Message& message)
+{
+    return cutForTable(message.jobSummary.isEmpty() ? message.payloadText() : message.jobSummary);
+}
+
 } // namespace
 
 QString nameOfState(client::JobState state)
@@ -50,6 +60,12 @@ QStringList deadInWords(const QList<client::Message>& messages)
     if (messages.isEmpty())
         return {u"no job is dead"_s};
     QList<Table::Column> columns{{"seq", true}, {"died", true}, {"attempts", true}, {"payload"}, {"reason"}};
+    const bool hasLabels = std::ranges::any_of(
+        messages, [](const auto& one) { return !one.jobName.isEmpty() || !one.jobRef.isEmpty(); });
+    if (hasLabels) {
+        columns.insert(1, {"name"});
+        columns.insert(2, {"ref"});
+    }
     if (std::ranges::any_of(messages, [](const auto& message) { return !message.headers.isEmpty(); }))
         columns.append({"headers"});
     Table table(columns);
@@ -58,8 +74,12 @@ QStringList deadInWords(const QList<client::Message>& messages)
         QList<Table::Cell> cells{{QString::number(message.seq)},
                                  {sinceNow(client::numberOf(dead["died"]).value_or(0)) + " ago"_L1},
                                  {grouped(client::counterOf(dead["attempts"]).value_or(0))},
-                                 {cutForTable(message.payloadText())},
+                                 {summaryOrPayload(message)},
                                  {lastLineOf(client::textOf(dead["dead_reason"]))}};
+        if (hasLabels) {
+            cells.insert(1, {printable(message.jobName)});
+            cells.insert(2, {printable(message.jobRef)});
+        }
         if (!message.headers.isEmpty())
             cells.append({cutForTable(headersInWords(message.headers))});
         table.addRow(cells);
@@ -72,15 +92,18 @@ QStringList jobsInWords(const QList<client::JobStatus>& jobs, bool withStates)
     QList<QStringList> rows;
     for (const client::JobStatus& job : jobs) {
         const client::Message& message = job.message;
-        rows.append({QString::number(message.seq), printable(message.msgId), printable(message.idSpace),
-                     withStates ? nameOfState(job.state) : QString(), timeOrNothing(job.due),
-                     timeOrNothing(job.died), grouped(job.attempts), printable(job.worker),
-                     priorityOrNothing(message.priority), printable(message.group), printable(message.key),
-                     cutForTable(message.payloadText()), lastLineOf(job.reason),
+        rows.append({QString::number(message.seq), printable(message.jobName), printable(message.jobRef),
+                     message.jobRef.isEmpty() ? printable(message.msgId) : QString(),
+                     printable(message.idSpace), withStates ? stateOf(job) : QString(),
+                     timeOrNothing(job.due), timeOrNothing(job.died), grouped(job.attempts),
+                     printable(job.worker), priorityOrNothing(message.priority), printable(message.group),
+                     printable(message.key), summaryOrPayload(message), lastLineOf(job.reason),
                      cutForTable(QString::fromUtf8(job.progress)),
                      cutForTable(QString::fromUtf8(job.result))});
     }
     return filledColumns({{"seq", true},
+                          {"name"},
+                          {"ref"},
                           {"id"},
                           {"id space"},
                           {"state"},
@@ -107,10 +130,13 @@ QStringList jobInWords(const client::JobStatus& job)
         if (!text.isEmpty())
             lines.append(QString::fromLatin1(name).leftJustified(nameWidth) + printable(text));
     };
+    add("name", message.jobName);
+    add("ref", message.jobRef);
+    add("summary", message.jobSummary);
     add("id", message.msgId);
     add("id space", message.idSpace);
     add("seq", QString::number(message.seq));
-    add("state", nameOfState(job.state) + QLatin1String(job.cancelling ? ", and to be cancelled" : ""));
+    add("state", stateOf(job) + QLatin1String(job.cancelling ? ", and to be cancelled" : ""));
     add("attempts", grouped(job.attempts));
     add("due", timeOrNothing(job.due));
     add("worker", job.worker);
@@ -122,7 +148,11 @@ QStringList jobInWords(const client::JobStatus& job)
     add("key", message.key);
     add("headers", headersInWords(message.headers));
     add("payload", message.payloadText());
-    add("job", QString::fromUtf8(client::bytesOf(client::JsonObject(message.json)["job"].raw)));
+    const client::JsonObject whole(message.json);
+    const int labels =
+        int(!message.jobName.isEmpty()) + int(!message.jobRef.isEmpty()) + int(!message.jobSummary.isEmpty());
+    if (std::ranges::distance(client::JsonObject(whole["job"].raw)) > labels)
+        add("job", QString::fromUtf8(client::bytesOf(whole["job"].raw)));
     add("progress", QString::fromUtf8(job.progress));
     add("result", QString::fromUtf8(job.result));
     quint64 expected = 1;

@@ -13,6 +13,7 @@
 #include "app/cli/output/Console.h"
 #include "app/cli/output/MessageText.h"
 #include "app/cli/output/Texts.h"
+#include "app/cli/queue/Figures.h"
 #include "app/cli/queue/JobList.h"
 #include "app/cli/queue/JobText.h"
 #include "app/cli/queue/QueueText.h"
@@ -24,23 +25,25 @@ namespace dsmsg::cli {
 
 namespace queueParts {
 
-constexpr std::array actions{"dead", "revive", "purge", "purge-dead", "forget"};
+constexpr std::array actions{"dead", "revive", "purge", "purge-dead", "forget", "names", "workers"};
 
 CommandLine commandLine()
 {
     static constexpr CommandLine::Page page{
         "queue", "[ACTION] [QUEUE] [OPTIONS]",
         "Without QUEUE it lists the queues: jobs that are ready, leased, delayed and dead, and the age of the\n"
-        "oldest. With QUEUE it shows the waiting jobs, and the jobs of each worker. Every recipient has a queue as soon as\n"
+        "oldest. With QUEUE it shows the waiting jobs, their names and the workers. Every recipient has a queue as soon as\n"
         "a worker takes from it (dsmsg work). dsmsg job shows single jobs of a queue.\n\n"
         "A job is dead when its last attempt has failed. --dead lists these with their reasons, and --revive gives\n"
-        "them all their attempts again. --reason selects among them.\n\n"
+        "them all their attempts again. --reason and --name select among them.\n\n"
         "The options from --pause on set how QUEUE hands out its jobs. What is left out stays.\n\n"
         "A single word is a QUEUE, even if it is spelt like an action. Only list is the action, unless a queue has that\n"
         "name. An action fails for a QUEUE that has had no message, worker or setting; create and set make it.",
         "  dsmsg queue\n"
         "  dsmsg queue --search mail --sort worst --limit 10\n"
         "  dsmsg queue orders\n"
+        "  dsmsg queue orders --names\n"
+        "  dsmsg queue --workers\n"
         "  dsmsg queue orders --dead\n"
         "  dsmsg queue orders --revive 4711 4712\n"
         "  dsmsg queue orders --purge-dead --reason 'no such order'\n"
@@ -51,15 +54,19 @@ CommandLine commandLine()
         searchOption,
         {"sort", "ORDER", "order of the list: name, worst, ready, dead (name)", "name worst ready dead"},
         offsetOption,
+        {"names", "", "list the names of the jobs, with their counts, failures and times"},
+        {"workers", "", "list the workers of QUEUE, or of all queues, also the idle ones"},
         {"dead", "", "list the dead jobs and their reasons"},
         {"limit", "N", "list at most this many, 1 to 1000 (1000 queues, 50 jobs)"},
-        {"after", "SEQ", "--dead: only those with a greater seq"},
+        {"after", "SEQ", "--dead: only those with a greater seq; --names: only those after this name"},
         {"revive", "", "try the dead jobs again, or those whose SEQ follow"},
         {"purge", "",
          "give up every job, also the delayed, leased and dead. They count as done, and stay readable"},
         {"purge-dead", "", "settle only the dead jobs"},
         {"forget", "", "forget the queue; a later worker gets all stored messages again, also the done ones"},
         {"reason", "TEXT", "--dead, --revive, --purge-dead: only jobs whose reason contains TEXT"},
+        {"name", "NAME", "--dead, --revive: only jobs of this name"},
+        {"ref", "TEXT", "--dead, --revive: only jobs with this reference"},
         {"yes", "", "do not ask before jobs are purged"},
     };
     return CommandLine(page, {options, settingOptions});
@@ -78,11 +85,11 @@ QString contradiction(const CommandLine& line)
     const bool sets = setsUp(line);
     const QStringList words = line.positional();
     if (acts > 1 || (acts == 1 && sets))
-        return u"use only one of --dead, --revive, --purge, --purge-dead and --forget, and "
+        return u"use only one of --dead, --revive, --purge, --purge-dead, --forget, --names and --workers, and "
                "without settings"_s;
     if (line.verb() == "set"_L1 && !sets)
         return u"say what to set, such as --attempts 10"_s;
-    if (words.isEmpty() && (acts > 0 || sets))
+    if (words.isEmpty() && !line.isSet("workers") && (acts > 0 || sets))
         return u"say which QUEUE"_s;
     if (words.size() > 1 && !line.isSet("revive"))
         return u"takes one QUEUE"_s;
@@ -92,7 +99,9 @@ QString contradiction(const CommandLine& line)
         return u"--reason needs --dead, --revive or --purge-dead"_s;
     if (line.isSet("reason") && line.text("reason").isEmpty())
         return u"--reason takes a TEXT; leave it out for all dead jobs"_s;
-    return {};
+    if (hasLabels(line) && !line.isSet("dead") && !line.isSet("revive"))
+        return u"--name and --ref need --dead or --revive; dsmsg job lists, cancels and reruns jobs by name"_s;
+    return emptyLabel(line);
 }
 
 QString messagesAre(quint64 count)
@@ -164,7 +173,8 @@ std::optional<QList<quint64>> seqsIn(const CommandLine& line)
 
 int revive(const CommandLine& line, const client::QueueAdmin& queue, const QList<quint64>& seqs)
 {
-    queue.revive({seqs, line.text("reason")}, printAndExit(line, [&](const client::QueueChange& revived) {
+    queue.revive({seqs, line.text("reason"), line.text("name"), line.text("ref")},
+                 printAndExit(line, [&](const client::QueueChange& revived) {
                      if (revived.count < quint64(seqs.size()))
                          complain(u"not every SEQ is that of a dead job; --dead lists them"_s);
                      return QStringList{messagesAre(revived.count) + " tried again"_L1};
@@ -212,10 +222,11 @@ int purge(const CommandLine& line, const client::QueueAdmin& queue, bool isMissi
 int showQueue(const CommandLine& line, const client::QueueAdmin& queue)
 {
     bool isMissing = false;
+    const QStringList figures = line.isSet("json") ? QStringList() : figuresOf(line);
     queue.status(showAndExit([&](const client::QueueStatus& status) {
         isMissing = !isQueue(QJsonDocument::fromJson(status.json).object());
         if (!isMissing || line.verb().isEmpty())
-            line.isSet("json") ? print(status.json) : print(queueInWords(status).join(u'\n'));
+            line.isSet("json") ? print(status.json) : print((queueInWords(status) + figures).join(u'\n'));
     }));
     const int code = QCoreApplication::exec();
     if (isMissing)
@@ -233,6 +244,8 @@ int run(const CommandLine& line)
     if (!seqs || !readSettingOptions(line, settings) || !options)
         return ExitCode::Usage;
     client::Client client(*options);
+    if (line.isSet("workers"))
+        return listWorkers(line, client);
     if (line.positional().isEmpty())
         return listQueues(line, client);
     const QString name = line.positional().first();
@@ -247,8 +260,10 @@ int run(const CommandLine& line)
     if (isMissing && !line.verb().isEmpty())
         return ExitCode::Refused;
     if (line.isSet("dead"))
-        return line.isSet("reason") ? listJobs(line, queue, {client::JobState::Dead})
-                                    : listDead(line, client);
+        return line.isSet("reason") || hasLabels(line) ? listJobs(line, queue, {u"dead"_s})
+                                                       : listDead(line, client);
+    if (line.isSet("names"))
+        return listNames(line, client);
     if (line.isSet("revive"))
         return revive(line, queue, *seqs);
     if (!setsUp(line))

@@ -69,6 +69,10 @@ QStringList queuesInWords(const QList<client::QueueStatus>& queues)
 {
     QList<Table::Column> columns{{"queue"},      {"ready", true},  {"leased", true},  {"delayed", true},
                                  {"dead", true}, {"oldest", true}, {"blocked", true}, {"done", true}};
+    const bool hasFailed =
+        std::ranges::any_of(queues, [](const auto& one) { return one.totals && one.totals->failed > 0; });
+    if (hasFailed)
+        columns.append({"failed", true});
     if (std::ranges::any_of(queues, &client::QueueStatus::paused))
         columns.append({"state"});
     Table table(columns);
@@ -81,6 +85,8 @@ QStringList queuesInWords(const QList<client::QueueStatus>& queues)
                                  {queue.oldestAge ? durationInShort(*queue.oldestAge) : u"-"_s},
                                  {grouped(queue.blocked)},
                                  {queue.totals ? grouped(queue.totals->done) : u"-"_s}};
+        if (hasFailed)
+            cells.append({queue.totals ? grouped(queue.totals->failed) : u"-"_s});
         if (queue.paused)
             cells.append({u"paused"_s, Style::Bold});
         table.addRow(cells);
@@ -103,6 +109,9 @@ QStringList queueInWords(const client::QueueStatus& queue)
                             grouped(totals->dead), grouped(totals->dropped)));
     if (queue.totals && queue.totals->expired > 0)
         lines.last() += filled(", of which %1 expired before they were done", grouped(queue.totals->expired));
+    if (queue.totals && queue.totals->failed > 0)
+        lines.last() +=
+            filled("; %1 failed, which dsmsg job --state failed lists", grouped(queue.totals->failed));
     const QJsonObject answer = QJsonDocument::fromJson(queue.json).object();
     quint64 listed = 0;
     for (const auto& value : arrayAt(answer, "blocked_keys")) {

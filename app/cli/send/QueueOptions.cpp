@@ -48,6 +48,9 @@ bool readBackoff(const CommandLine& line, std::optional<QList<double>>& pauses)
 
 bool readJobOptions(const CommandLine& line, client::JobOptions& job)
 {
+    job.name = line.text("name");
+    job.ref = line.text("ref");
+    job.summary = line.text("summary");
     job.unique = line.text("unique");
     job.replace = line.isSet("replace");
     if (job.unique.isEmpty() && (job.replace || line.isSet("unique"))) {

@@ -17,6 +17,9 @@ inline constexpr CommandLine::Option groupOption{
 bool readOrderOptions(const CommandLine& line, client::Draft& draft);
 /// The options that fill client::JobOptions.
 inline constexpr CommandLine::Option jobOptions[] = {
+    {"name", "NAME", "the job's kind of work, by which jobs are counted and listed"},
+    {"ref", "TEXT", "a reference by which you find the job; several may have the same"},
+    {"summary", "TEXT", "a line that lists of jobs show instead of the payload"},
     {"unique", "NAME", "store nothing while a job of this NAME is open in the queue"},
     {"replace", "", "with --unique: store it, and cancel the waiting job of that NAME"},
     {"attempts", "N", "the job is dead after N failures; 0: never (as the queue says)"},

@@ -86,6 +86,8 @@ void WorkRun::begin(const client::QueueJob& job)
         std::move(command), warden_, [this, lease = job.lease](const End& end) { ended(lease, end); });
     running.command->start(job.message, {{"DSMSG_ATTEMPT", QString::number(job.attempt)},
                                          {"DSMSG_FROM_JOB", QStringLiteral("1")},
+                                         {"DSMSG_JOB_NAME", job.message.jobName},
+                                         {"DSMSG_JOB_REF", job.message.jobRef},
                                          {"DSMSG_KEY", job.message.key},
                                          {"DSMSG_PRIORITY", QString::number(job.message.priority)},
                                          {"DSMSG_GROUP", job.message.group}});
