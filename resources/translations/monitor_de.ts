@@ -3849,6 +3849,14 @@
         <source>Last progress</source>
         <translation>Letzter Fortschritt</translation>
     </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Reference</source>
+        <translation>Referenz</translation>
+    </message>
 </context>
 <context>
     <name>JobHistory</name>
@@ -4054,8 +4062,16 @@
         <translation>Kein gelungener Versuch ist bekannt. Der Auftrag wurde entfernt, oder unter Version 1.0 erledigt, die keine Versuche aufbewahrte.</translation>
     </message>
     <message>
-        <source>A job is cancelled by a person, by a newer job of its unique name, or by its time to live.</source>
-        <translation>Ein Auftrag wird von Hand storniert, durch einen neueren mit demselben eindeutigen Namen oder durch seine Lebensdauer.</translation>
+        <source>Failed</source>
+        <translation>Gescheitert</translation>
+    </message>
+    <message>
+        <source>A failed job has run, and its worker has its own rules of retrying. It can be run again for a week.</source>
+        <translation>Ein gescheiterter Auftrag ist gelaufen, und sein Worker hat eigene Regeln für Wiederholungen. Er lässt sich eine Woche lang erneut ausführen.</translation>
+    </message>
+    <message>
+        <source>A job is cancelled by a person, by its worker, by a newer job of its unique name, or by its time to live.</source>
+        <translation>Ein Auftrag wird von Hand storniert, von seinem Worker, durch einen neueren mit demselben eindeutigen Namen oder durch seine Lebensdauer.</translation>
     </message>
 </context>
 <context>

@@ -38,7 +38,7 @@ JobList::Plan JobList::plan() const
     if (state_ == u"delayed" || listsRetries()) {
         plan.state = QStringLiteral("delayed");
         plan.query.insert(QStringLiteral("retrying"), listsRetries());
-    } else if (state_ == u"dead" || state_ == u"done" || state_ == u"cancelled") {
+    } else if (state_ == u"dead" || state_ == u"done" || state_ == u"failed" || state_ == u"cancelled") {
         plan.query.insert(QStringLiteral("order"), QStringLiteral("newest"));
     }
     return plan;
@@ -124,11 +124,14 @@ void JobList::add(const QVariantMap& job)
     listed.pattern = reasonPattern(listed.line);
     listed.key = QueueText::line(field("key").toString());
     listed.worker = QueueText::line(field("worker").toString());
-    if (const QVariant payload = field("payload"); payload.isValid())
+    const QVariantMap labels = field("job").toMap();
+    if (const QVariant payload = labels.value(QStringLiteral("summary"), field("payload")); payload.isValid())
         listed.preview = QueueText::preview(payload);
-    listed.msgId = QueueText::line(field("msg_id").toString());
+    if (const QString name = labels.value(QStringLiteral("name")).toString(); !name.isEmpty())
+        listed.preview.prepend(QueueText::line(name) + u' ');
+    listed.msgId = QueueText::line(labels.value(QStringLiteral("ref"), field("msg_id")).toString());
     const QVariant report = field(state == u"leased" ? "progress" : "result");
-    listed.report = report.isValid() ? QueueText::preview(report) : listed.line;
+    listed.report = report.isValid() && !field("failed").toBool() ? QueueText::preview(report) : listed.line;
     listed.purged = state == u"done" && listed.attempts == 0;
     if (oldNodes_)
         listed.reason = reason;

@@ -169,9 +169,10 @@ void leadToCause(Concern& concern, const Finding& finding)
     } else {
         lead("queues", "queue", finding.name);
         lead("queues", "state",
-             QLatin1String(finding.kind == u"dead_jobs"      ? "dead"
-                           : finding.kind == u"failing_jobs" ? "delayed"
-                                                             : ""));
+             QLatin1String(finding.kind == u"dead_jobs" ? "dead"
+                           : finding.kind == u"failing_jobs"
+                               ? (finding.reason.isEmpty() ? "delayed" : "failed")
+                               : ""));
     }
 }
 

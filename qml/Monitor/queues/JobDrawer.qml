@@ -163,6 +163,18 @@ DrawerColumn {
             wrapMode: Text.WordWrap
         }
         FactRow {
+            copyable: true
+            label: qsTr("Name")
+            value: root.job.job?.name ?? ""
+            visible: value !== ""
+        }
+        FactRow {
+            copyable: true
+            label: qsTr("Reference")
+            value: root.job.job?.ref ?? ""
+            visible: value !== ""
+        }
+        FactRow {
             label: qsTr("Attempts")
             value: Format.count(root.job.attempts ?? NaN)
             visible: words.stateOf(root.job) !== "purged"
@@ -189,7 +201,7 @@ DrawerColumn {
     TextBox {
         Layout.fillHeight: false
         Layout.fillWidth: true
-        label: root.dead || root.job.state === "cancelled" ? qsTr("Reason") : qsTr("Why the last attempt failed")
+        label: root.dead || root.job.failed || root.job.state === "cancelled" ? qsTr("Reason") : qsTr("Why the last attempt failed")
         // A long reason scrolls, so that the buttons stay in view.
         lines: Math.max(2, Math.min(input.lineCount + 1, Math.floor(2 * root.height / Theme.control) - 15))
         readOnly: true

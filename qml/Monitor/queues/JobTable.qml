@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The jobs of a queue that are in one state, and have not failed. More are read when the end comes into view.
+// The jobs of a queue that are in one state, except the dead and the retrying ones. More are read when the end comes into view.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -20,6 +20,7 @@ Panel {
             leased: qsTr("Progress"),
             done: qsTr("Result"),
             delayed: qsTr("Reason"),
+            failed: qsTr("Reason"),
             cancelled: qsTr("Reason")
         })[root.jobState] ?? ""
     readonly property bool ended: words.ended.includes(root.jobState)

@@ -8,18 +8,18 @@ QtObject {
 
     /// The states in which a queue counts its jobs.
     readonly property var states: ["ready", "leased", "delayed", "blocked", "dead"]
-    readonly property var ended: ["done", "cancelled"]
+    readonly property var ended: ["done", "failed", "cancelled"]
     /// A queue with ready jobs lacks workers when none has polled it for this long.
     readonly property int idleSeconds: 60
 
-    /// The job's state as in the API, but "retrying" if it awaits a retry, and "purged" if it is done without an attempt. "": no job.
+    /// The job's state as in the API, but "failed", "retrying" if it awaits a retry, and "purged" if it is done without an attempt. "": no job.
     function stateOf(job: var): string {
-        return job?.retrying ? "retrying" : job?.state === "done" && job.attempts === 0 ? "purged" : job?.state ?? "";
+        return job?.failed ? "failed" : job?.retrying ? "retrying" : job?.state === "done" && job.attempts === 0 ? "purged" : job?.state ?? "";
     }
 
     /// The jobs of a message from GET /find. The one that most needs attention comes first.
     function jobsOf(message: var): var {
-        const order = ["dead", "retrying", "blocked", "delayed", "ready", "leased", "cancelled", "purged", "done"];
+        const order = ["dead", "failed", "retrying", "blocked", "delayed", "ready", "leased", "cancelled", "purged", "done"];
         return Array.from(message?.jobs ?? []).sort((one, other) => order.indexOf(root.stateOf(one)) - order.indexOf(root.stateOf(other)));
     }
 
@@ -38,6 +38,7 @@ QtObject {
             blocked: qsTr("Blocked"),
             dead: qsTr("Dead"),
             done: qsTr("Done"),
+            failed: qsTr("Failed"),
             purged: qsTr("Closed"),
             cancelled: qsTr("Cancelled")
         }[state] ?? "";
@@ -52,8 +53,9 @@ QtObject {
             dead: qsTr("A job is dead when all its attempts have failed, or a worker has given it up."),
             retrying: qsTr("After a failed attempt, a job waits for the next one."),
             done: qsTr("A done job is listed as long as its message is kept."),
+            failed: qsTr("A failed job has run, and its worker has its own rules of retrying. It can be run again for a week."),
             purged: qsTr("No attempt is known to have succeeded. The job was purged, or it was done under release 1.0, which kept no attempts."),
-            cancelled: qsTr("A job is cancelled by a person, by a newer job of its unique name, or by its time to live.")
+            cancelled: qsTr("A job is cancelled by a person, by its worker, by a newer job of its unique name, or by its time to live.")
         }[state] ?? "";
     }
 

@@ -56,6 +56,7 @@ Item {
                 implicitWidth: implicitContentWidth + leftPadding + rightPadding
                 leftPadding: Theme.s2 + 2
                 rightPadding: Theme.s2 + 2
+                visible: tab.modelData !== "failed" || tab.open || root.facts.totals?.failed > 0
                 text: words.title(tab.modelData) || (tab.modelData === "activity" ? qsTr("Activity") : tab.modelData === "schedules" ? qsTr("Schedules") : qsTr("Settings"))
 
                 Keys.onReturnPressed: tab.clicked()
