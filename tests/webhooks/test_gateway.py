@@ -18,6 +18,20 @@ def verify(task: str, receiver: Receiver) -> str:
     return done.stdout or done.stderr
 
 
+class TraceTest(HookTest):
+    def test_a_trace_goes_through_a_hook_to_an_endpoint(self) -> None:
+        receiver = Receiver(self)
+        trace = {"traceparent": f"00-{'a' * 32}-{'b' * 16}-01", "tracestate": "shop=1"}
+        create_hook(self.root, "traced", "github")
+        self.root.ok("POST", "/endpoints", {"name": "e", "url": receiver.url, "filters": ["traced"]})
+        sent, body = trace | {"baggage": "user=anna"}, body_of("github", "1")
+        signed = headers_of("github", "1", body) | sent
+        self.assert_status(self.source.once("POST", "/hooks/traced", body, headers=signed), 200)
+        Bridge(self, self.root, "all", None, 'allow-networks = "127.0.0.1"').start()
+        headers = await_that(lambda: receiver.received)[0].headers
+        self.assertEqual({name: headers[name] for name in sent}, trace | {"baggage": None})
+
+
 @unittest.skipUnless(libraries.INSTALLED, "the libraries of the sources are not installed")
 class GatewayTest(HookTest):
     options = ("--fault-injection",)

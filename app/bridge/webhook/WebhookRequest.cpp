@@ -46,6 +46,7 @@ QStringList patternsOf(const Receiver& receiver)
     QStringList patterns = receiver.passedHeaders;
     if (patterns.isEmpty() && !receiver.isStandard())
         patterns.append(QStringLiteral("*"));
+    patterns << QStringLiteral("traceparent") << QStringLiteral("tracestate"); // W3C Trace Context
     if (const signing::Kind* kind = signing::kindNamed(receiver.sign); kind != nullptr && kind->signsUrl())
         patterns.append(QString::fromStdString(std::string(signing::keptQueryHeader)));
     return patterns;
