@@ -203,7 +203,7 @@ install_from_maven() {
 install_outside_programs() {
     local folder status=0
     (install_packages outside) || status=1
-    for folder in celery celery3 servers django django5; do (install_from_pypi "$folder") || status=1; done
+    for folder in celery celery3 servers watched django django5; do (install_from_pypi "$folder") || status=1; done
     (install_from_maven kafka) || status=1
     return "$status"
 }

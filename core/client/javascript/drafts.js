@@ -4,6 +4,7 @@
 import { checkOptions } from "./errors.js";
 import { fromJson, kindOf } from "./json.js";
 import { isInJob } from "./origin.js";
+import { traceHeaders, withTrace } from "./tracing.js";
 import { bodyOf, checkBytes, messageJson, plainHeaders } from "./wire.js";
 
 export const draftFields = `payload recipient sender msg_id id_space ttl key delay at priority group headers
@@ -53,7 +54,7 @@ export class Encoded {
     sender;
 
     /** @param {any} given @param {import("./cluster.js").Cluster} cluster */
-    constructor(given, cluster) {
+    constructor(given, cluster, trace = traceHeaders()) {
         if (!isDraft(given) || typeof given.payload === "function")
             throw new TypeError('a message needs a payload and a recipient; "all" is everybody');
         if (given.seq) throw new TypeError("this message is stored already; send its payload in a new one");
@@ -70,7 +71,8 @@ export class Encoded {
         this.msg_id = typeof msg_id === "bigint" ? String(msg_id) : msg_id;
         this.key = draft.key;
         this.#draft = draft;
-        this.#json = messageJson(isInJob() ? { ...draft, from_job: draft.from_job ?? true } : draft, cluster.encode);
+        const sent = trace ? { ...draft, headers: withTrace(draft.headers, trace) } : draft;
+        this.#json = messageJson(isInJob() ? { ...sent, from_job: sent.from_job ?? true } : sent, cluster.encode);
     }
 
     get json() {

@@ -13,7 +13,8 @@ import { answering, ask } from "./questions.js";
 import { JobQueue, listQueues } from "./queues.js";
 import { inbox, subscribe } from "./readers.js";
 import { checkTimeout, startTimer, stopTimer } from "./time.js";
-import { batchSuccess, checkHandler, success } from "./settlements.js";
+import { batchSuccess, byName, checkHandler, success } from "./settlements.js";
+import { traced } from "./tracing.js";
 import { bodyOf } from "./wire.js";
 import { Worker } from "./worker.js";
 
@@ -64,7 +65,7 @@ export class Client {
         checkHandler(handler);
         checkOptions(options, ["jobs", "lease", "worker", "signal", "drain"], this.#cluster);
         const handle = async ([message], [job]) => [await success(this.#cluster, job, await handler(message))];
-        return this.#track(this.#work(queue, handle, { ...options, size: 1 }));
+        return this.#track(this.#work(queue, traced(queue, false, handle), { ...options, size: 1 }));
     }
 
     async workBatches(queue, handler, { size = 100, ...options } = {}) {
@@ -73,7 +74,7 @@ export class Client {
         if (!Number.isInteger(size) || size < 1 || size > 1000)
             throw new TypeError("size must be a whole number from 1 to 1000");
         const handle = async (messages, jobs) => batchSuccess(this.#cluster, jobs, await handler(messages));
-        return this.#track(this.#work(queue, handle, { ...options, size }));
+        return this.#track(this.#work(queue, traced(queue, true, handle), { ...options, size }));
     }
 
     async ask(payload, recipient, { ack, timeout, signal, ttl = questionTtlSeconds, ...more } = {}) {

@@ -41,7 +41,7 @@ export async function success(cluster, job, returned) {
         for (const [index, value] of (await valuesOf(returned)).entries()) {
             if (value?.seq === job.seq && value.recipient === job.recipient) continue; // the job itself
             if (isSettlement(value)) return failure(cluster, job, value);
-            if (isDraft(value)) found.push({ index, to: value.recipient, message: new Encoded(value, cluster) });
+            if (isDraft(value)) found.push({ index, to: value.recipient, message: new Encoded(value, cluster, job.trace) });
             else if (value instanceof Result) result = valueJson("result", value.value, resultBytesMax, cluster.encode);
             else if (value?.payload !== undefined || value?.recipient !== undefined)
                 cluster.report(`message ${job.msg_id} is done, and nothing is sent: return a payload with a recipient`);

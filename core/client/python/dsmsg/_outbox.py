@@ -17,6 +17,7 @@ from ._errors import NO_ROOM, Error, Refused
 from ._json import Encoder, to_json
 from ._messages import Draft, Receipt
 from ._origin import is_in_job
+from ._tracing import current_trace
 from ._values import plain
 from ._wire import message_json
 
@@ -57,8 +58,9 @@ class Parcel(Operation[list[Receipt]]):
         self._drafts = list(drafts)
         self._ids = [plain(one.msg_id) if one.has_id else new_id() for one in self._drafts]
         self._receipts: list[Receipt] = []
+        trace = current_trace()
         self._texts = [
-            message_json(fields_of(draft, id), encoder).encode()
+            message_json(fields_of(draft, id), encoder, trace).encode()
             for draft, id in zip(self._drafts, self._ids)
         ]
         self._timer: asyncio.Handle | None = None

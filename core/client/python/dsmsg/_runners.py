@@ -14,6 +14,7 @@ from functools import partial
 from traceback import print_exception
 from typing import Any, NoReturn
 
+from . import _tracing
 from ._background import in_thread, own_mailbox, value_of, waiting
 from ._children import handlers_of_worker, present_handlers
 from ._clock import monotonic
@@ -42,10 +43,18 @@ class Run(Running):
         self._settlements = [RETURN] * len(jobs)
         self._begin = monotonic()
         self._pid = os.getpid()
+        self._tracing: Any = None  # the context manager of `_span`
+        self._span: Any = None
 
     def __enter__(self) -> "Run":
         for job in self.jobs:
             job.run, job.message._report = self, partial(report_progress, job, self._encoder)
+        if _tracing.api():
+            plan, messages = self._worker.plan, [job.message for job in self.jobs]
+            self._tracing = _tracing.handler_span(plan.queue, messages, bool(plan.size))
+            self._span, traces = self._tracing.__enter__()
+            for job, trace in zip(self.jobs, traces):
+                job.trace = trace
         return self
 
     def __exit__(self, _: object, error: BaseException | None, __: object) -> bool:
@@ -59,7 +68,15 @@ class Run(Running):
         elif error is not None and not (is_stopped and isinstance(error, asyncio.CancelledError)):
             self._settlements = [of_raised(job, error) for job in self.jobs]
         self._worker.finish(self.jobs, self._settlements, monotonic() - self._begin)
+        if self._tracing:
+            self._end_span()
         return True
+
+    def _end_span(self) -> None:
+        for settlement in self._settlements:
+            if settlement.result["do"] not in ("done", "return"):
+                _tracing.mark_as_failed(self._span, settlement.result.get("reason", ""))
+        self._tracing.__exit__(None, None, None)
 
     def argument(self) -> Any:
         messages = [job.message for job in self.jobs]

@@ -46,6 +46,7 @@ class Job:
         self.stopped: Settlement | None = None
         self.abandon_at = math.inf  #: then the worker goes on without it
         self.run: Running | None = None
+        self.trace: dict[str, str] = {}  #: the headers that its follow-ups get
 
 
 class Running:
@@ -89,7 +90,7 @@ def of_returned(job: Job, returned: Any, encoder: Encoder) -> Settlement:
             return of_raised(job, one)
         if is_draft(one):
             draft = one if isinstance(one, Draft) else draft_of(job, one)
-            send.append(message_json(named(draft, job.cause, number), encoder).encode())
+            send.append(message_json(named(draft, job.cause, number), encoder, job.trace).encode())
         elif isinstance(one, Result):
             value = value_json("result", one.value, RESULT_BYTES, encoder)
         else:

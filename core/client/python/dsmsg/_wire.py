@@ -9,6 +9,7 @@ from contextlib import suppress
 from typing import Any, NamedTuple
 
 from ._json import Encoder, to_json
+from ._tracing import with_trace
 from ._values import plain
 
 BYTES = (bytes, bytearray, memoryview)
@@ -25,8 +26,10 @@ def is_content_type(text: Any) -> bool:
     return isinstance(text, str) and "/" in text and bool(re.fullmatch("[ -~]{1,256}", text))
 
 
-def message_json(fields: dict[str, Any], encoder: Encoder) -> str:
-    """A message for /send, from the fields of a Draft."""
+def message_json(
+    fields: dict[str, Any], encoder: Encoder, trace: dict[str, str] | None = None
+) -> str:
+    """A message for /send, from the fields of a Draft. `trace`: the headers of a trace."""
     fields = {
         name: one if name in ("payload", "headers") else plain(one)
         for name, one in fields.items() if one is not None or name == "payload"
@@ -36,6 +39,8 @@ def message_json(fields: dict[str, Any], encoder: Encoder) -> str:
     content_type = fields.pop("content_type", None)
     if headers := fields.pop("headers", None):
         fields["headers"] = header_pairs(headers)
+    if trace:
+        fields["headers"] = with_trace(fields.get("headers", []), trace)
     if content_type is None and not isinstance(fields["payload"], BYTES):
         return encoder(fields)
     payload = fields.pop("payload")
