@@ -13,9 +13,9 @@ export const draftFields = `payload recipient sender msg_id id_space ttl key del
 /** A draft that was copied from a stored message has these fields, too. The nodes ignore them. */
 const storedFields = `seq cluster_id original_ts corrected_ts receive_ts correction_metadata delivery_seq late clamped
     term index lease attempt attempts expires expires_in died dead_reason state reason due worker since
-    time_left cancelling history progress result`.split(/\s+/);
+    time_left cancelling failed history progress result`.split(/\s+/);
 const knownFields = new Set(draftFields);
-const jobFields = ["unique", "replace", "attempts", "backoff", "max_time"];
+const jobFields = ["name", "ref", "summary", "unique", "replace", "attempts", "backoff", "max_time"];
 
 /** A Date, or a Temporal value, as seconds. Any other value stays as it is. */
 export function secondsOf(value) {
@@ -39,7 +39,8 @@ export function normalize(draft, cluster) {
     if (kindOf(draft.job) !== "Object") return cluster.reportOnce('"job" has no effect unless it is an object of options');
     checkOptions(draft.job, jobFields, cluster);
     draft.job = withSeconds(draft.job);
-    if (["number", "bigint"].includes(typeof draft.job.unique)) draft.job.unique = String(draft.job.unique);
+    for (const name of ["unique", "ref"])
+        if (["number", "bigint"].includes(typeof draft.job[name])) draft.job[name] = String(draft.job[name]);
 }
 
 /** A draft needs a recipient, or a misspelt "recipient" would make it a broadcast. @param {any} value */

@@ -21,7 +21,7 @@ export class Unavailable extends Failure {}
 
 export class JobFailed extends Failure {
     constructor(job) {
-        super(`job ${job.msg_id} is ${job.state}${job.reason ? `: ${job.reason}` : ""}`);
+        super(`job ${job.msg_id} ${job.failed ? "has failed" : `is ${job.state}`}${job.reason ? `: ${job.reason}` : ""}`);
         this.job = job;
     }
 }

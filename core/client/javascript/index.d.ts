@@ -10,6 +10,12 @@ export type DraftHeaders =
 
 /** The options of one job. An omitted one defaults to the queue's setting. Durations are seconds. */
 export interface JobOptions {
+    /** Its kind of work, by which jobs are counted, listed and routed. */
+    name?: string;
+    /** By which its sender finds it. Several jobs may have the same. */
+    ref?: string | number;
+    /** A line that lists show instead of the payload. */
+    summary?: string;
     /** While a job of this name is open, the message is not stored. */
     unique?: string | number;
     /** With `unique`: the message is stored, and cancels the waiting job of its name. */
@@ -19,7 +25,7 @@ export interface JobOptions {
     max_time?: number;
 }
 
-/** A msg_id, or anything with a seq, such as a receipt or a job. */
+/** A msg_id or a reference, or anything with a seq, such as a receipt or a job. */
 export type WhichJob = string | number | bigint | { seq: number };
 
 /** A message to send. */
@@ -161,6 +167,8 @@ export interface Job extends Omit<Message, "cluster_id" | "attempt" | "signal"> 
     since?: number;
     expires?: number;
     died?: number;
+    /** It is done, and its worker has reported a failure. */
+    failed?: boolean;
     /** It is leased, and its worker is to stop. */
     cancelling?: boolean;
     /** Set for a done job whose handler returned a Result. */
@@ -216,7 +224,29 @@ export interface QueueNumbers {
     /** Seconds since the oldest ready, blocked or leased job became due. */
     oldest_age: number | null;
     paused: boolean;
-    totals: { sent: number; done: number; retried: number; dead: number; dropped: number; expired: number };
+    totals: { sent: number; done: number; retried: number; dead: number; dropped: number; expired: number; failed?: number };
+}
+
+/** Seconds. p50 and p95 are limits of a histogram. */
+export interface JobTimes {
+    count: number;
+    mean: number | null;
+    p50: number | null;
+    p95: number | null;
+}
+
+/** How many jobs of one name are in each state, and what has become of the others. */
+export interface NameNumbers extends Pick<QueueNumbers, "ready" | "delayed" | "blocked" | "leased" | "dead"> {
+    name: string;
+    totals: { done: number; failed: number; retried: number; dead: number };
+    waiting: JobTimes;
+    running: JobTimes;
+}
+
+export interface JobSelection extends Pick<JobOptions, "name" | "ref"> {
+    state?: Job["state"] | "failed";
+    /** Only the jobs whose reason contains it. */
+    reason?: string;
 }
 
 export interface QueueDetails extends QueueNumbers {
@@ -255,11 +285,13 @@ export interface JobQueue {
     /** Workers get no further jobs until resume(). Sending goes on. */
     pause(): Promise<void>;
     resume(): Promise<void>;
-    /** All jobs in a state, or those whose reason contains a text. Reads a page at a time. */
-    jobs(state: Job["state"], options?: { reason?: string }): AsyncGenerator<Job, void, void>;
+    /** The numbers of each name that jobs have. Reads a page at a time. */
+    names(): AsyncGenerator<NameNumbers, void, void>;
+    /** The jobs in a state. With a name or a reference the state may be null. Reads a page at a time. */
+    jobs(state: JobSelection["state"] | null, options?: Omit<JobSelection, "state">): AsyncGenerator<Job, void, void>;
     /** Throws Refused with the status 404 if the queue has no such message. */
     job(which: WhichJob): Promise<Job>;
-    /** Gives the job when it is done. Throws JobFailed if it is dead or cancelled, and Unavailable after `timeout`. */
+    /** Gives the job when it is done. Throws JobFailed if it is dead, failed or cancelled, and Unavailable after `timeout`. */
     wait(which: WhichJob, options?: Pick<SendOptions, "timeout" | "signal">): Promise<Job>;
     /** Throws Refused with the status 409 if the job is done, or if it is leased and `running` is not set. */
     cancel(which: WhichJob, options?: { running?: boolean }): Promise<Job>;
@@ -269,10 +301,14 @@ export interface JobQueue {
     rerun(which: WhichJob): Promise<Job>;
     /** Makes a job due in `delay` seconds, or `at` a date or a time in seconds since 1970. */
     reschedule(which: WhichJob, when: { delay: number } | { at: number | Date }): Promise<Job>;
-    /** Revives the dead jobs, or those whose reason contains a text. Returns their number. */
-    revive(reason?: string): Promise<number>;
-    /** Drops the dead jobs, or those whose reason contains a text. Returns their number. */
-    purgeDead(reason?: string): Promise<number>;
+    /** Cancels the waiting jobs with a name or a reference, or those in `state`. Returns their number. */
+    cancelAll(which: JobSelection): Promise<number>;
+    /** Reruns the dead and failed jobs with a name or a reference, or those in `state`; "failed" needs neither. */
+    rerunAll(which: JobSelection): Promise<number>;
+    /** Revives the dead jobs, or those of a name, or whose reason contains a text. Returns their number. */
+    revive(reason?: string, options?: { name?: string }): Promise<number>;
+    /** Drops dead jobs, which are selected as for revive(). Returns their number. */
+    purgeDead(reason?: string, options?: { name?: string }): Promise<number>;
     /** Drops all jobs, and returns their number. */
     purge(): Promise<number>;
     /** Creates or replaces a schedule. A number as `cron` is an interval in seconds. */
@@ -390,6 +426,8 @@ export class Client {
     inbox<T = any>(name: string, options?: { signal?: AbortSignal }): AsyncGenerator<Message<T>, void, void>;
     /** Calls the handler for each job of a queue, until the worker is stopped. */
     work<T = any>(queue: string, handler: (message: LeasedMessage<T>) => unknown, options?: WorkOptions): Promise<void>;
+    /** The same, with a handler for each name of a job, and under "*" one for all others. */
+    work(queue: string, handlers: Record<string, (message: LeasedMessage) => unknown>, options?: WorkOptions): Promise<void>;
     /** Calls the handler with the jobs that are ready, up to `size` of them (100). */
     workBatches<T = any>(
         queue: string,

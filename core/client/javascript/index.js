@@ -61,7 +61,8 @@ export class Client {
         return inbox(this.#cluster, this.#stopped.signal, name, options, (promise) => this.#track(promise));
     }
 
-    async work(queue, handler, options = {}) {
+    async work(queue, handlers, options = {}) {
+        const handler = byName(handlers);
         checkHandler(handler);
         checkOptions(options, ["jobs", "lease", "worker", "signal", "drain"], this.#cluster);
         const handle = async ([message], [job]) => [await success(this.#cluster, job, await handler(message))];

@@ -41,11 +41,21 @@ export class JobQueue {
         await this.configure({ paused: false });
     }
 
-    async *jobs(state, { reason = "", ...unknown } = {}) {
-        checkNames(unknown, ["reason"]);
+    async *names() {
         let page;
         do {
-            page = await this.#ask("GET", `/jobs${query({ state, reason, after: page?.next_after, limit: 200 })}`);
+            page = await this.#ask("GET", `/names${query({ after: page?.names.at(-1).name })}`);
+            yield* page.names;
+        } while (page.more);
+    }
+
+    /** @param {any} state @param {any} options */
+    async *jobs(state, { reason = "", name, ref, ...unknown } = {}) {
+        checkNames(unknown, ["reason", "name", "ref"]);
+        let page;
+        do {
+            const asked = { state: state ?? undefined, ...labels({ name, ref }), reason, after: page?.next_after, limit: 200 };
+            page = await this.#ask("GET", `/jobs${query(asked)}`);
             yield* page.jobs;
         } while (page.more);
     }
@@ -70,8 +80,8 @@ export class JobQueue {
             signal?.throwIfAborted();
             if (!answer) throw new Unavailable("the client is closed");
             const { job } = answer;
-            if (job.state === "done") return job;
-            if (job.state === "dead" || job.state === "cancelled") throw new JobFailed(job);
+            if (job.state === "done" && !job.failed) return job;
+            if (["dead", "cancelled", "done"].includes(job.state)) throw new JobFailed(job);
             if (now() >= end) throw new Unavailable(`job ${job.msg_id} is still ${job.state}; wait again`);
             await pause(asked + 200 - now(), signal); // a node may answer early
         }
@@ -94,12 +104,24 @@ export class JobQueue {
         return this.#change(which, { ...withSeconds(when ?? {}), do: "reschedule" });
     }
 
-    async revive(reason) {
-        return (await this.#ask("POST", "/revive", { reason: checked(reason) })).revived;
+    async cancelAll(which) {
+        return (await this.#ask("POST", "/jobs", { ...which, ...labels(which), do: "cancel" })).changed;
     }
 
-    async purgeDead(reason) {
-        return (await this.#ask("DELETE", query({ only: "dead", reason: checked(reason) }))).settled;
+    async rerunAll(which) {
+        return (await this.#ask("POST", "/jobs", { ...which, ...labels(which), do: "rerun" })).changed;
+    }
+
+    /** @param {any} reason @param {any} options */
+    async revive(reason, { name, ...unknown } = {}) {
+        checkNames(unknown, ["name"]);
+        return (await this.#ask("POST", "/revive", { reason: checked(reason), ...labels({ name }) })).revived;
+    }
+
+    /** @param {any} reason @param {any} options */
+    async purgeDead(reason, { name, ...unknown } = {}) {
+        checkNames(unknown, ["name"]);
+        return (await this.#ask("DELETE", query({ only: "dead", reason: checked(reason), ...labels({ name }) }))).settled;
     }
 
     async purge() {
@@ -158,6 +180,13 @@ export async function* listQueues(cluster, { search = "", sort = "name", ...unkn
         // Paging by name is stable when queues come and go; paging by offset is not.
         place = sort === "name" ? { after: queues.at(-1).queue } : { offset: count };
     }
+}
+
+/** An empty label would be left out of a query, and so select all jobs. @param {any} which */
+function labels({ name, ref } = {}) {
+    if ([name, ref].some((label) => label === "" || label === null))
+        throw new TypeError("name and ref must not be empty; leave them out to mean all jobs");
+    return { name, ref: ref === undefined ? ref : String(ref) };
 }
 
 function checked(reason) {

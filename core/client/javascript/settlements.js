@@ -25,6 +25,21 @@ export function checkHandler(handler) {
         throw new TypeError("a handler cannot yield; return a list of messages");
 }
 
+/** One handler that calls the handler of each job's name, or else that of "*". Any other value stays as it is. */
+export function byName(handlers) {
+    if (!["Object", "Map", "Module"].includes(kindOf(handlers))) return handlers;
+    const known = new Map(kindOf(handlers) === "Map" ? handlers : Object.entries(handlers));
+    if (known.size === 0) checkHandler(undefined);
+    known.forEach(checkHandler);
+    return (message) => {
+        const name = message.job?.name ?? "";
+        const handler = known.get(name) ?? known.get("*");
+        if (handler) return handler.call(handlers, message);
+        // Another version of the worker may have one.
+        throw new Retry(`this worker has no handler for ${name ? `the name ${JSON.stringify(name)}` : "a job without a name"}`);
+    };
+}
+
 /** The values of a list, as `list.map(async ...)` makes it. Throws the first error when all promises have ended. */
 async function valuesOf(returned) {
     if (!Array.isArray(returned)) return [returned];
