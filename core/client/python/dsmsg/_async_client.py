@@ -3,7 +3,7 @@
 
 import asyncio
 from collections.abc import AsyncGenerator, AsyncIterator, Awaitable, Callable, Coroutine
-from collections.abc import Generator, Iterable, Iterator
+from collections.abc import Generator, Iterable, Iterator, Mapping
 from functools import wraps
 from itertools import islice
 from typing import Any, Concatenate, Literal, ParamSpec, TypeVar
@@ -14,7 +14,7 @@ from ._client import BaseClient, BatchHandler, Handler
 from ._endpoints import Endpoint, EndpointAttempt, EndpointStatus, list_endpoints
 from ._messages import Draft, Headers, JobOptions, Message, Receipt
 from ._questions import DAY, answering, ask
-from ._queues import Job, JobQueue, QueueNumbers, State, Which, list_queues
+from ._queues import Job, JobQueue, NameNumbers, QueueNumbers, Selected, Which, list_queues
 from ._reading import Subscription
 from ._runners import work_in_tasks
 from ._values import Id, Moment, Seconds
@@ -64,8 +64,8 @@ class AsyncClient(BaseClient):
         return Reader(self._session, name)
 
     async def work(
-        self, queue: str, handler: Handler, jobs: int = 1, lease: Seconds | None = None,
-        worker: str = "", *, drain: bool = False
+        self, queue: str, handler: Handler | Mapping[str, Handler], jobs: int = 1,
+        lease: Seconds | None = None, worker: str = "", *, drain: bool = False
     ) -> None:
         """An `async def` handler runs in this loop, any other in a thread. Cancelling the call
         lets the running handlers finish."""
@@ -158,8 +158,14 @@ class AsyncJobQueue:
         self.name = queue.name
         self._blocking = queue
 
-    def jobs(self, state: State, reason: str = "") -> AsyncIterator[Job]:
-        return read_in_thread(self._blocking.jobs(state, reason))
+    def jobs(
+        self, state: Selected | None = None, reason: str = "", *, name: str | None = None,
+        ref: Id | None = None
+    ) -> AsyncIterator[Job]:
+        return read_in_thread(self._blocking.jobs(state, reason, name=name, ref=ref))
+
+    def names(self) -> AsyncIterator[NameNumbers]:
+        return read_in_thread(self._blocking.names())
 
     async def wait(self, msg_id: Which, timeout: Seconds = 30) -> Job:
         return await self._blocking._waiting(msg_id, timeout).result()
@@ -173,6 +179,8 @@ class AsyncJobQueue:
     run_now = awaited(JobQueue.run_now)
     rerun = awaited(JobQueue.rerun)
     reschedule = awaited(JobQueue.reschedule)
+    cancel_all = awaited(JobQueue.cancel_all)
+    rerun_all = awaited(JobQueue.rerun_all)
     revive = awaited(JobQueue.revive)
     purge_dead = awaited(JobQueue.purge_dead)
     purge = awaited(JobQueue.purge)

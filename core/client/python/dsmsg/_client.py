@@ -2,7 +2,7 @@
 """The client for threads. Each method waits for an operation of the background thread."""
 
 import os
-from collections.abc import Callable, Generator, Iterable, Iterator
+from collections.abc import Callable, Generator, Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Any, Literal, TypeAlias, TypeVar
 
@@ -91,13 +91,13 @@ class Client(BaseClient):
                 self._session.flush(name).wait()
 
     def work(
-        self, queue: str, handler: Handler, jobs: int = 1, lease: Seconds | None = None,
-        worker: str = "", *, drain: bool = False
+        self, queue: str, handler: Handler | Mapping[str, Handler], jobs: int = 1,
+        lease: Seconds | None = None, worker: str = "", *, drain: bool = False
     ) -> None:
         """Calls the handler with each message of a queue, until stop(), and sends the drafts that
         it returns. If the program dies, others get its messages after `lease`, by default that of
         the queue. `worker`: a name that no other process uses. `drain`: return when no job is
-        ready."""
+        ready. A dict has a handler for each name of a job, and under "*" one for all others."""
         work_in_threads(self._session, Plan(queue, jobs, lease, worker, None, drain), handler)
 
     def work_batches(

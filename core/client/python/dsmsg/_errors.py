@@ -42,11 +42,12 @@ class Unavailable(Error):
 
 
 class JobFailed(Error):
-    """The job that the program has waited for is dead or cancelled."""
+    """The job that the program has waited for is dead, failed or cancelled."""
 
     def __init__(self, job: Any):
         why = f": {job.reason}" if job.reason else ""
-        super().__init__(f"job {job.msg_id} is {job.state}{why}")
+        end = "has failed" if getattr(job, "failed", False) else f"is {job.state}"
+        super().__init__(f"job {job.msg_id} {end}{why}")
         self.job = job
 
 

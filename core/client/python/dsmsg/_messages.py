@@ -16,6 +16,9 @@ Headers: TypeAlias = Mapping[str, str | Sequence[str] | None] | Iterable[tuple[s
 class JobOptions(TypedDict, total=False):
     """The options of one job. An omitted one defaults to the queue's setting."""
 
+    name: str  #: its kind of work, by which jobs are counted, listed and routed
+    ref: Id  #: by which its sender finds it; several jobs may have the same
+    summary: str  #: a line that lists show instead of the payload
     unique: Id  #: while a job of this name is open, the message is not stored
     replace: bool  #: with `unique`: the message is stored, and cancels the waiting job of its name
     attempts: int
@@ -76,6 +79,13 @@ class Result:
     """Returned by a handler: the job is done, and stores this value as its result."""
 
     value: Any  #: as a payload, up to 64 KiB
+
+
+@dataclass(frozen=True)
+class Failure(Result):
+    """Returned for a task of a framework that has its own rules of retrying: it has failed."""
+
+    reason: str
 
 
 class Receipt(SimpleNamespace):

@@ -17,7 +17,9 @@ from ._values import Id, Moment, Seconds, plain, seconds_in
 from ._wire import message_json, with_member
 
 State: TypeAlias = Literal["ready", "delayed", "blocked", "leased", "dead", "cancelled", "done"]
-#: a msg_id, or what send() or a list of jobs has given
+#: a failed job has the state "done", but is selected by its own word
+Selected: TypeAlias = State | Literal["failed"]
+#: a msg_id or a reference, or what send() or a list of jobs has given
 Which: TypeAlias = Id | Receipt | Message
 POLL = 4  #: seconds for which one request waits
 
@@ -33,10 +35,24 @@ class QueueNumbers(SimpleNamespace):
     dead: int
     oldest_age: float | None  #: seconds since the oldest ready, blocked or leased job became due
     paused: bool
-    totals: dict[str, int]  #: sent, done, retried, dead, dropped and expired
+    totals: dict[str, int]  #: sent, done, failed, retried, dead, dropped and expired
     settings: dict[str, Any]  #: not in the list of queues, like `workers` and `blocked_keys`
     workers: list[dict[str, Any]]
     blocked_keys: list[dict[str, Any]]
+
+
+class NameNumbers(SimpleNamespace):
+    """How many jobs of one name are in each state, and what has become of the others."""
+
+    name: str
+    ready: int
+    delayed: int
+    blocked: int
+    leased: int
+    dead: int
+    totals: dict[str, int]  #: done, failed, retried and dead
+    waiting: dict[str, Any]  #: the count of attempts, and their mean, p50 and p95 in seconds
+    running: dict[str, Any]
 
 
 class Job(Message):
@@ -50,6 +66,7 @@ class Job(Message):
     since: float | None = None
     expires: float | None = None
     died: float | None = None
+    failed = False  #: it is done, and its worker has reported a failure
     cancelling = False  #: it is leased, and its worker is to stop
     result: Any = None  #: of a done job, if its handler has returned a Result
     progress: Any = None
@@ -93,11 +110,24 @@ class JobQueue:
     def resume(self) -> None:
         self.configure(paused=False)
 
-    def jobs(self, state: State, reason: str = "") -> Iterator[Job]:
-        """All jobs in a state, or those whose reason contains a text. Reads a page at a time."""
+    def names(self) -> Iterator[NameNumbers]:
+        """The numbers of each name that jobs have. Reads a page at a time."""
+        page: Any = {"more": True, "names": [{"name": ""}]}
+        while page["more"]:
+            page = self._ask("GET", "/names" + query(after=page["names"][-1]["name"]))
+            yield from (NameNumbers(**one) for one in page["names"])
+
+    def jobs(
+        self, state: Selected | None = None, reason: str = "", *, name: str | None = None,
+        ref: Id | None = None
+    ) -> Iterator[Job]:
+        """The jobs with a state, a name or a reference, or those of them whose reason contains a
+        text. Reads a page at a time."""
         after = None
         while True:
-            asked = query(state=state, reason=reason or None, after=after, limit=200)
+            asked = query(
+                state=state, name=name, ref=ref, reason=reason or None, after=after, limit=200
+            )
             page = self._ask("GET", "/jobs" + asked)
             yield from (Job(**job) for job in page["jobs"])
             if not page["more"]:
@@ -109,8 +139,8 @@ class JobQueue:
         return Job(**self._ask("GET", "/job" + query(**self._naming(msg_id, seq)))["job"])
 
     def wait(self, msg_id: Which, timeout: Seconds = 30) -> Job:
-        """Returns the job when it is done. Raises JobFailed if it is dead or cancelled, and
-        Unavailable after the timeout."""
+        """Returns the job when it is done. Raises JobFailed if it is dead, failed or cancelled,
+        and Unavailable after the timeout."""
         return self._waiting(msg_id, timeout).wait()
 
     def cancel(self, msg_id: Which, *, running: bool = False) -> Job:
@@ -132,13 +162,29 @@ class JobQueue:
         """Makes a job due after a `delay`, or `at` a time."""
         return self._change(msg_id, do="reschedule", delay=delay, at=at)
 
-    def revive(self, reason: str | None = None) -> int:
-        """Revives the dead jobs, or those whose reason contains a text. Returns their number."""
-        return int(self._ask("POST", "/revive", given(reason=reason))["revived"])
+    def cancel_all(
+        self, *, name: str | None = None, ref: Id | None = None, state: State | None = None
+    ) -> int:
+        """Cancels the waiting jobs with a name or a reference, or those in `state`. Returns their
+        number."""
+        return self._change_all("cancel", ref, name=name, state=state)
 
-    def purge_dead(self, reason: str | None = None) -> int:
-        """Drops the dead jobs, or those whose reason contains a text. Returns their number."""
-        return int(self._ask("DELETE", query(only="dead", reason=reason))["settled"])
+    def rerun_all(
+        self, *, name: str | None = None, ref: Id | None = None, state: Selected | None = None,
+        reason: str | None = None
+    ) -> int:
+        """Reruns the dead and failed jobs with a name or a reference, or those in `state`. The
+        state "failed" needs neither. Returns their number."""
+        return self._change_all("rerun", ref, name=name, state=state, reason=reason)
+
+    def revive(self, reason: str | None = None, *, name: str | None = None) -> int:
+        """Revives the dead jobs, or those of a name, or whose reason contains a text. Returns
+        their number."""
+        return int(self._ask("POST", "/revive", given(reason=reason, name=name))["revived"])
+
+    def purge_dead(self, reason: str | None = None, *, name: str | None = None) -> int:
+        """Drops dead jobs, which are selected as for revive(). Returns their number."""
+        return int(self._ask("DELETE", query(only="dead", reason=reason, name=name))["settled"])
 
     def purge(self) -> int:
         """Drops all jobs, and returns their number."""
@@ -174,6 +220,10 @@ class JobQueue:
     def _change(self, which: Which, **change: Any) -> Job:
         return Job(**self._ask("POST", "/job", self._naming(which) | given(**change))["job"])
 
+    def _change_all(self, action: str, ref: Id | None, **selection: Any) -> int:
+        body = given(do=action, ref=None if ref is None else str(ref), **selection)
+        return int(self._ask("POST", "/jobs", body)["changed"])
+
     def _waiting(self, which: Which, timeout: Seconds) -> Call[Job]:
         end = monotonic() + seconds_in("timeout", timeout)
         path = f"/queue/{quote(self.name, safe='')}/job{query(**self._naming(which))}"
@@ -192,9 +242,9 @@ class JobQueue:
                 if not found:
                     raise Unavailable("the client is closed")
                 job = found[0]
-                if job.state == "done":
+                if job.state == "done" and not job.failed:
                     return job
-                if job.state in ("dead", "cancelled"):
+                if job.state in ("dead", "cancelled", "done"):
                     raise JobFailed(job)
                 if monotonic() >= end:
                     raise Unavailable(f"job {job.msg_id} is still {job.state}; wait again")

@@ -7,7 +7,7 @@ import os
 import signal
 import sys
 import threading
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Mapping
 from concurrent.futures import wait
 from contextvars import copy_context
 from functools import partial
@@ -22,8 +22,8 @@ from ._errors import logger
 from ._json import Encoder
 from ._origin import is_in_work
 from ._session import Session
-from ._settlements import (PROGRESS_BYTES, RETURN, Job, Running, check_handler, ends_the_work,
-                           of_batch, of_raised, of_returned)
+from ._settlements import (PROGRESS_BYTES, RETURN, Job, Running, by_name, check_handler,
+                           ends_the_work, of_batch, of_raised, of_returned)
 from ._threads import new_queue
 from ._wire import value_json
 from ._worker import Plan, Worker
@@ -182,8 +182,16 @@ class HandlerLoops:
                 continue
 
 
-def work_in_threads(session: Session, plan: Plan, handler: Callable[[Any], Any]) -> None:
+def one_handler(plan: Plan, given: Any) -> Callable[[Any], Any]:
+    handler: Callable[[Any], Any] = given
+    if isinstance(given, Mapping) and not callable(given) and not plan.size:
+        handler = by_name(given)
     check_handler(handler)
+    return handler
+
+
+def work_in_threads(session: Session, plan: Plan, given: Any) -> None:
+    handler = one_handler(plan, given)
     wakes = new_queue()
     ends = new_queue()
     loops = HandlerLoops()
@@ -265,8 +273,8 @@ def work_in_threads(session: Session, plan: Plan, handler: Callable[[Any], Any])
         raise worker.error
 
 
-async def work_in_tasks(session: Session, plan: Plan, handler: Callable[[Any], Any]) -> None:
-    check_handler(handler)
+async def work_in_tasks(session: Session, plan: Plan, given: Any) -> None:
+    handler = one_handler(plan, given)
     wakes: asyncio.Queue[None] = asyncio.Queue()
     is_async = inspect.iscoroutinefunction(handler)
 

@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 
 from ._errors import Dead, Postpone, Retry, logger
 from ._json import Encoder
-from ._messages import Draft, JobOptions, Message, Result
+from ._messages import Draft, Failure, JobOptions, Message, Result
 from ._values import plain
 from ._wire import message_json, value_json
 
@@ -66,6 +66,28 @@ class Settlement(NamedTuple):
 
 DONE = Settlement({"do": "done"})
 RETURN = Settlement({"do": "return"})
+FINAL = ("done", "fail", "cancel", "resent")  #: the actions that settle a job
+
+
+def by_name(handlers: Mapping[str, Any]) -> Callable[[Message], Any]:
+    """One handler that calls the handler of each job's name, or else that of "*"."""
+    known = dict(handlers)
+    if not known or not all(isinstance(name, str) for name in known):
+        raise TypeError('the handlers must be a dict such as {"resize": resize}')
+    for handler in known.values():
+        check_handler(handler)
+
+    def route(message: Message) -> Any:
+        name = (message.job or {}).get("name", "")
+        if not (handler := known.get(name, known.get("*"))):
+            which = f"the name {name!r}" if name else "a job without a name"
+            raise Retry(f"this worker has no handler for {which}")  # another version may have one
+        return handler(message)
+
+    async def route_in_loop(message: Message) -> Any:
+        return await route(message)
+
+    return route_in_loop if all(map(inspect.iscoroutinefunction, known.values())) else route
 
 
 def check_handler(handler: object) -> None:
@@ -84,7 +106,7 @@ def check_awaited(results: Sequence[Any]) -> None:
 def of_returned(job: Job, returned: Any, encoder: Encoder) -> Settlement:
     if returned is None:
         return DONE
-    send, value = [], ""
+    send, value, action = [], "", DONE.result
     for number, one in enumerate(values_in(returned), 1):
         if isinstance(one, FAILURES):
             return of_raised(job, one)
@@ -93,9 +115,11 @@ def of_returned(job: Job, returned: Any, encoder: Encoder) -> Settlement:
             send.append(message_json(named(draft, job.cause, number), encoder, job.trace).encode())
         elif isinstance(one, Result):
             value = value_json("result", one.value, RESULT_BYTES, encoder)
+            if isinstance(one, Failure):
+                action = {"do": "fail", "reason": sendable(one.reason)}
         else:
             warn_if_dropped(job, one)
-    return Settlement(DONE.result, send, value)
+    return Settlement(action, send, value)
 
 
 def of_batch(jobs: list[Job], returned: Any, encoder: Encoder) -> list[Settlement]:
@@ -221,9 +245,12 @@ def named(draft: Draft, cause: str, number: int) -> dict[str, Any]:
 
 def reason_of(error: BaseException, describe: Any) -> str:
     try:
-        reason: str = describe(error)
+        return sendable(describe(error))
     except Exception:
-        reason = type(error).__name__
+        return type(error).__name__
+
+
+def sendable(reason: str) -> str:
     if len(reason) > 8192:  # nodes keep 4 KiB of both ends, and refuse a very long text
         reason = f"{reason[:4096]}...{reason[-4096:]}"
     return reason.rstrip().encode(errors="backslashreplace").decode()

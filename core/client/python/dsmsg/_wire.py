@@ -34,8 +34,9 @@ def message_json(
         name: one if name in ("payload", "headers") else plain(one)
         for name, one in fields.items() if one is not None or name == "payload"
     }
-    if isinstance(fields.get("job", {}).get("unique"), int):
-        fields["job"]["unique"] = str(fields["job"]["unique"])
+    for name in ("unique", "ref") if "job" in fields else ():
+        if isinstance(fields["job"].get(name), int):
+            fields["job"][name] = str(fields["job"][name])
     content_type = fields.pop("content_type", None)
     if headers := fields.pop("headers", None):
         fields["headers"] = header_pairs(headers)
@@ -94,6 +95,16 @@ def body_of(payload: Any) -> Body:
 def compact_json(value: Any) -> bytes:
     text = json.dumps(value, ensure_ascii=False, separators=(",", ":"))
     return text.encode(errors="backslashreplace")  # a lone surrogate becomes its JSON escape
+
+
+def labels_of(name: object, ref: object, summary: str) -> dict[str, Any]:
+    """The labels of a framework's task, cut to what nodes take."""
+    def cut(text: object, most: int) -> str:
+        data = str(text).encode(errors="backslashreplace")
+        return data.decode() if len(data) <= most else data[:most - 3].decode(errors="ignore") + "..."
+
+    labels = {"name": cut(name, 256), "ref": cut(ref, 256), "summary": cut(summary, 256)}
+    return {label: text for label, text in labels.items() if text}
 
 
 def value_json(name: str, value: Any, bytes_max: int, encoder: Encoder) -> str:

@@ -20,7 +20,7 @@ from ._errors import Refused, logger
 from ._json import to_json
 from ._leases import TICK, Leases, action_json
 from ._outbox import BATCH_BYTES, BATCH_COUNT, new_id
-from ._settlements import RETURN, Job, Running, Settlement, of_raised
+from ._settlements import FINAL, RETURN, Job, Running, Settlement, of_raised
 from ._values import Seconds, seconds_in
 
 #: Seconds that a take waits. Stopping lets it end, because the jobs of an abandoned take would lose
@@ -58,6 +58,7 @@ class Worker:
         self.plan = plan
         self.is_stopping = False
         self.error: BaseException | None = None  #: what has ended the work
+        self.knows_outcomes = False  #: all nodes know the actions of release 1.2
         self._cluster = cluster
         self._wake = wake
         self._path = "/queue/" + quote(plan.queue, safe="")
@@ -150,7 +151,7 @@ class Worker:
         self._pace += (min(seconds, 100 * QUICK) - self._pace) / 16
         if jobs[0] in self._stuck:  # a late success counts unless another worker has the job
             self._stuck.remove(jobs[0])
-            late = [one for one in zip(jobs, settlements) if one[1].result["do"] == "done"]
+            late = [one for one in zip(jobs, settlements) if one[1].result["do"] in FINAL]
             self._held += len(late)
             self._settlements += late
         self._conclude(jobs, settlements)
@@ -159,7 +160,7 @@ class Worker:
         for job, settlement in zip(jobs, settlements):
             if job in self._leases.open:
                 self._leases.open.remove(job)
-                if job.stopped and settlement.result["do"] != "done":
+                if job.stopped and settlement.result["do"] not in FINAL:
                     settlement = job.stopped
                 self._settlements.append((job, settlement))
         self._has_settlements.set()
@@ -232,6 +233,7 @@ class Worker:
             jobs.append(Job(known | fields | place, self.plan.queue, self.warn_once))
             self._leases.add(jobs[-1], fields, self._lease)
             self._leases.accepts_reports = "release" in answer
+            self.knows_outcomes = answer.get("release", "1.1") != "1.1"
         self._held += len(jobs)
         if self.is_stopping:
             self._return(jobs)
@@ -273,11 +275,13 @@ class Worker:
 
     def _result_json(self, job: Job, settlement: Settlement) -> str:
         progress = job.progress if job.progress != job.reported else ""
+        is_plain = settlement.result["do"] in FINAL and not self.knows_outcomes
+        action = {"do": "done"} if is_plain else settlement.result
         if self._leases.accepts_reports:
-            return action_json(job, settlement.result, settlement.value, progress)
+            return action_json(job, action, settlement.value, progress)
         if settlement.value or progress:
             self.warn_once("results and progress are not kept until all nodes run release 1.1")
-        return action_json(job, settlement.result)
+        return action_json(job, action)
 
     async def _settle(self, batch: list[tuple[Job, Settlement]], take: Any = None) -> None:
         results = ",".join(self._result_json(*one) for one in batch)
