@@ -79,6 +79,20 @@ class TestTasks(SiteTest):
         self.assertEqual((never["status"], len(never["workers"])), ("FAILED", 25))
         self.assertIn("attempt 25", never["errors"][-1][1])
 
+    def test_a_failed_task_is_a_failed_job_with_its_name_and_arguments(self):
+        site = self.site
+        enqueued = site("evaluate.enqueue(code='open(\"later\").read()')")
+        site.drain()
+        (job,) = self.queue.jobs("failed")
+        self.assertRegex(job.job["name"], r"\.evaluate$")
+        self.assertEqual(job.job["summary"], """(code='open("later").read()')""")
+        self.assertRegex(job.reason, r"(?s)^Traceback.*\nFileNotFoundError")
+        self.assertEqual(len(site.result(enqueued)["errors"]), 1)
+        (site.folder / "later").write_text("there")
+        self.assertEqual(self.queue.rerun_all(state="failed"), 1)
+        site.drain()
+        self.assertEqual(site.result(enqueued)["value"], "there")
+
     def test_failed_tasks_can_be_kept_as_dead_jobs(self):
         site = self.site
         enqueued = site("evaluate.enqueue('open(\"later\").read()')")

@@ -10,7 +10,8 @@ from asgiref.sync import ThreadSensitiveContext, sync_to_async
 from django import db
 from django.utils import timezone
 
-from .. import Dead, Error, Message, Postpone, Result, Retry, logger
+from .. import Dead, Error, Message, Postpone, Retry, logger
+from .._messages import Failure
 from ._backend import Backend
 from ._framework import TaskContext, TaskResult, TaskResultStatus, normalize_json, signals
 from ._lookup import UnknownTask
@@ -109,7 +110,10 @@ class Attempt:
         text = error_text(error)
         self._result.errors.append(read_error(text))
         self._finish(TaskResultStatus.FAILED)
-        return Dead(text) if self._backend.settings.keep_failed else Result({"error": text})
+        if self._backend.settings.keep_failed:
+            return Dead(text)
+        # The reason lacks the line with the class, or get_result() would find the error twice.
+        return Failure({"error": text}, text.partition("\n")[2])
 
     def _finish(self, status: TaskResultStatus, **more: Any) -> None:
         finished_at = max(timezone.now(), self._result.last_attempted_at)

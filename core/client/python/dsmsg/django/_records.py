@@ -7,6 +7,7 @@ that were retried. Its result has either `return_value` or `error`.
 
 import json
 import re
+import reprlib
 from bisect import bisect_right
 from datetime import datetime, timezone
 from traceback import format_exception
@@ -15,6 +16,7 @@ from typing import Any
 from django.conf import settings
 
 from .. import Draft, Job, Message, Result
+from .._wire import labels_of
 from ._framework import InvalidTask, TaskError, TaskResult, TaskResultStatus
 from ._lookup import find_task
 
@@ -24,6 +26,8 @@ LOST_ATTEMPTS = 4  #: beside its retries, a task outlives so many workers, as by
 RESULT_BYTES = 65536  #: the most that a node keeps
 RESULT_DEPTH = 100  #: of nested lists and dicts; a node refuses JSON that is much deeper
 ERROR_CHARACTERS = 10_000  #: they fit into a result even if JSON escapes each
+BRIEF = reprlib.Repr()  #: writes the arguments for lists of jobs
+BRIEF.maxstring, BRIEF.maxlevel = 80, 3
 
 
 class NoTaskCall(Exception):
@@ -39,10 +43,15 @@ def draft_of(result: TaskResult, queue: str, retries: int) -> Draft:
         "enqueued_at": result.enqueued_at.timestamp(),
     }
     step = bisect_right(PRIORITY_STEPS, abs(task.priority))
+    arguments = [*map(BRIEF.repr, result.args[:20])]
+    arguments += [f"{name}={BRIEF.repr(value)}" for name, value in result.kwargs.items()]
+    job: Any = labels_of(task.module_path, "", f"({', '.join(arguments)})")
+    if retries:
+        job["attempts"] = 1 + retries + LOST_ATTEMPTS
     return Draft(
         payload, queue, msg_id=result.id, priority=step if task.priority > 0 else -step,
         at=task.run_after and max(task.run_after.timestamp(), 1),
-        job={"attempts": 1 + retries + LOST_ATTEMPTS} if retries else None, brief_id=True,
+        job=job, brief_id=True,
     )
 
 
