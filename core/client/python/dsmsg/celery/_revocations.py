@@ -35,7 +35,8 @@ def revocations_in(site: Site, envelope: Envelope, exchange: str) -> list[Draft]
 class Revocations:
     def __init__(self, site: Site):
         self._site = site
-        self._last_seq = 0  # of any revocation
+        self._known_seq = 0  # of the latest revocation that this worker has met
+        self._none_after = math.inf  # at `_read_at`, there was no revocation after this seq
         self._read_at = -math.inf
 
     def are_checked(self, job: Message, message: kombu.Message) -> bool:
@@ -50,12 +51,21 @@ class Revocations:
         return True
 
     def _has(self, job: Message, task: kombu.Message) -> bool:
-        if monotonic() > self._read_at + NEWS_AGE:
-            (last,) = self._site.newest([self._site.topic("revoked") + "/+"])
-            self._last_seq, self._read_at = last.seq if last else 0, monotonic()
         # An id may be used again after its revocation, but a retry continues the revoked task.
         sent = 0 if task.headers.get("retries") else job.seq
-        if self._last_seq <= sent:
+        if not self._has_any_after(sent):
             return False
         (last,) = self._site.newest([self._site.topic("revoked", str(task.headers["id"]))])
         return last is not None and last.seq > sent
+
+    def _has_any_after(self, seq: int) -> bool:
+        """Reads one revocation at most, however many the cluster keeps."""
+        if seq < self._known_seq:
+            return True
+        if seq >= self._none_after and monotonic() < self._read_at + NEWS_AGE:
+            return False
+        first = self._site.first_after(self._site.topic("revoked") + "/+", seq)
+        if first:
+            self._known_seq = first.seq
+        self._none_after, self._read_at = math.inf if first else seq, monotonic()
+        return first is not None

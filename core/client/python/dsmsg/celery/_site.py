@@ -131,6 +131,15 @@ class Site:
                 return
             after = page["next_after"]
 
+    def first_after(self, filter: str, after: int) -> Message | None:
+        """The next message that a filter matches, of all that were acknowledged."""
+        while True:
+            asked = query(**selecting(filter), after=after, limit=1, consistency="linearizable")
+            page = self.ask("GET", "/messages" + asked)
+            if page["messages"] or page["next_after"] == after:
+                return next(iter(messages_of(page)), None)
+            after = page["next_after"]
+
     def newest(self, filters: Sequence[str], timeout: float | None = None) -> list[Message | None]:
         """The last message that each filter matches, of all that were acknowledged."""
         return Call(self._newest_of_all, filters, timeout or self.timeout).wait()
