@@ -8,7 +8,7 @@ from pathlib import Path
 
 import dsmsg.celery  # noqa: F401
 from celery import Celery
-from celery.exceptions import Reject
+from celery.exceptions import Ignore, Reject
 from kombu import Exchange, Queue
 from kombu.common import Broadcast
 
@@ -76,6 +76,40 @@ def reject_once(self):
     if not self.request.delivery_info["redelivered"]:
         raise Reject(requeue=True)
     return "again"
+
+
+@app.task
+def needs(name):
+    """Fails until a file of that name exists."""
+    note(name)
+    return Path(name).read_text()
+
+
+@app.task(acks_late=True)
+def needs_late(name):
+    return Path(name).read_text()
+
+
+@app.task
+def hold_early(name):
+    note(name)
+    while not Path(name).exists():
+        time.sleep(0.02)
+
+
+@app.task(bind=True, max_retries=1)
+def hopeless(self):
+    raise self.retry(exc=OSError("no route"), countdown=0.1)
+
+
+@app.task
+def ignored():
+    raise Ignore()
+
+
+@app.task
+def crash():
+    os._exit(9)
 
 
 @app.task(time_limit=3)

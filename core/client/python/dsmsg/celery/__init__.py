@@ -13,6 +13,7 @@ from .._origin import Process
 from ._backend import Backend
 from ._channel import Channel
 from ._options import warn_of_worker_settings
+from ._prefetch import Feed
 from ._transport import Transport
 from ._url import Url
 
@@ -28,6 +29,10 @@ def _let_workers_mingle(**_: object) -> None:
 
 def _mark_as_worker(**_: object) -> None:
     Process.is_worker = True
+
+
+def _name_the_feeds(sender: Any, **_: object) -> None:
+    Feed.node_name = str(sender.hostname)
 
 
 def _mark_as_sender(**_: object) -> None:
@@ -46,9 +51,9 @@ def _without_secret(url: Any, mask: str = "**") -> Any:
     return Url.read(url).written(mask) if is_ours else maybe_sanitize_url(url, mask)
 
 
-def _guard(request: Any, **_: object) -> None:
+def _follow(request: Any, **_: object) -> None:
     if isinstance(channel := request.message.channel, Channel):
-        channel.deliveries.guard(request)
+        channel.deliveries.follow(request)
 
 
 for _scheme in ("dsmsg", "dsmsgs"):
@@ -59,6 +64,7 @@ if hasattr(reports, "maybe_sanitize_url"):
 signals.worker_init.connect(_check_settings)
 signals.worker_init.connect(_let_workers_mingle)
 signals.worker_init.connect(_mark_as_worker)
+signals.worker_init.connect(_name_the_feeds)
 signals.worker_process_init.connect(_mark_as_worker)  # a pool may spawn instead of forking
 signals.beat_init.connect(_mark_as_sender)
-signals.task_received.connect(_guard)
+signals.task_received.connect(_follow)

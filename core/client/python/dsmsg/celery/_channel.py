@@ -12,16 +12,16 @@ from kombu.transport import base
 from .._outbox import new_id
 from .._settlements import DONE
 from ._bindings import Binding
-from ._deliveries import REQUEUE, Consumer, Deliveries, rejection
+from ._deliveries import Consumer, Deliveries
 from ._envelope import Envelope
 from ._options import warn_of_arguments
 from ._revocations import revocations_in
 from ._routing import Declaration, is_for_one_listener, router_of
 from ._site import Site
+from ._tasks import REJECTED, REQUEUE
 
 ID = "dsmsg_id"  #: kept among the properties, which are the same object when kombu tries again
 KINDS = frozenset({"direct", "topic", "fanout"})
-REJECTED = rejection("a worker has rejected it, for example as a task that it does not know")
 
 
 class Channel(base.StdChannel):

@@ -2,14 +2,12 @@
 """Hands a channel's jobs and streamed messages to its consumers, and takes their results."""
 
 import math
-import weakref
 from collections import deque
 from collections.abc import Callable
 from itertools import count
 from typing import Any, NamedTuple
 
 import kombu
-from celery.exceptions import TaskRevokedError
 
 from .._background import Call
 from .._clock import monotonic
@@ -18,13 +16,13 @@ from .._messages import Message
 from .._settlements import DONE, RETURN, Job, Settlement
 from ._envelope import opened
 from ._prefetch import Feed, Window
-from ._revocations import Revocations
+from ._revocations import Revocations, is_revoked_here
 from ._site import Site
 from ._stream import Stream
+from ._tasks import REQUEUE, REVOKED, Task, follow
 
 TURN = 0.01  #: seconds after which the caller's loop goes on, although more jobs are ready
-#: It counts as an attempt. So the task comes again as redelivered, and not for ever.
-REQUEUE = Settlement({"do": "retry", "after": 0, "reason": "a worker has given it back"})
+FOREIGN = Settlement({"do": "dead", "reason": "it is no message of Celery; send tasks by Celery"})
 
 
 class Consumer(NamedTuple):
@@ -43,7 +41,7 @@ class Deliveries:
         self._wake = wake
         self._tags = count(1)
         self._unacknowledged: dict[int, tuple[Feed, Job] | tuple[Stream, Message]] = {}
-        self._requests: dict[int, Any] = {}  # Celery's Request for each delivery tag
+        self._tasks: dict[int, Task] = {}  # those of the unacknowledged that a worker has received
         self._revocations = Revocations(site)
 
     def add(self, consumer: Consumer) -> None:
@@ -80,39 +78,51 @@ class Deliveries:
         return self._next(Consumer(None, queue, no_ack, lambda _: None), source, math.inf)
 
     def settle(self, tag: int, settlement: Settlement) -> None:
-        """Any thread may call this."""
-        self._requests.pop(tag, None)
+        """Takes Celery's answer to a message. Any thread may call this."""
+        if task := self._tasks.get(tag):
+            return task.answer(settlement)
         match self._unacknowledged.pop(tag, None):
             case Feed() as feed, Job() as job:
-                feed.settle(job, settlement)
-                if any(one.has_jobs() for one in list(self.window.feeds.values())):
-                    self._wake()
+                is_revoked = settlement is DONE and is_revoked_here(job.message)
+                feed.settle(job, REVOKED if is_revoked else settlement)
+                self._wake_for_jobs()
             case Stream() as stream, Message() as message if settlement is REQUEUE:
                 stream.put_back(message)
                 self._wake()
 
     def requeue_all(self) -> None:
         for tag in self.tags():
-            has_waited = (request := self._requests.get(tag)) and not request.time_start
+            has_waited = (task := self._tasks.get(tag)) and task.began_at is None
             self.settle(tag, RETURN if has_waited else REQUEUE)
 
-    def guard(self, request: Any) -> None:
-        """Keeps a prefetched task from beginning after its lease has ended, as in a partition."""
-        from celery.worker.state import task_ready  # only a worker loads it
+    def follow(self, request: Any) -> None:
+        """Celery's worker has received a task."""
+        def release() -> None:
+            self._unacknowledged.pop(tag, None)
+            self._tasks.pop(tag, None)
 
-        def execute(*arguments: Any, **options: Any) -> Any:
-            waiting = weak()
-            if not job.message.lost:
-                return type(waiting).execute_using_pool(waiting, *arguments, **options)
-            task_ready(waiting)
-            self.settle(tag, RETURN)
-            raise TaskRevokedError(job.msg_id)  # it frees the slot, and changes no state
+        def begin() -> bool:
+            if feed.knows_outcomes:
+                release()
+                feed.mark_as_begun(job)
+                self._wake_for_jobs()
+            return bool(feed.knows_outcomes)
+
+        def settle(settlement: Settlement) -> None:
+            release()
+            feed.settle(job, settlement)
+            self._wake_for_jobs()
 
         tag = request.message.delivery_tag
-        weak: Any = weakref.ref(request)
-        job: Any = self._unacknowledged.get(tag, (None, None))[1]
+        delivery: Any = self._unacknowledged.get(tag, (None, None))
+        feed, job = delivery
         if isinstance(job, Job):  # and not a broadcast
-            self._requests[tag], request.execute_using_pool = request, execute
+            self._tasks[tag] = Task(job, begin, settle)
+            follow(request, self._tasks[tag])
+
+    def _wake_for_jobs(self) -> None:
+        if any(one.has_jobs() for one in list(self.window.feeds.values())):
+            self._wake()
 
     def tags(self) -> list[int]:
         return list(self._unacknowledged)
@@ -147,7 +157,7 @@ class Deliveries:
         while free > 0 and (job := source.hand_over()):
             self._unacknowledged[tag] = source, job
             if not (message := self._open(job.message, consumer, tag)):
-                self.settle(tag, rejection("it is no message of Celery; send tasks by Celery"))
+                self.settle(tag, FOREIGN)
             elif not self._revocations.are_checked(job.message, message):
                 self.settle(tag, RETURN)
             else:
@@ -162,7 +172,3 @@ class Deliveries:
         except (AttributeError, KeyError, TypeError, ValueError) as error:
             logger.error("message %s is passed over, as none of Celery: %r", stored.msg_id, error)
             return None
-
-
-def rejection(reason: str) -> Settlement:
-    return Settlement({"do": "dead", "reason": reason})

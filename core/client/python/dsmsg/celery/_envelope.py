@@ -10,6 +10,7 @@ import kombu
 from kombu.utils.json import dumps, loads
 
 from .._messages import Draft, Message
+from .._wire import labels_of
 from ._site import DAY
 
 TRANSIENT = 1  #: a delivery mode of AMQP
@@ -68,8 +69,17 @@ class Envelope:
         priority = min(int(self.properties.get("priority") or 0), HIGHEST_PRIORITY)
         return Draft(
             payload, queue, msg_id=f"{self.id}.{number}", ttl=ttl, at=due,
-            priority=max(priority, -HIGHEST_PRIORITY) or None,
+            priority=max(priority, -HIGHEST_PRIORITY) or None, job=self.labels(),
         )
+
+    def labels(self) -> Any:
+        """Celery has written the arguments already, and lets a caller hide them."""
+        if not self.is_task:
+            return None
+        headers = self.headers
+        parts = [str(headers.get(name) or "") for name in ("argsrepr", "kwargsrepr")]
+        summary = " ".join(part for part in parts if part not in ("", "()", "[]", "{}")) or "()"
+        return labels_of(headers.get("shadow") or headers["task"], headers["id"], summary)
 
 
 def opened(stored: Message, channel: Any, tag: int, consumer_tag: str | None) -> kombu.Message:

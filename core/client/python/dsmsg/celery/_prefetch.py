@@ -1,21 +1,25 @@
 # SPDX-License-Identifier: MIT
 """Takes the jobs of a channel's queues, up to its prefetch count, and holds their leases until
-Celery acknowledges them. The client's worker does that in the background thread, so a task that
+they have ended. The client's worker does that in the background thread, so a task that
 blocks Celery's own loop keeps its lease."""
 
 import asyncio
 import math
+from collections import deque
 from collections.abc import Callable
 from typing import Any
 
-from .._background import Call, background
+from .._background import Call, background, finish_before_exit, spawn
 from .._clock import monotonic
-from .._outbox import BATCH_COUNT
+from .._errors import Error, logger
+from .._outbox import BATCH_COUNT, new_id
 from .._settlements import Job, Settlement
 from .._worker import Plan, Worker
 from ._site import Site
 
 UNLIMITED_BATCH = 100  #: jobs that wait for a channel without a prefetch count
+BEGUN = Settlement({"do": "extend", "once": True})
+LEFT = Settlement({"do": "dead", "reason": "its worker has stopped while it ran"})
 
 
 class Window:
@@ -24,6 +28,7 @@ class Window:
     def __init__(self) -> None:
         self.size = 0  #: 0: no limit
         self.feeds: dict[str, Feed] = {}
+        self.id = new_id()[:6]  #: tells workers of one name apart
 
     def free(self) -> float:
         """How many more jobs Celery may get."""
@@ -44,13 +49,19 @@ class Feed(Worker):
     """The jobs of one queue. Every queue asks for all the room of the window, because none knows
     which has jobs. The worker returns what Celery has not begun within half a second."""
 
+    node_name = ""  #: of Celery's worker in this process
+
     def __init__(self, site: Site, queue: str, window: Window, wake: Callable[[], object]):
-        super().__init__(site.cluster, Plan(site.queue(queue), 1, None, ""), lambda _: wake())
+        name = self.node_name and f"{self.node_name[:48]}/{window.id}"
+        super().__init__(site.cluster, Plan(site.queue(queue), 1, None, name), lambda _: wake())
         self.handed: set[Job] = set()  #: Celery has them; only Celery's threads change this
         self.is_wanted = False  #: a consumer listens, and is not known to be busy
         self._site = site
         self._window = window
         self._is_passed_over = False
+        # These two have the jobs that run, and that Celery has acknowledged.
+        self._begun: set[Job] = set()
+        self._left: set[Job] = set()  # when the channel was closed
         site.session.enlist(self)
 
     def has_jobs(self) -> bool:
@@ -64,7 +75,13 @@ class Feed(Worker):
 
     def settle(self, job: Job, settlement: Settlement) -> None:
         self.handed.discard(job)
-        self.finish([job], [settlement], 0)
+        background().post(self._end, job, settlement)
+        self._window.changed_by(self)
+
+    def mark_as_begun(self, job: Job) -> None:
+        """The job leaves the window, and keeps its lease."""
+        self.handed.discard(job)
+        background().post(self._mark_as_begun, job)
         self._window.changed_by(self)
 
     def want(self) -> None:
@@ -87,6 +104,40 @@ class Feed(Worker):
     def close(self) -> Call[None]:
         self.stop()
         return self._site.session.dismiss(self)
+
+    async def drain(self) -> None:
+        """A task that has begun must not come again. If it ends after all, that is reported."""
+        self._left, self._begun = self._begun, set()
+        self._conclude(list(self._left), [LEFT] * len(self._left))
+        await super().drain()
+
+    def _mark_as_begun(self, job: Job) -> None:
+        self._begun.add(job)
+        self._held += 1
+        self._settlements.append((job, BEGUN))
+        self._has_settlements.set()
+
+    def _end(self, job: Job, settlement: Settlement) -> None:
+        self._begun.discard(job)
+        if job in self._left:
+            self._left.remove(job)
+            finish_before_exit(spawn(self._report_late(job, settlement)))
+        else:
+            self._finish([job], [settlement], 0)
+
+    async def _report_late(self, job: Job, settlement: Settlement) -> None:
+        body = f'{{"results":[{self._result_json(job, settlement)}]}}'.encode()
+        try:
+            await self._post("/settle", body, self._site.timeout)
+        except Error as error:
+            logger.warning("the task of message %s has ended, but stays dead: %s", job.msg_id, error)
+
+    def _next_settlements(self) -> list[tuple[Job, Settlement]]:
+        """A job that has ended meanwhile needs no mark."""
+        wanted = [one for one in self._settlements if one[1] is not BEGUN or one[0] in self._begun]
+        self._held -= len(self._settlements) - len(wanted)
+        self._settlements = deque(wanted)
+        return super()._next_settlements()
 
     async def _take_one(self, timeout: float) -> None:
         end = monotonic() + timeout

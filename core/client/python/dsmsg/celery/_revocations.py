@@ -32,6 +32,12 @@ def revocations_in(site: Site, envelope: Envelope, exchange: str) -> list[Draft]
     return [Draft(None, site.topic("revoked", str(id)), ttl=KEPT) for id in ids]
 
 
+def is_revoked_here(job: Message) -> bool:
+    """Whether this worker discards the task when it receives it, as revoked or expired."""
+    worker, id = sys.modules.get("celery.worker.state"), (job.job or {}).get("ref")
+    return bool(worker and id and id in worker.revoked)
+
+
 class Revocations:
     def __init__(self, site: Site):
         self._site = site
