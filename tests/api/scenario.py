@@ -156,7 +156,8 @@ def named_jobs(s: Session) -> None:
     change, settle = "POST /queue/named/jobs", "POST /queue/named/settle"
     for number in range(5):
         labels = {"name": "resize", "ref": f"r{number}", "summary": "a cat"}
-        s.ask("POST /send", {"recipient": "named", "payload": 1, "msg_id": f"n{number}", "job": labels})
+        draft = {"recipient": "named", "payload": 1, "msg_id": f"n{number}", "job": labels}
+        s.ask("POST /send", draft)
     taken = s.ask("POST /queue/named/take", {"max": 4, "lease": HOUR, "worker": "w", "wait": 10})
     ends = [{"do": "fail", "reason": "why", "result": 1, "ran": 0}, {"do": "resent"},
             {"do": "cancel"}, {"do": "extend", "once": True}]

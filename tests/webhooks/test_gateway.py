@@ -23,7 +23,8 @@ class TraceTest(HookTest):
         receiver = Receiver(self)
         trace = {"traceparent": f"00-{'a' * 32}-{'b' * 16}-01", "tracestate": "shop=1"}
         create_hook(self.root, "traced", "github")
-        self.root.ok("POST", "/endpoints", {"name": "e", "url": receiver.url, "filters": ["traced"]})
+        settings = {"name": "e", "url": receiver.url, "filters": ["traced"]}
+        self.root.ok("POST", "/endpoints", settings)
         sent, body = trace | {"baggage": "user=anna"}, body_of("github", "1")
         signed = headers_of("github", "1", body) | sent
         self.assert_status(self.source.once("POST", "/hooks/traced", body, headers=signed), 200)

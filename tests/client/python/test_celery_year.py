@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""After a year's worth of workers, replies, events, results and revocations, nothing has piled up."""
+"""A year's worth of workers, replies, events, results and revocations piles nothing up."""
 
 import test_celery_outcomes
 from cluster import all_messages, await_that

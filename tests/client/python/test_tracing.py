@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A trace of OpenTelemetry's own SDKs goes from JavaScript through two stages in Python, and back."""
+"""A trace of OpenTelemetry's SDKs goes from JavaScript through two stages in Python, and back."""
 
 import json
 import shutil
@@ -81,7 +81,8 @@ class TestTracing(unittest.TestCase):
             "        await dsmsg.AsyncClient().send(3, 'ship', headers={'own': 'x'})",
             "client.work('pack', pack, jobs=2, drain=True)")
         spans += self.javascript("""
-            await client.work("ship", { "*": () => ({ payload: 4, recipient: "tell" }) }, { drain: true });
+            const ship = () => ({ payload: 4, recipient: "tell" });
+            await client.work("ship", { "*": ship }, { drain: true });
             await client.work("tell", () => Promise.reject(new Error("no")), { drain: true });""")
         ids = {span["id"]: span["name"] for span in spans}
         self.assertEqual(len({span["trace"] for span in spans}), 1)
@@ -113,7 +114,8 @@ class TestTracing(unittest.TestCase):
         self.javascript(f"""
             await client.send(1, "h");
             await inSpan("s", () => client.send(1, "h", {{ headers: {own} }}));
-            await inSpan("s", () => client.send(1, "h", {{ headers: Array(256).fill(["a", ""]) }}));""")
+            const headers = Array(256).fill(["a", ""]);
+            await inSpan("s", () => client.send(1, "h", {{ headers }}));""")
         self.javascript("""await inSpan("s", () => client.send(1, "h"));""",
                         OTEL_NODE_DISABLED_INSTRUMENTATIONS="dsmsg")
         names = [list(job.headers) for job in self.client.queue("h").jobs("ready")]

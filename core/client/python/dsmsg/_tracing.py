@@ -64,7 +64,8 @@ def handler_span(queue: str, messages: Sequence[Any], is_batch: bool) -> Iterato
         senders = (trace.get_current_span(context).get_span_context() for context in contexts)
         links = [trace.Link(sender) for sender in senders if sender.is_valid]
     else:
-        facts = {"messaging.message.id": messages[0].msg_id, "dsmsg.job.attempt": messages[0].attempt}
+        first = messages[0]
+        facts = {"messaging.message.id": first.msg_id, "dsmsg.job.attempt": first.attempt}
         facts |= {"dsmsg.job.name": name} if name else {}
     storage = import_module("opentelemetry.context")
     token = storage.attach(storage.Context() if is_batch else contexts[0])

@@ -101,7 +101,9 @@ def labels_of(name: object, ref: object, summary: str) -> dict[str, Any]:
     """The labels of a framework's task, cut to what nodes take."""
     def cut(text: object, most: int) -> str:
         data = str(text).encode(errors="backslashreplace")
-        return data.decode() if len(data) <= most else data[:most - 3].decode(errors="ignore") + "..."
+        if len(data) <= most:
+            return data.decode()
+        return data[:most - 3].decode(errors="ignore") + "..."
 
     labels = {"name": cut(name, 256), "ref": cut(ref, 256), "summary": cut(summary, 256)}
     return {label: text for label, text in labels.items() if text}

@@ -130,7 +130,7 @@ class Feed(Worker):
         try:
             await self._post("/settle", body, self._site.timeout)
         except Error as error:
-            logger.warning("the task of message %s has ended, but stays dead: %s", job.msg_id, error)
+            logger.warning("message %s stays dead after its task: %s", job.msg_id, error)
 
     def _next_settlements(self) -> list[tuple[Job, Settlement]]:
         """A job that has ended meanwhile needs no mark."""
