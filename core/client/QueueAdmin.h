@@ -44,7 +44,7 @@ public:
     void runAfter(const JobId& id, double delaySeconds, Receiver<JobStatus> receiver) const;
     void runAt(const JobId& id, double ts, Receiver<JobStatus> receiver) const;
 
-    /// These two leave leased jobs as they are.
+    /// cancelAll() stops leased jobs only with the state "leased".
     void cancelAll(const JobSelection& which, Receiver<QueueChange> receiver) const;
     void rerunAll(const JobSelection& which, Receiver<QueueChange> receiver) const;
     /// Gives dead jobs all their attempts again.

@@ -65,6 +65,29 @@ private Q_SLOTS:
         QVERIFY(office.job("q", 1).status == JobStatus::Done);
     }
 
+    void failedJobsAreCancelledAndThenNoConcern()
+    {
+        Office office;
+        for (int i = 0; i < 3; ++i)
+            end(office, "a", SettleAction::Fail);
+        QVERIFY(office.ask<Error>(ChangeJob{"q", {Seq(1)}, ChangeJob::Action::Reschedule}));
+        const JobReport one = office.ask<JobReport>(ChangeJob{"q", {Seq(1)}}).value();
+        QVERIFY(one.status == JobStatus::Cancelled && one.job.note == "why");
+        QCOMPARE(busyQueues(office), 0U);
+        QCOMPARE(office.ask<JobCount>(ChangeJobs{"q", true, JobStatus::Failed}).value().jobs, 2U);
+        QCOMPARE(office.ask<JobCount>(ChangeJobs{"q", false, JobStatus::Failed}).value().jobs, 0U);
+        QVERIFY(office.take("q").empty());
+    }
+
+    void aJobThatWasResentIsNotRerunWithItsName()
+    {
+        Office office;
+        end(office, "a", SettleAction::Resent);
+        end(office, "a", SettleAction::Cancel);
+        office.ask<JobCount>(ChangeJobs{"q", false, JobStatus::Cancelled, {"a"}});
+        QCOMPARE(seqs(office.take("q", 9)), Seqs{2});
+    }
+
     void aFailureComesTooLateForAJobThatAnotherWorkerHasHad()
     {
         Office office;

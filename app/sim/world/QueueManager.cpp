@@ -168,9 +168,14 @@ void QueueManager::sweep(const std::string& queue)
     constexpr std::array reasons{"", "luck", "lease ended"};
     const std::string reason = reasons[random_.below(reasons.size())];
     if (random_.chance(1, 4))
-        return caller_.ask(
-            queues::ChangeJobs{queue, random_.chance(1, 3), {}, {text("kind", random_.below(3))}, reason}, 1,
-            [](const queues::JobCount&) {});
+        return caller_.ask(queues::ChangeJobs{queue,
+                                              random_.chance(1, 3),
+                                              random_.chance(1, 3)
+                                                  ? std::optional(messaging::JobStatus::Failed)
+                                                  : std::nullopt,
+                                              {text("kind", random_.below(3))},
+                                              reason},
+                           1, [](const queues::JobCount&) {});
     if (random_.chance(3, 4))
         return caller_.ask(queues::ReviveJobs{queue, {}, reason}, 1,
                            [this](const queues::JobCount&) { lab_.coverage.seen(Kind::JobsRevived); });

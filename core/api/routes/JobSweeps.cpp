@@ -90,12 +90,13 @@ std::optional<Refusal> readJobsChange(const Request& request, const Caller& call
     if (state.kind == JsonKind::String)
         change.status = named<JobStatus>(statusNames, decodeString(state.raw).value_or(""));
     const bool fits = change.status &&
-                      (change.cancels ? change.status <= JobStatus::Dead && change.status != JobStatus::Leased
+                      (change.cancels ? change.status <= JobStatus::Dead || change.status == JobStatus::Failed
                                       : change.status >= JobStatus::Dead);
     if (!state.missing() && !fits)
-        return Refusal{400, change.cancels
-                                ? "the state of jobs to cancel must be ready, delayed, blocked or dead"
-                                : "the state of jobs to rerun must be dead, failed, cancelled or done"};
+        return Refusal{
+            400, change.cancels
+                     ? "the state of jobs to cancel must be ready, delayed, blocked, leased, dead or failed"
+                     : "the state of jobs to rerun must be dead, failed, cancelled or done"};
     if (!change.labels.areGiven() && change.status != JobStatus::Failed)
         return Refusal{400, R"(say which jobs: by name, by ref, or with the state "failed")"};
     return std::nullopt;

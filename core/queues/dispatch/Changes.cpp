@@ -11,6 +11,8 @@ std::optional<Error> cannotChange(JobStatus status)
         return Error{
             Error::Kind::Refused,
             "a worker has this job now; try again when it has settled it, or cancel it as a running job"};
+    if (status == JobStatus::Failed)
+        return Error{Error::Kind::Refused, "this job has failed; to run it again, ask for a rerun"};
     if (status == JobStatus::Done || status == JobStatus::Cancelled)
         return Error{Error::Kind::Refused, std::string("this job is ") +
                                                (status == JobStatus::Done ? "done" : "cancelled") +
@@ -41,13 +43,14 @@ Result<Reply> Changes::serve(const ChangeQueue& request, QueueKind& kind)
 std::optional<Error> Changes::change(Decision& decision, const ChangeJob& request, JobReport report)
 {
     if (request.action == ChangeJob::Action::Stop && report.status == JobStatus::Leased) {
-        report.job.stopping = true;
-        report.job.time =
-            std::max(batch_.leases().left(decision.queue(), report.job, batch_.time().now), Duration::zero());
-        batch_.record(decision, std::move(report.job));
+        batch_.stop(decision, std::move(report.job));
         return std::nullopt;
     }
     const bool cancels = request.cancels();
+    if (cancels && report.status == JobStatus::Failed) {
+        batch_.dismiss(decision, *report.message, report.job);
+        return std::nullopt;
+    }
     const bool reopens = request.action == ChangeJob::Action::Rerun && report.status > JobStatus::Dead;
     if (auto why = reopens ? std::nullopt : cannotChange(report.status))
         return why;
@@ -95,9 +98,10 @@ Result<Reply> Changes::serve(const ChangeJob& request)
         (reruns && report->status < JobStatus::Dead && !hastens))
         return Reply{When::Now, std::move(*report)};
     const Seq seq = report->message->seq;
-    const bool revives = reruns || (!cancels && report->status == JobStatus::Dead);
+    const bool reopens = reruns || report->status == JobStatus::Failed;
+    const bool revives = reopens || (!cancels && report->status == JobStatus::Dead);
     if (decision.isTouched(seq) || (revives && !decision.isUndisturbed()) ||
-        (reruns && batch_.guard().isBeingRemoved(seq)))
+        (reopens && batch_.guard().isBeingRemoved(seq)))
         return Reply{When::NextBatch};
     if (auto why = change(decision, request, std::move(*report)))
         return Reply{When::Now, std::move(*why)};

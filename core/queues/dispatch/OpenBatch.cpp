@@ -140,6 +140,24 @@ void OpenBatch::reopen(Decision& decision, const messaging::StoredMessage& store
     revive(decision, {.seq = stored.seq, .lease = ++decision.leases, .note = {}}, at);
 }
 
+/// The ledger changes only open jobs, so one entry reopens the job and cancels it.
+void OpenBatch::dismiss(Decision& decision, const messaging::StoredMessage& stored, const Job& failed)
+{
+    reopen(decision, stored, time_.stamp);
+    Job& job = decision.change.jobs.back();
+    job.state = JobState::Cancelled;
+    job.attempts = failed.attempts;
+    job.note = failed.note;
+    used_.noteBytes += job.note.size();
+}
+
+void OpenBatch::stop(Decision& decision, Job job)
+{
+    job.stopping = true;
+    job.time = std::max(leases_.left(decision.queue(), job, time_.now), Duration::zero());
+    record(decision, std::move(job));
+}
+
 void OpenBatch::setRule(Decision& decision, std::optional<QueueRule> rule)
 {
     if (rule)

@@ -95,6 +95,10 @@ public:
     void revive(Decision& decision, Job job, UnixTime at);
     /// As revive(), for a job that is done or cancelled.
     void reopen(Decision& decision, const messaging::StoredMessage& stored, UnixTime at);
+    /// Makes a failed job a cancelled one, which keeps its reason.
+    void dismiss(Decision& decision, const messaging::StoredMessage& stored, const Job& failed);
+    /// Has a leased job cancelled unless its attempt succeeds.
+    void stop(Decision& decision, Job job);
     /// Sets the rule of the queue. Without a rule, the queue is forgotten.
     void setRule(Decision& decision, std::optional<QueueRule> rule);
 

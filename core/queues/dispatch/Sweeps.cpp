@@ -130,9 +130,16 @@ Result<void> Sweeps::changeSelected(Decision& decision, Seq seq, JobStatus statu
     Job job = batch_.jobOf(decision, seq).value_or(Job{.seq = seq, .note = {}});
     if (job.note.find(request.reason) == std::string::npos || batch_.guard().isBeingRemoved(seq))
         return {};
+    if (job.resent || job.stopping) // the next attempt of a resent job is another job
+        return {};
+    if (status == JobStatus::Leased) {
+        batch_.stop(decision, std::move(job));
+        ++request.sweep.jobs;
+        return {};
+    }
     job.time = {};
     job.lease = 0; // a late result from its last worker does not undo this
-    if (request.cancels) {
+    if (request.cancels && status != JobStatus::Failed) {
         job.state = JobState::Cancelled;
         job.at = now;
         batch_.record(decision, std::move(job));
@@ -146,7 +153,8 @@ Result<void> Sweeps::changeSelected(Decision& decision, Seq seq, JobStatus statu
         if (read->empty())
             return {};
         batch_.used().work += 8 + messaging::carriedBytes(read->front().message) / bytesPerStep;
-        batch_.reopen(decision, read->front(), now);
+        request.cancels ? batch_.dismiss(decision, read->front(), job)
+                        : batch_.reopen(decision, read->front(), now);
     }
     ++request.sweep.jobs;
     return {};

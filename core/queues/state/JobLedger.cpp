@@ -245,7 +245,10 @@ bool JobLedger::reopen(QueueHead& queue, Seq seq)
     const auto record = job(queue, seq);
     if (queue.number == 0 || isOpen(queue, seq, record, queue.through))
         return false;
-    listSettled(queue, seq, messaging::settledStatusOf(record), options_.jobNameOf(seq), false);
+    const std::string name = options_.jobNameOf(seq);
+    listSettled(queue, seq, messaging::settledStatusOf(record), name, false);
+    if (record && record->failed && name == queue.failing.name) // the next failure brings it back
+        queue.failing = {};
     put(queue, {.seq = seq, .note = {}});
     doneTimes_.erase(queue.number, seq);
     histories_.reopened(queue.name, seq);

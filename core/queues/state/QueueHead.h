@@ -65,7 +65,8 @@ struct QueueHead
     Seq beganAfter{}; ///< the messages up to here match its filter, but were never its jobs
     /// Updated after each attempt if the queue has QueueTraits::listsAttempts; otherwise empty.
     messaging::EndpointHealth health{};
-    /// The streak that has grown last, until a job of its name succeeds.
+    /// The streak that has grown last, until a job of its name succeeds, or a failed one is rerun or
+    /// cancelled.
     FailureStreak failing{};
 
     const QueueTraits& traits() const { return traitsOf(name, rule); }

@@ -36,7 +36,7 @@ Each kind lists its worst 20. The leader judges these:
 
 - `dead_jobs`, `failed_events`: a queue or an endpoint has dead ones.
 - `failing_jobs`: 3 attempts more have failed than succeeded. It ends when jobs succeed for 2 s, or none is left.
-  Or the last 3 jobs of one name have ended with `fail`. That ends when one of them succeeds, or after an hour.
+  Or the last 3 jobs of one name have ended with `fail`. That ends when one of them succeeds, is rerun or is cancelled, or after an hour.
 - `no_worker`, `no_deliverer`: a job or an event has been ready for 60 s, and nobody has asked that long.
 - `growing_backlog`: it rose by 10 or more in each half of the last minute.
 - `old_jobs`: a job has been due for 15 minutes. `paused`, a note: jobs wait in a paused queue.

@@ -73,7 +73,8 @@ listed with `state=done`. A purge of the whole queue takes its settled jobs out 
 )rules";
 
 inline constexpr std::string_view jobsChange = R"rules(
-Changes the jobs that were stored when the request began, in steps. Leased jobs stay as they are. A node does
+Changes the jobs that were stored when the request began, in steps. With the state `leased`, their workers
+are told to stop. A job that was `resent` is not rerun, because another job has made its next attempt. A node does
 not repeat the request when its outcome is unknown, because jobs could run twice.
 )rules";
 
@@ -95,7 +96,7 @@ again with its next take. The leader notes 10 000 workers of a queue, and 100 00
 inline constexpr std::string_view jobChange = R"rules(
 A dead job that is run or rescheduled gets all its attempts again. A `cancel` can be repeated. 409: the job is
 leased, done or cancelled, or its `ttl` would end before it is due. `rerun` makes a done, cancelled or dead job
-due with all its attempts, and leaves any other as it is.
+due with all its attempts, and leaves any other as it is. A failed job can be rerun, or cancelled.
 )rules";
 
 inline constexpr std::string_view schedule = R"rules(

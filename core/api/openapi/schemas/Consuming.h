@@ -82,7 +82,7 @@ Workers = {...Ok, now: num "the time of the cluster", more: bool "some workers o
     workers: {worker: text "as it has named itself; may be empty", ...LastAsked,
         queues: {queue: text, ...LastAsked, leased: int, jobs: {seq: int, since: num, name?: text}[] "the first 20"}[]}[]}
 JobsChange = exactly{do: 'cancel'|'rerun', ...JobLabels, reason?: text "only those whose reason contains it",
-    state?: 'ready'|'delayed'|'blocked'|'dead'|'cancelled'|'done'|'failed' "default: the first three for cancel; dead and failed for rerun"}
+    state?: JobState|'cancelled'|'done'|'failed' "default: ready, delayed and blocked for cancel; dead and failed for rerun"}
 Revival = exactly{seqs?: int[], ...JobLabels, reason?: text "only those whose reason contains it",
     which?: 'dead'|'retrying' "default: dead. Jobs that await a retry become due, and keep the count of their attempts"}
 JobName = {id?: text "its msg_id, or else the ref of the newest job that has it", ...IdSpace, seq?: int}
