@@ -17,6 +17,7 @@ namespace dsmsg::cli {
 namespace {
 
 constexpr qsizetype figureRowsMax = 20; ///< of each table in the overview of a queue
+constexpr double takeSecondsMax = 65;   ///< a worker that lives asks again sooner
 
 client::Call::Request namesRequest(const CommandLine& line)
 {
@@ -102,7 +103,10 @@ QList<QStringList> workerRows(const QJsonObject& answer, const QString& queue)
                          queue.isEmpty() ? printable(textAt(place, "queue")) : QString(),
                          asked > 0 ? durationInShort(numberAt(answer, "now") - asked) + " ago"_L1 : u"-"_s,
                          grouped(quint64(integerAt(place, "leased"))),
-                         jobs.isEmpty() ? u"idle"_s : shortened(jobs.join(", "_L1), 80)});
+                         jobs.isEmpty() ? (numberAt(answer, "now") - asked > takeSecondsMax
+                                               ? u"none; it has stopped asking"_s
+                                               : u"idle"_s)
+                                        : shortened(jobs.join(", "_L1), 80)});
         }
     }
     return rows;

@@ -89,7 +89,7 @@ QString contradiction(const CommandLine& line)
         return u"use only one of --state, --cancel, --run, --rerun, --wait, --delay and --at; add --all to change many jobs"_s;
     if (line.isSet("all") &&
         (std::ranges::none_of(std::array{"run", "cancel", "rerun"}, isSet) || line.isSet("running")))
-        return u"--all needs --run, --cancel or --rerun, and leaves running jobs as they are"_s;
+        return u"--all needs --run, --cancel or --rerun; for running jobs it takes --state leased"_s;
     if (line.isSet("all") && line.isSet("run") && line.isSet("state"))
         return u"--run --all takes no --state: it runs the jobs that await a retry"_s;
     if (line.isSet("all") && !line.isSet("run") && !hasLabels(line) &&
@@ -146,6 +146,16 @@ int changeAll(const CommandLine& line, const client::QueueAdmin& queue)
                                           grouped(changed.count), cancels ? u"cancelled"_s : u"run again"_s));
     });
     cancels ? queue.cancelAll(which, show) : queue.rerunAll(which, show);
+    const int code = QCoreApplication::exec();
+    if (code != ExitCode::Ok || !cancels || line.isSet("state"))
+        return code;
+    queue.jobs({client::JobState::Leased, {}, {}, 1, which.name, which.ref}, [](const Result<client::JobPage>&
+                                                                                    leased) {
+        if (leased && !leased->jobs.isEmpty())
+            complain(
+                u"workers have further such jobs, begun or taken in advance; --state leased cancels those"_s);
+        QCoreApplication::exit(ExitCode::Ok);
+    });
     return QCoreApplication::exec();
 }
 

@@ -100,7 +100,7 @@ QString contradiction(const CommandLine& line)
     if (line.isSet("reason") && line.text("reason").isEmpty())
         return u"--reason takes a TEXT; leave it out for all dead jobs"_s;
     if (hasLabels(line) && !line.isSet("dead") && !line.isSet("revive"))
-        return u"--name and --ref need --dead or --revive; dsmsg job lists, cancels and reruns jobs by name"_s;
+        return u"--name and --ref need --dead or --revive; dsmsg job cancel --all --state dead gives up the dead ones"_s;
     return emptyLabel(line);
 }
 

@@ -110,8 +110,7 @@ QStringList queueInWords(const client::QueueStatus& queue)
     if (queue.totals && queue.totals->expired > 0)
         lines.last() += filled(", of which %1 expired before they were done", grouped(queue.totals->expired));
     if (queue.totals && queue.totals->failed > 0)
-        lines.last() +=
-            filled("; %1 failed, which dsmsg job --state failed lists", grouped(queue.totals->failed));
+        lines.last() += filled("; %1 failed (see dsmsg job --state failed)", grouped(queue.totals->failed));
     const QJsonObject answer = QJsonDocument::fromJson(queue.json).object();
     quint64 listed = 0;
     for (const auto& value : arrayAt(answer, "blocked_keys")) {

@@ -95,6 +95,9 @@ class TestNames(ClusterTest):
                          "1 job is run again\n")
         self.assertEqual(self.dsmsg("job", "cancel", "q", "--all", "--name", "resize"),
                          "1 job is cancelled\n")
+        self.send("held")
+        self.client.request("POST", "/queue/q/take")
+        self.assertIn("--state leased", self.dsmsg("job", "cancel", "q", "--all", "--name", "held"))
         self.assertIn("need --name", self.dsmsg("job", "cancel", "q", "--all", code=2))
         self.assertIn("takes a text", self.dsmsg("job", "cancel", "q", "--all", "--name=", code=2))
 
@@ -105,7 +108,7 @@ class TestNames(ClusterTest):
             lambda: self.client.send(1, "q", job={"summary": "s" * 1025}),
             self.queue.cancel_all, self.queue.rerun_all, lambda: list(self.queue.jobs()),
             lambda: self.queue.cancel_all(name=""), lambda: self.queue.purge_dead(name=""),
-            lambda: self.queue.cancel_all(name="n", state="leased"),
+            lambda: self.queue.cancel_all(name="n", state="done"),
             lambda: self.client.request("DELETE", "/queue/q?name=n"),
         ]
         for number, call in enumerate(wrong):
