@@ -80,7 +80,7 @@ class TestOutcomes(WatchedCeleryTest):
         self.start_worker()
         crashed, late = self.evaluate("[crash.delay().id, overrun.delay().id]")
         self.await_totals({"crash": [0, 1, 0, 0], "overrun": [0, 1, 0, 0]})
-        self.assertIn("WorkerLostError", self.queue.job(crashed).reason)
+        self.assertRegex(self.queue.job(crashed).reason, "(?s)^(?!ExceptionWith).*WorkerLostError")
         self.assertIn("TimeLimitExceeded", self.queue.job(late).reason)
 
     def test_a_revoked_task_is_cancelled_and_not_done(self):
@@ -128,6 +128,23 @@ class TestOutcomes(WatchedCeleryTest):
         await_that(lambda: (self.queue.numbers().leased, self.queue.numbers().ready) == (4, 2))
         self.release("gate")
         self.await_totals({"hold_early": [6, 0, 0, 0]})
+
+    def test_a_retry_hides_what_its_task_has_hidden(self):
+        self.start_worker()
+        id = self.evaluate("hopeless.apply_async(kwargsrepr='{hidden}').id")
+        self.await_totals({"hopeless": [0, 1, 1, 0]})
+        self.assertEqual([job.job["summary"] for job in self.queue.jobs(ref=id)], ["{hidden}"] * 2)
+
+    def test_prefetched_tasks_are_cancelled_by_name(self):
+        self.start_worker()
+        self.evaluate("[hold.delay('gate').id for _ in range(2)] + [add.delay(1, 2).id]")
+        self.await_runs(2)
+        await_that(lambda: self.queue.numbers().leased == 3)
+        self.assertEqual(self.queue.cancel_all(name="celery_app.add", state="leased"), 1)
+        await_that(lambda: "is stopped: it is cancelled" in self.logs(), self.logs)
+        self.release("gate")
+        await_that(lambda: len(list(self.queue.jobs("cancelled"))) == 1)
+        self.await_totals({"hold": [2, 0, 0, 0], "add": [0, 0, 0, 0]})
 
     def test_long_and_hidden_arguments(self):
         long, hidden = self.evaluate("""

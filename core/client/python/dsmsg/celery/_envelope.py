@@ -7,6 +7,7 @@ from datetime import datetime
 from typing import Any
 
 import kombu
+from celery._state import get_current_worker_task
 from kombu.utils.json import dumps, loads
 
 from .._messages import Draft, Message
@@ -76,8 +77,11 @@ class Envelope:
         """Celery has written the arguments already, and lets a caller hide them."""
         if not self.is_task:
             return None
-        headers = self.headers
-        parts = [str(headers.get(name) or "") for name in ("argsrepr", "kwargsrepr")]
+        headers = shown = self.headers
+        running = get_current_worker_task() if headers.get("retries") else None
+        if running and running.request.id == headers["id"]:  # a retry forgets what was hidden
+            shown = vars(running.request)
+        parts = [str(shown.get(name) or "") for name in ("argsrepr", "kwargsrepr")]
         summary = " ".join(part for part in parts if part not in ("", "()", "[]", "{}")) or "()"
         return labels_of(headers.get("shadow") or headers["task"], headers["id"], summary)
 

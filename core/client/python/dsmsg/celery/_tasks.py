@@ -57,7 +57,8 @@ class Task:
 
     def note_event(self, kind: str, fields: dict[str, Any]) -> None:
         if kind in ACTIONS:
-            self._outcome = ending(ACTIONS[kind], fields.get("exception"), fields.get("traceback"))
+            error = str(fields.get("exception") or "").removeprefix("ExceptionWithTraceback()")
+            self._outcome = ending(ACTIONS[kind], error, fields.get("traceback"))
         elif kind == "task-revoked":
             self._outcome = REVOKED
             if not self._endings:
