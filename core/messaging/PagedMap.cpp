@@ -39,21 +39,22 @@ inline std::size_t takeLength(std::string_view bytes, std::size_t& at)
     return length;
 }
 
-/// As operator<. Keys are short, so a call of memcmp would cost more than the comparison.
-inline bool isBefore(std::string_view a, std::string_view b)
+/// As operator<. Keys are short, so a call of memcmp would cost more than the comparison. Even a call
+/// of this function would add a third.
+[[gnu::always_inline]] inline bool isBefore(std::string_view a, std::string_view b)
 {
     constexpr std::size_t word = sizeof(quint64);
     const std::size_t common = std::min(a.size(), b.size());
     if (common < word)
         return a < b;
-    for (std::size_t at = 0;; at = std::min(at + word, common - word)) {
-        const auto x = qFromBigEndian<quint64>(a.data() + at);
-        const auto y = qFromBigEndian<quint64>(b.data() + at);
-        if (x != y)
-            return x < y;
-        if (at + word == common)
-            return a.size() < b.size();
+    const std::size_t last = common - word;
+    for (std::size_t at = 0; at < last; at += word) {
+        if (qFromUnaligned<quint64>(a.data() + at) != qFromUnaligned<quint64>(b.data() + at))
+            return qFromBigEndian<quint64>(a.data() + at) < qFromBigEndian<quint64>(b.data() + at);
     }
+    const auto x = qFromBigEndian<quint64>(a.data() + last);
+    const auto y = qFromBigEndian<quint64>(b.data() + last);
+    return x != y ? x < y : a.size() < b.size();
 }
 
 } // namespace
