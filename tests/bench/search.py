@@ -38,9 +38,9 @@ def ref_of(number: int) -> str:
 def fill(link: http.client.HTTPConnection, jobs: int) -> None:
     for first in range(0, jobs, BATCH):
         names = {n: "usual" if n % (jobs // 20) else "rare" for n in range(first, first + BATCH)}
-        ask(link, "/send/batch", [
+        ask(link, "/send/batch", {"messages": [
             {"recipient": "q", "payload": n, "job": {"name": name, "ref": ref_of(n)}}
-            for n, name in names.items()])
+            for n, name in names.items()]})
         taken = ask(link, "/queue/q/take", {"max": BATCH // 2, "wait": 10})["messages"]
         results = [{"lease": job["lease"], "do": "done"} for job in taken]
         ask(link, "/queue/q/settle", {"results": results})
