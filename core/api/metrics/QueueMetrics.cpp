@@ -36,6 +36,7 @@ void writeNames(PrometheusText& text, const queues::QueueReport& report)
 void writeHistogram(PrometheusText& text, const queues::TimeSpread& times, PrometheusText::Labels labels)
 {
     std::vector<PrometheusText::Bucket> buckets;
+    buckets.reserve(times.counts.size());
     std::uint64_t within = 0;
     for (std::size_t i = 0; i < queues::TimeSpread::millisecondLimits.size(); ++i)
         buckets.push_back(
