@@ -34,7 +34,8 @@ void QueueInspector::addNames(std::span<QueueSummary> queues, const ShowQueues& 
     }
 }
 
-bool QueueInspector::addWorkers(const std::string& queue, std::vector<WorkerSummary>& workers)
+bool QueueInspector::addWorkers(const std::string& queue, bool showsNames,
+                                std::vector<WorkerSummary>& workers)
 {
     std::map<std::string, WorkerSummary> found;
     if (const auto visits = attendance_.all().find(queue); visits != attendance_.all().end()) {
@@ -53,7 +54,8 @@ bool QueueInspector::addWorkers(const std::string& queue, std::vector<WorkerSumm
             continue;
         WorkerSummary& worker = found[job->note];
         if (++worker.leased <= WorkerSummary::jobsMax)
-            worker.jobs.push_back({job->seq, queues_.options().jobNameOf(job->seq), job->at});
+            worker.jobs.push_back(
+                {job->seq, showsNames ? queues_.options().jobNameOf(job->seq) : std::string(), job->at});
     }
     for (auto& [name, worker] : found) {
         worker.worker = name;
@@ -71,7 +73,9 @@ QueueReport QueueInspector::workers(const ShowQueues& request)
     const auto add = [&](const std::string& queue) {
         if (report.workers.size() <= request.limit && isAskedFor(request, queue) &&
             !isHiddenOrphan(queues_, queue, request.principal))
-            report.more = !addWorkers(queue, report.workers) || report.more;
+            report.more =
+                !addWorkers(queue, !filterDenial(queues_, queue, request.principal), report.workers) ||
+                report.more;
     };
     for (const auto& [queue, visits] : attendance_.all()) {
         if (isPool(queue))

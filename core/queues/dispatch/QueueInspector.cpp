@@ -205,6 +205,8 @@ Result<QueueInspector::Shown<ShowQueues>> QueueInspector::answer(const ShowQueue
         auto one = summary(queue, shows ? request.detail : 0);
         if (!one)
             return one.error();
+        if (denial && request.names > 0)
+            return Shown<ShowQueues>{*denial};
         addNames({&*one, 1}, request);
         return Shown<ShowQueues>{
             QueueReport{{*one}, 1, one->dead, false, time_.stamp, machine_.applied().index}, one->counted};
