@@ -183,6 +183,21 @@ class TestQueueWorker : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void aJobGoesToTheReceiverOfItsName()
+    {
+        QStringList heard;
+        const auto noting = [&heard](const char* word) {
+            return [&heard, word](const client::QueueJob&) { heard.append(QLatin1String(word)); };
+        };
+        const auto route = client::byName({{QStringLiteral("resize"), noting("resized")}}, noting("other"));
+        for (const char* name : {"resize", "mail", ""}) {
+            client::QueueJob job;
+            job.message.jobName = QLatin1String(name);
+            route(job);
+        }
+        QCOMPARE(heard.join(u' '), QStringLiteral("resized other other"));
+    }
+
     void lostAnswersLoseAndRepeatNothing()
     {
         FakeQueue queue(30);

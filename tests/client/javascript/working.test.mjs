@@ -67,3 +67,29 @@ test("a handler that reaches no node learns that its lease has run out", async (
     await worker.work("cut off", handle, { lease: 0.3 });
     assert.match(problems.join(), /has ended: no node has extended it/);
 });
+
+test("jobs are routed, listed, counted and changed by their names", async () => {
+    const quiet = new Client(cluster.urls.join(), { onProblem() {} });
+    const queue = quiet.queue("named");
+    const all = async (items) => {
+        const found = [];
+        for await (const item of items) found.push(item);
+        return found;
+    };
+    await queue.configure({ attempts: 1 });
+    await quiet.sendMany(["resize", "mail", "other"].map((name, ref) => ({ payload: ref, recipient: "named", job: { name, ref } })));
+    await quiet.work("named", { resize() {}, mail: () => new Dead("no") }, { drain: true });
+    assert.match((await queue.job(2)).reason, /no handler for the name "other"/);
+    const counts = (await all(queue.names())).map(({ name, dead, totals }) => [name, dead, totals.done]);
+    assert.deepEqual(counts, [["mail", 1, 0], ["other", 1, 0], ["resize", 0, 1]]);
+    assert.deepEqual((await all(queue.jobs(null, { ref: 0 }))).map(({ job }) => job), [{ name: "resize", ref: "0" }]);
+    assert.equal(await queue.revive(undefined, { name: "mail" }), 1);
+    assert.equal(await queue.cancelAll({ name: "mail" }), 1);
+    assert.equal(await queue.rerunAll({ ref: 0, state: "done" }), 1);
+    await assert.rejects(queue.purgeDead(undefined, { name: "" }), TypeError);
+    assert.equal(await queue.purgeDead(undefined, { name: "other" }), 1);
+
+    const { messages: [{ lease }] } = await quiet.request("POST", "/queue/named/take");
+    await quiet.request("POST", "/queue/named/settle", { body: { results: [{ lease, do: "fail", reason: "why" }] } });
+    await assert.rejects(queue.wait(0), /has failed: why/);
+});
