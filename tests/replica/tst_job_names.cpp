@@ -109,19 +109,19 @@ private Q_SLOTS:
         QVERIFY(!withNames(office).names.at(0).tally);
     }
 
-    void aTokenThatMayNotReadAFilterSeesNoNamesOfItsJobs()
+    void aTokenThatMayNotReadAFilterSeesNeitherNamesNorWorkers()
     {
         Office office;
         office.set("all", {.filter = messaging::TopicFilter::parse("#").value()});
         office.sendJob({.name = "a"});
         office.take("all");
-        const auto token = std::make_shared<const messaging::Token>(
-            messaging::Token{.name = "t", .grants = {{messaging::Act::Consume, "all"}}});
+        const auto token = std::make_shared<messaging::Token>();
+        token->grants = {{messaging::Act::Consume, "all"}};
         QVERIFY(std::holds_alternative<Error>(
             office.show(ShowQueues{.queue = "all", .principal = token, .names = 9})));
         const auto report = std::get<QueueReport>(
             office.show(ShowQueues{.queue = {}, .principal = token, .listsWorkers = true}));
-        QVERIFY(report.workers.at(0).jobs.at(0).name.empty());
+        QVERIFY(report.workers.empty() && report.ownOnly);
     }
 
     void anUnknownIdStandsForTheNewestJobWithThatReference()

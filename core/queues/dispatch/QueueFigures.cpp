@@ -34,8 +34,7 @@ void QueueInspector::addNames(std::span<QueueSummary> queues, const ShowQueues& 
     }
 }
 
-bool QueueInspector::addWorkers(const std::string& queue, bool showsNames,
-                                std::vector<WorkerSummary>& workers)
+bool QueueInspector::addWorkers(const std::string& queue, std::vector<WorkerSummary>& workers)
 {
     std::map<std::string, WorkerSummary> found;
     if (const auto visits = attendance_.all().find(queue); visits != attendance_.all().end()) {
@@ -54,8 +53,7 @@ bool QueueInspector::addWorkers(const std::string& queue, bool showsNames,
             continue;
         WorkerSummary& worker = found[job->note];
         if (++worker.leased <= WorkerSummary::jobsMax)
-            worker.jobs.push_back(
-                {job->seq, showsNames ? queues_.options().jobNameOf(job->seq) : std::string(), job->at});
+            worker.jobs.push_back({job->seq, queues_.options().jobNameOf(job->seq), job->at});
     }
     for (auto& [name, worker] : found) {
         worker.worker = name;
@@ -68,21 +66,21 @@ bool QueueInspector::addWorkers(const std::string& queue, bool showsNames,
 QueueReport QueueInspector::workers(const ShowQueues& request)
 {
     QueueReport report{{}, 0, 0, false, time_.stamp, machine_.applied().index};
-    report.ownOnly = request.principal && !request.principal->mayList({});
+    report.ownOnly = request.principal && !request.principal->administers();
     budget_ *= 4; // it reads no messages
     const auto add = [&](const std::string& queue) {
         if (report.workers.size() <= request.limit && isAskedFor(request, queue) &&
             !isHiddenOrphan(queues_, queue, request.principal))
-            report.more =
-                !addWorkers(queue, !filterDenial(queues_, queue, request.principal), report.workers) ||
-                report.more;
+            report.more = !addWorkers(queue, report.workers) || report.more;
     };
     for (const auto& [queue, visits] : attendance_.all()) {
-        if (isPool(queue))
+        if (isPool(queue) && !report.ownOnly)
             add(queue);
     }
-    for (const auto& [queue, head] : queues_.ledger().all())
-        add(queue);
+    for (const auto& [queue, head] : queues_.ledger().all()) {
+        if (!request.principal || mayFollowJobs(*request.principal, head))
+            add(queue);
+    }
     report.more = report.more || report.workers.size() > request.limit;
     report.workers.resize(std::min(report.workers.size(), request.limit));
     return report;

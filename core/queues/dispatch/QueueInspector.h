@@ -86,7 +86,7 @@ private:
     void addNames(std::span<QueueSummary> queues, const ShowQueues& request);
     QueueReport workers(const ShowQueues& request);
     /// Adds the workers that hold jobs of the queue, or have asked for some. False: some jobs are missing.
-    bool addWorkers(const std::string& queue, bool showsNames, std::vector<WorkerSummary>& workers);
+    bool addWorkers(const std::string& queue, std::vector<WorkerSummary>& workers);
 
     // --- JobLookup.cpp ---
     /// The newest job with a reference; 0: none.

@@ -89,8 +89,8 @@ and its jobs are found and changed by name all the same. The figures outlive a p
 
 inline constexpr std::string_view workers = R"rules(
 Has the workers that hold a job, or have asked in the last 5 minutes. After an election, an idle worker is listed
-again with its next take. The leader notes 10 000 workers of a queue, and 100 000 in all. A token without
-`observe` sees the queues that it may consume.
+again with its next take. The leader notes 10 000 workers of a queue, and 100 000 in all. A token sees the
+workers of the queues whose jobs it may see, so `observe` needs `read`, too.
 )rules";
 
 inline constexpr std::string_view jobChange = R"rules(

@@ -78,7 +78,7 @@ JobNames = {...Ok, queue: text, ready_counted: bool, ...JobTimes, more: bool,
 WorkersQuery = {search?: text "a part of the name of a queue"}
 LastAsked = {last_asked: num|null "when it last took, extended or settled; null: not in the last 5 minutes, or not at this leader"}
 Workers = {...Ok, now: num "the time of the cluster", more: bool "some workers or jobs are missing; narrow the search",
-    own_only: bool "the token's rights do not cover all names",
+    own_only: bool "the token does not administer, so it may not see all queues",
     workers: {worker: text "as it has named itself; may be empty", ...LastAsked,
         queues: {queue: text, ...LastAsked, leased: int, jobs: {seq: int, since: num, name?: text}[] "the first 20"}[]}[]}
 JobsChange = exactly{do: 'cancel'|'rerun', ...JobLabels, reason?: text "only those whose reason contains it",
