@@ -116,11 +116,17 @@ private Q_SLOTS:
                 gateway.queueReport.queues.back().queue = "q" + std::to_string(n);
                 gateway.queueReport.queues.back().dead = n;
                 gateway.queueReport.queues.back().totals.done = 100;
+                queues::Tally& tally = gateway.queueReport.queues.back().tally.emplace();
+                tally.running.add(std::chrono::seconds(n));
+                gateway.queueReport.queues.back().names.push_back({"a", {}, tally});
             }
             gateway.queueReport.matching = 1200;
             gateway.queueReport.dead = 66;
         });
         const MetricsText text(ask(*server_, request("GET", "/metrics")).body);
+        QVERIFY(text.problems().empty());
+        QCOMPARE(text.value(R"(dsmsg_queue_run_seconds_bucket{queue="q2",le="1"})"), std::optional(0.0));
+        QCOMPARE(text.value(R"(dsmsg_queue_run_seconds_bucket{queue="q2",le="2.5"})"), std::optional(1.0));
         QCOMPARE(text.value("dsmsg_queues"), std::optional(1200.0));
         QCOMPARE(text.value("dsmsg_queue_dead_messages"), std::optional(66.0));
         QCOMPARE(text.value("dsmsg_queue_messages{queue=\"q11\",state=\"dead\"}"), std::optional(11.0));

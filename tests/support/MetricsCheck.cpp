@@ -125,29 +125,33 @@ void MetricsText::readSample(std::string_view line)
         return complain("a sample without HELP and TYPE before it", line);
     if (family->type != "histogram")
         return;
+    // The label le comes last.
+    const std::size_t limit = name.ends_with("_bucket") ? key.rfind("le=\"") : std::string::npos;
+    const std::size_t labelsEnd =
+        limit != std::string::npos ? limit - 1 : key.size() - (key.ends_with('}') ? 1 : 0);
+    Series& series = family->series[key.substr(name.size(), labelsEnd - name.size())];
     if (name.ends_with("_count"))
-        family->count = value;
-    family->sum = family->sum || name.ends_with("_sum");
-    const std::size_t limit = key.find("le=\"");
-    if (name.ends_with("_bucket") && limit != std::string::npos)
-        family->buckets.emplace_back(key.substr(limit + 4, key.find('"', limit + 4) - limit - 4), value);
+        series.count = value;
+    series.sum = series.sum || name.ends_with("_sum");
+    if (limit != std::string::npos)
+        series.buckets.emplace_back(key.substr(limit + 4, key.find('"', limit + 4) - limit - 4), value);
 }
 
 void MetricsText::checkHistograms()
 {
     for (const auto& [name, family] : families_) {
-        if (family.type != "histogram")
-            continue;
-        if (family.buckets.empty() || family.buckets.back().first != "+Inf")
-            complain("a histogram that does not end with +Inf", name);
-        if (!family.sum || !family.count ||
-            (!family.buckets.empty() && family.buckets.back().second != *family.count))
-            complain("a histogram without its sum, or whose count is not that of +Inf", name);
-        for (std::size_t i = 1; i < family.buckets.size(); ++i) {
-            const auto& [limit, count] = family.buckets[i];
-            if (count < family.buckets[i - 1].second ||
-                numberFrom(limit) <= numberFrom(family.buckets[i - 1].first))
-                complain("buckets that do not ascend", name);
+        for (const auto& [labels, series] : family.series) {
+            if (series.buckets.empty() || series.buckets.back().first != "+Inf")
+                complain("a histogram that does not end with +Inf", name);
+            if (!series.sum || !series.count ||
+                (!series.buckets.empty() && series.buckets.back().second != *series.count))
+                complain("a histogram without its sum, or whose count is not that of +Inf", name);
+            for (std::size_t i = 1; i < series.buckets.size(); ++i) {
+                const auto& [limit, count] = series.buckets[i];
+                if (count < series.buckets[i - 1].second ||
+                    numberFrom(limit) <= numberFrom(series.buckets[i - 1].first))
+                    complain("buckets that do not ascend", name);
+            }
         }
     }
 }

@@ -24,13 +24,17 @@ public:
     std::optional<double> value(const std::string& sample) const;
 
 private:
+    struct Series
+    {
+        std::vector<std::pair<std::string, double>> buckets; ///< limit, count
+        std::optional<double> count;
+        bool sum = false;
+    };
     struct Family
     {
         std::string type;
         bool help = false;
-        std::vector<std::pair<std::string, double>> buckets; ///< limit, count
-        std::optional<double> count;
-        bool sum = false;
+        std::map<std::string, Series> series; ///< of a histogram, by their labels
     };
 
     void readComment(std::string_view line);
