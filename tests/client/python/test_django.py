@@ -196,6 +196,9 @@ class TestTasks(SiteTest):
         results = [site(f"observed.enqueue({divisor})") for divisor in (1, 0)]
         site.drain(keep_results=1)
         path = f"/messages?recipient={self.queue.name}"
+        await_that(lambda: len(self.client.request("GET", path)["messages"]) == 1)
+        self.assertEqual(site.result(results[1])["status"], "FAILED")  # it stays for a week
+        self.assertEqual(self.queue.cancel_all(state="failed"), 1)
         await_that(lambda: not self.client.request("GET", path)["messages"])
         for enqueued in results:
             with self.assertRaisesRegex(Raised, "TaskResultDoesNotExist"):

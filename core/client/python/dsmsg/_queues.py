@@ -163,7 +163,7 @@ class JobQueue:
         return self._change(msg_id, do="reschedule", delay=delay, at=at)
 
     def cancel_all(
-        self, *, name: str | None = None, ref: Id | None = None, state: State | None = None
+        self, *, name: str | None = None, ref: Id | None = None, state: Selected | None = None
     ) -> int:
         """Cancels the waiting jobs with a name or a reference, or those in `state`. Returns their
         number."""
