@@ -106,7 +106,7 @@ def may_use(caller, operation, segment=""):
         return caller.may_some("read", "consume")
     if name in _SENDING:
         return caller.may_some("send")
-    if name in ("GET /inboxes", "GET /queues"):
+    if name in ("GET /inboxes", "GET /queues", "GET /workers"):
         return caller.may_some("consume", "observe")
     if operation.path.startswith("/bridges/{"):  # its name is not that of a recipient
         return caller.has("consume", segment)

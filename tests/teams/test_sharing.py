@@ -35,7 +35,8 @@ SHARED_ON_A_NODE = {  # with the file that applies messaging::Stock to it
 ONLY_FOR_ADMINISTRATORS = "tokens users accessBytes hooks retentionRules"
 OF_ONE_THING = """
     attemptReasonBytes branchLevels changes endpointConcurrency filterBytes forgettings headerBytes
-    headers history listedAttempts nameBytes pageMessages pauses payloadBytes priority progressBytes
+    headers history jobNameBytes jobSummaryBytes listedAttempts nameBytes pageMessages pauses
+    payloadBytes priority progressBytes shortNameBytes
     readTime reasonBytes removals reportedBytes resultBytes scheduleBytes scheduleBytesPerQueue
     schedulesPerQueue sessionFilters taken texts time tokenBytes userBytes wait workerBytes"""
 REFUSING_NOBODY = "feedBytes feedMessages feedTurn removedTopics"  # caches, and slices of work

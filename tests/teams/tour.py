@@ -81,6 +81,7 @@ def _samples(to: Target) -> dict[str, list[Any]]:
             {"results": [{"lease": to.lease, "do": "dead"}]}],
         "POST /queue/{name}/revive": [{"seqs": [to.seq]}, {}],
         "GET /queue/{name}/jobs": [f"state={state}" for state in ("ready", "leased", "dead")],
+        "POST /queue/{name}/jobs": [{"do": "rerun", "state": "failed"}],
         "GET /queue/{name}/job": [by_id, by_seq],
         "POST /queue/{name}/job": [{"seq": to.seq, "do": "run"},
                                    {"id": to.msg_id, "id_space": to.id_space, "do": "cancel"}],

@@ -53,7 +53,7 @@ class TestQueues(Rows):
             by_seq = self.queue.job(seq=job.seq)
             self.assertEqual((by_seq.msg_id, by_seq.state), (job.msg_id, state))
         totals = {"sent": 5, "done": 0, "retried": 0, "dead": 1, "dropped": 0, "expired": 0}
-        self.assertEqual(numbers.totals, totals)
+        self.assertEqual(numbers.totals, totals | {"failed": 0})
 
     def row_jobs_are_read_page_by_page(self) -> None:
         self.client.send_many([Draft(number, NAME, delay=HOUR) for number in range(450)])
