@@ -191,6 +191,20 @@ private Q_SLOTS:
         QCOMPARE(job(u"first"_s).value(u"state").toString(), u"cancelled"_s);
     }
 
+    void aFailedJobIsShownWithItsNameAndItsReason()
+    {
+        page_->send(u"tasks"_s, 1, u"'job':{'name':'shop.bill','ref':'task-7','summary':'(12,)'},"_s);
+        const QString lease = page_->take(u"tasks"_s, 1).first().toObject().value(u"lease").toString();
+        page_->ask("POST", u"/queue/tasks/settle"_s,
+                   u"{'results':[{'lease':'%1','do':'fail','reason':'KeyError: 12'}]}"_s.arg(lease));
+        page_->window().deselect();
+        page_->open(u"{'queue':'tasks','state':'failed'}"_s);
+        QVERIFY(page_->shows(u"shop.bill (12,)"_s) && page_->shows(u"KeyError: 12"_s));
+        QVERIFY(page_->fill(u"Find a job"_s, u"task-7\r"_s) && boxHas(u"Reason"_s, u"KeyError: 12"_s));
+        page_->keep(u"job-failed"_s);
+        page_->window().deselect();
+    }
+
     void settingsAreKeptAndTheQueueIsPaused()
     {
         page_->open(u"{'queue':'orders','state':'settings'}"_s);
