@@ -35,8 +35,9 @@ HttpConnection::HttpConnection(std::uint64_t id, std::unique_ptr<net::ClientSock
 {
 }
 
-void HttpConnection::start()
+void HttpConnection::start(bool isStopping)
 {
+    isStopping_ = isStopping;
     socket_->start(*this);
 }
 

@@ -63,8 +63,9 @@ public:
     bool asksForWebSocket() const { return framer_.asksForWebSocket(); }
     /// A hash of the Authorization header of the request passed to requested(); 0: it has none.
     std::size_t credential() const { return framer_.credential(); }
-    /// Reads what is there; to be called once after construction.
-    void start();
+    /// Reads what is there. Call this once, before any function that reads or writes. `isStopping`: the node
+    /// stops, so the first request is the last one.
+    void start(bool isStopping);
     /// Ignored when the request is unknown or answered already.
     void answer(std::uint64_t number, Response response);
     /// The request `number` waits for an event, and meanwhile does not count as load on the node.

@@ -69,9 +69,7 @@ void Server::adopt(QTcpSocket* socket)
     connection->setParent(this);
     connections_.emplace(id, connection);
     ++counters_.connections;
-    if (finisher_.isActive())
-        connection->beginStop();
-    connection->start();
+    connection->start(finisher_.isActive());
 }
 
 /// A client may be writing its next request just now, and closing would leave it in doubt. So requests are

@@ -129,6 +129,24 @@ class Safety(unittest.TestCase):
             self.assertTrue(link.recv(100).startswith(b"HTTP/1.1 200"))
             stopped.result()
 
+    def test_a_stop_answers_the_first_request_of_a_connection_that_was_silent(self):
+        for threads in "0", "1":
+            node = self.enterContext(Cluster("--socket-threads", threads, size=1)).nodes[0]
+            node.await_ready()
+            address = "127.0.0.1", node.port
+            unfinished = self.enterContext(socket.create_connection(address, 60))
+            unfinished.sendall(b"GET /livez HTTP/1.1\r\nHost: 127.0.0.1\r\n")  # delays the end
+            silent = self.link(node).over(socket.create_connection(address, 60))
+            idle = self.link(node)
+            self.assertEqual(idle.ask("GET", "/livez").status, 200)
+            with ThreadPoolExecutor(1) as pool:
+                stopped = pool.submit(node.terminate)
+                self.assertEqual(idle.socket.recv(1), b"")
+                answer = silent.ask("GET", "/livez")
+                self.assertEqual((answer.status, answer.headers["Connection"]), (200, "close"))
+                unfinished.close()
+                stopped.result()
+
     def test_a_name_forges_no_line_of_the_log(self):
         name = "a\x1b[2J\r\nforged\x85forged\u2028forged"
         for form in "text", "json":
