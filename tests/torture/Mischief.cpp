@@ -214,8 +214,15 @@ bool Mischief::mayLoseData() const
 void Mischief::judgeEnd(int node)
 {
     if (!health(node).damaged)
-        find(QStringLiteral("%1 ended by itself: ...%2")
-                 .arg(nameOf(node), QString::fromUtf8(cluster_.process(node).log().right(1000).trimmed())));
+        findBadEnd(node, "ended by itself");
+}
+
+void Mischief::findBadEnd(int node, const char* what)
+{
+    const test::NodeProcess& process = cluster_.process(node);
+    find(QStringLiteral("%1 %2 (%3): ...%4")
+             .arg(nameOf(node), QLatin1String(what), process.endInWords(),
+                  QString::fromUtf8(process.log().right(1000).trimmed())));
 }
 
 void Mischief::takeDown(int node)

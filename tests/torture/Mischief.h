@@ -120,6 +120,7 @@ private:
     double secondsBetween(double low, double high);
     void later(double seconds, std::function<void()> what);
     void find(const QString& what);
+    void findBadEnd(int node, const char* what); ///< adds how the process ended, and the end of its log
 
     test::ProcessCluster& cluster_;
     test::StatusWatch& watch_;

@@ -170,9 +170,7 @@ void Mischief::restart(int node)
     cluster_.process(node).signal(SIGTERM);
     const auto code = cluster_.process(node).exitCode(exitPatience);
     if (!code || (*code != 0 && !health(node).mayFail && !health(node).damaged))
-        find(QStringLiteral("n%1 does not end well after SIGTERM: %2")
-                 .arg(node + 1)
-                 .arg(code ? QString::number(*code) : QStringLiteral("no exit code")));
+        findBadEnd(node, "does not end well after SIGTERM");
     takeDown(node);
     bringUp(node);
     awaitService();

@@ -153,6 +153,16 @@ std::optional<int> NodeProcess::exitCode(Milliseconds patience)
     return process_.exitCode();
 }
 
+QString NodeProcess::endInWords() const
+{
+    if (process_.state() != QProcess::NotRunning)
+        return QStringLiteral("still running");
+    // After a crash, QProcess gives the signal in place of the exit code.
+    const bool hasCrashed = process_.exitStatus() == QProcess::CrashExit;
+    return (hasCrashed ? QStringLiteral("signal %1") : QStringLiteral("exit code %1"))
+        .arg(process_.exitCode());
+}
+
 qsizetype NodeProcess::openFiles() const
 {
     return QDir(QStringLiteral("/proc/%1/fd").arg(process_.processId()))

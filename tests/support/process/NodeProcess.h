@@ -42,6 +42,8 @@ public:
     bool paused() const { return paused_; }
     /// The exit code, once it ended by itself within `patience`; none while it runs or after a signal.
     std::optional<int> exitCode(Milliseconds patience);
+    /// For a report: "exit code 1", "signal 11" or "still running".
+    QString endInWords() const;
     qint64 pid() const { return process_.processId(); }
     qsizetype openFiles() const;
     qint64 residentKilobytes() const; ///< 0: it does not run
