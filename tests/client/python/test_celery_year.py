@@ -14,12 +14,15 @@ YEAR = f"""
         with app.connection() as link:
             channel = link.default_channel
             node = app.control.mailbox.Node(f"w{{day}}@test", channel=channel)
-            node.handlers["ping"] = lambda state: "pong"
+            pings = []
+            node.handlers["ping"] = lambda state: pings.append(day) or "pong"
             node.listen()
             events = app.events.Receiver(channel).queue
-            Consumer(channel, [events]).consume()
+            # Events are sent in the background, so yesterday's may still come.
+            Consumer(channel, [events], on_message=lambda event: event.ack()).consume()
             app.control.mailbox(link)._broadcast("ping", reply=True, timeout=0, channel=channel)
-            link.drain_events(timeout=30)
+            while not pings:
+                link.drain_events(timeout=30)
             app.events.Dispatcher(link, channel=channel).send("worker-heartbeat")
     True
 """
