@@ -156,14 +156,15 @@ class TestCelery(CeleryTest):
         self.start_worker("-E")
         self.start_worker("-E")
         pings, active, state, events = self.evaluate("""
-            seen = []
+            seen, sent = [], []
             with app.connection() as connection:
                 receiver = app.events.Receiver(connection, {"task-started": seen.append})
-                receiver.queue(connection).declare()
-                result = hold.delay("never")
+                # The receiver opens its own connection, and gets no event from before that.
+                receiver.on_consume_ready = lambda *_, **__: sent.append(hold.delay("never"))
                 for _ in receiver.itercapture(timeout=60):
                     if seen:
                         break
+            (result,) = sent
             inspect = app.control.inspect(timeout=60, limit=2)
             active = [task["args"] for tasks in inspect.active().values() for task in tasks]
             result.revoke(terminate=True)
