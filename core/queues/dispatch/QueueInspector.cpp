@@ -198,15 +198,13 @@ Result<QueueInspector::Shown<ShowQueues>> QueueInspector::answer(const ShowQueue
     if (isPool(*request.queue))
         return Shown<ShowQueues>{sumOfPool(*request.queue)};
     const auto denial = filterDenial(queues_, *request.queue, request.principal);
-    if (denial && denial->kind == Error::Kind::NotFound)
+    if (denial && (denial->kind == Error::Kind::NotFound || request.names > 0))
         return Shown<ShowQueues>{*denial};
     const bool shows = !denial; // its details name the keys of messages
     return withQueue<ShowQueues>(*request.queue, [&](const TrackedQueue& queue) -> Result<Shown<ShowQueues>> {
         auto one = summary(queue, shows ? request.detail : 0);
         if (!one)
             return one.error();
-        if (denial && request.names > 0)
-            return Shown<ShowQueues>{*denial};
         addNames({&*one, 1}, request);
         return Shown<ShowQueues>{
             QueueReport{{*one}, 1, one->dead, false, time_.stamp, machine_.applied().index}, one->counted};
