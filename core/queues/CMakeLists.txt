@@ -4,7 +4,7 @@ dsmsg_layer(queues WITHOUT_MOC
           dispatch/Attendance.cpp dispatch/Attendance.h
           dispatch/Changes.cpp dispatch/Changes.h dispatch/Decision.cpp dispatch/Decision.h dispatch/FollowUps.cpp
           dispatch/FollowUps.h dispatch/JobLookup.cpp dispatch/JobPicker.cpp dispatch/JobPicker.h dispatch/JobTerms.h
-          dispatch/LeaseClock.cpp dispatch/LeaseClock.h dispatch/OpenBatch.cpp dispatch/OpenBatch.h dispatch/QueueDispatcher.cpp
+          dispatch/JobPages.cpp dispatch/LeaseClock.cpp dispatch/LeaseClock.h dispatch/OpenBatch.cpp dispatch/OpenBatch.h dispatch/QueueDispatcher.cpp
           dispatch/Leavers.cpp dispatch/Leavers.h
           dispatch/QueueDispatcher.h dispatch/QueueInspector.cpp dispatch/QueueInspector.h dispatch/QueueKind.h dispatch/RemovalGuard.cpp
           dispatch/RemovalGuard.h dispatch/Replays.cpp dispatch/Replays.h dispatch/Retiming.cpp dispatch/Retiming.h

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Finds a job by the name that a person has for it, and the jobs of a queue's last attempts.
+// Finds one job by the name that a person has for it, and reports on it.
 #include <QByteArray>
 
+#include "core/queues/QueueRights.h"
 #include "core/queues/dispatch/QueueInspector.h"
 
 namespace dsmsg::queues {
@@ -79,42 +80,68 @@ Result<std::optional<messaging::StoredMessage>> QueueInspector::find(const ShowJ
     return byRef ? reader_.bySeq(byRef) : std::optional<messaging::StoredMessage>();
 }
 
-/// A page of the queue's last attempts. Those of removed messages are missing: their histories are gone.
-Result<JobPage> QueueInspector::attemptPage(const TrackedQueue& queue, const ShowJobs& request)
+std::uint32_t attemptsOfDone(const QueueHead& queue, Seq seq, const messaging::JobHistory& history)
 {
-    constexpr std::size_t readBytesMax = std::size_t{16} << 20;
-    JobPage page;
-    const QueueHead* head = queues_.ledger().find(queue.name);
-    if (head == nullptr)
-        return page;
-    std::size_t bytes = 0;
-    std::uint64_t number = request.after.empty() ? head->health.attempts : messaging::numberIn(request.after);
-    for (; const auto listed = queues_.ledger().listedAttempt(*head, number); --number) {
-        JobReport job = report(queue, listed->first);
-        job.history = queues_.ledger().histories().find(queue.name, listed->first);
-        std::erase_if(job.history.attempts, [&, ended = listed->second](const Attempt& attempt) {
-            return attempt.ended != ended || (request.attempts == ShowJobs::Attempts::Failed &&
-                                              attempt.outcome == messaging::outcomes::done);
-        });
-        if (job.history.attempts.empty())
-            continue;
-        if (page.jobs.size() == request.limit || bytes >= readBytesMax) {
-            page.next = JobIndex::placeOf(Seq(number));
-            break;
-        }
-        auto found = reader_.bySeq(listed->first);
-        if (!found)
-            return found.error();
-        if (std::optional<messaging::StoredMessage>& stored = *found;
-            stored && (!request.principal || stored->message.recipient == queue.name ||
-                       request.principal->mayRead(stored->message.recipient))) {
-            bytes += std::exchange(stored->message.payload, "null").size();
-            stored->message.headers.clear();
-            job.message = std::make_shared<const messaging::StoredMessage>(std::move(*stored));
-            page.jobs.push_back(std::move(job));
-        }
+    if (!history.attempts.empty())
+        return history.attempts.back().outcome == messaging::outcomes::done
+                   ? std::max(history.attempts.back().number, 1U)
+                   : 0;
+    return !queue.traits().listsAttempts && queue.historiesAfter &&
+                   seq > std::max(*queue.historiesAfter, queue.beganAfter)
+               ? 1
+               : 0;
+}
+
+void QueueInspector::addHistory(const std::string& queue, Seq seq, JobReport& report) const
+{
+    report.history = queues_.ledger().histories().find(queue, seq);
+    if (report.status < JobStatus::Done)
+        report.history.result.clear(); // of an earlier run
+    if (const QueueHead* head = report.status == JobStatus::Done ? queues_.ledger().find(queue) : nullptr)
+        report.job.attempts = attemptsOfDone(*head, seq, report.history);
+}
+
+/// Fills in everything except the message and the history.
+JobReport QueueInspector::report(const TrackedQueue& queue, Seq seq) const
+{
+    JobReport report;
+    if (const QueueHead* head = queues_.ledger().find(queue.name))
+        report.job = queues_.ledger().job(*head, seq).value_or(Job());
+    const auto indexed = queues_.index().job(queue, seq);
+    if (!indexed) {
+        report.status = messaging::settledStatusOf(report.job);
+        return report;
     }
-    return page;
+    report.status = indexed->status;
+    if (report.status != JobStatus::Dead)
+        report.due = indexed->due;
+    if (report.status == JobStatus::Leased)
+        report.expires = expiryOf(queue.name, report.job);
+    return report;
+}
+
+Result<QueueInspector::Shown<ShowJob>> QueueInspector::answer(const ShowJob& request)
+{
+    if (auto why = filterDenial(queues_, request.queue, request.principal))
+        return Shown<ShowJob>{std::move(*why)};
+    auto found = find(request);
+    if (!found)
+        return found.error();
+    std::optional<messaging::StoredMessage>& stored = *found;
+    if (!stored)
+        return Shown<ShowJob>{Error{
+            Error::Kind::NotFound,
+            "this queue has no such job: it was not sent to it, or has been removed by its ttl, by keep_done, by retention or by a full room"}};
+    const Seq wanted = stored->seq;
+    const auto message = std::make_shared<const messaging::StoredMessage>(std::move(*stored));
+    return withQueue<ShowJob>(request.queue, [&](const TrackedQueue& queue) {
+        if (!queue.covers(wanted))
+            return Shown<ShowJob>{stillReading(), false};
+        JobReport job = report(queue, wanted);
+        addHistory(queue.name, wanted, job);
+        job.message = message;
+        return Shown<ShowJob>{std::move(job), queue.isExact()};
+    });
 }
 
 } // namespace dsmsg::queues

@@ -4,14 +4,11 @@
 #include <algorithm>
 
 #include "core/queues/QueueRights.h"
-#include "core/queues/dispatch/JobSearch.h"
 #include "core/queues/dispatch/kinds/Listing.h"
 
 namespace dsmsg::queues {
 
 namespace {
-
-constexpr std::size_t shownBytesMax = std::size_t{4} << 20; // of one page; the first job always fits
 
 /// The sort key of a queue in a list, the lowest first. Queues of equal rank keep the order of their names.
 std::pair<std::int64_t, std::int64_t> rankOf(const TrackedQueue& queue, ShowQueues::Sort sort)
@@ -30,15 +27,6 @@ std::pair<std::int64_t, std::int64_t> rankOf(const TrackedQueue& queue, ShowQueu
     return {};
 }
 
-/// A placeholder message with only its seq, and a dummy id, which it needs to travel between nodes.
-messaging::StoredMessage withOnly(Seq seq)
-{
-    messaging::StoredMessage bare{};
-    bare.seq = seq;
-    bare.message.msgId = "-";
-    return bare;
-}
-
 /// Whether the streak is a concern. A job that has failed may never come again, so time ends it, too.
 bool isRecent(const FailureStreak& streak, UnixTime now)
 {
@@ -55,11 +43,6 @@ bool isBusy(const TrackedQueue& queue, const QueueHead* head, UnixTime now)
              isRecent(head->failing, now)));
 }
 
-bool isSearch(const ShowJobs& request)
-{
-    return request.labels.areGiven() || request.status == JobStatus::Failed;
-}
-
 void addTo(QueueReport& report, const TrackedQueue& queue, const QueueHead* head)
 {
     ++report.matching;
@@ -74,37 +57,9 @@ void addTo(QueueReport& report, const TrackedQueue& queue, const QueueHead* head
 
 } // namespace
 
-std::uint32_t attemptsOfDone(const QueueHead& queue, Seq seq, const messaging::JobHistory& history)
-{
-    if (!history.attempts.empty())
-        return history.attempts.back().outcome == messaging::outcomes::done
-                   ? std::max(history.attempts.back().number, 1U)
-                   : 0;
-    return !queue.traits().listsAttempts && queue.historiesAfter &&
-                   seq > std::max(*queue.historiesAfter, queue.beganAfter)
-               ? 1
-               : 0;
-}
-
 Error stillReading()
 {
     return {Error::Kind::Busy, "the leader is still working through this queue; ask again"};
-}
-
-template <class Request, class With>
-Result<QueueInspector::Shown<Request>> QueueInspector::withQueue(const std::string& name, const With& with)
-{
-    // Others may have used up the places for recipients without a queue. This one is then read anew each
-    // time.
-    const bool staysTracked = queues_.tryToTrack(name) != nullptr;
-    TrackedQueue* queue = &queues_.track(name);
-    if (auto advanced = queues_.advance(*queue, reader_, time_.stamp, budget_); !advanced)
-        return advanced.error();
-    Result<Shown<Request>> shown = with(*queue);
-    staysTracked ? queues_.release(name) : queues_.index().drop(name);
-    if (auto written = queues_.writeIfOverdue(); !written)
-        return written.error();
-    return shown;
 }
 
 UnixTime QueueInspector::expiryOf(const std::string& queue, const Job& job) const
@@ -301,167 +256,6 @@ Result<QueueInspector::Shown<ShowQueues>> QueueInspector::list(const ShowQueues&
     if (auto written = queues_.writeIfOverdue(); !written)
         return written.error();
     return Shown<ShowQueues>{std::move(report), exact};
-}
-
-void QueueInspector::addHistory(const std::string& queue, Seq seq, JobReport& report) const
-{
-    report.history = queues_.ledger().histories().find(queue, seq);
-    if (report.status < JobStatus::Done)
-        report.history.result.clear(); // of an earlier run
-    if (const QueueHead* head = report.status == JobStatus::Done ? queues_.ledger().find(queue) : nullptr)
-        report.job.attempts = attemptsOfDone(*head, seq, report.history);
-}
-
-/// Fills in everything except the message and the history.
-JobReport QueueInspector::report(const TrackedQueue& queue, Seq seq) const
-{
-    JobReport report;
-    if (const QueueHead* head = queues_.ledger().find(queue.name))
-        report.job = queues_.ledger().job(*head, seq).value_or(Job());
-    const auto indexed = queues_.index().job(queue, seq);
-    if (!indexed) {
-        report.status = messaging::settledStatusOf(report.job);
-        return report;
-    }
-    report.status = indexed->status;
-    if (report.status != JobStatus::Dead)
-        report.due = indexed->due;
-    if (report.status == JobStatus::Leased)
-        report.expires = expiryOf(queue.name, report.job);
-    return report;
-}
-
-Result<QueueInspector::Shown<ShowJob>> QueueInspector::answer(const ShowJob& request)
-{
-    if (auto why = filterDenial(queues_, request.queue, request.principal))
-        return Shown<ShowJob>{std::move(*why)};
-    auto found = find(request);
-    if (!found)
-        return found.error();
-    std::optional<messaging::StoredMessage>& stored = *found;
-    if (!stored)
-        return Shown<ShowJob>{Error{
-            Error::Kind::NotFound,
-            "this queue has no such job: it was not sent to it, or has been removed by its ttl, by keep_done, by retention or by a full room"}};
-    const Seq wanted = stored->seq;
-    const auto message = std::make_shared<const messaging::StoredMessage>(std::move(*stored));
-    return withQueue<ShowJob>(request.queue, [&](const TrackedQueue& queue) {
-        if (!queue.covers(wanted))
-            return Shown<ShowJob>{stillReading(), false};
-        JobReport job = report(queue, wanted);
-        addHistory(queue.name, wanted, job);
-        job.message = message;
-        return Shown<ShowJob>{std::move(job), queue.isExact()};
-    });
-}
-
-std::size_t QueueInspector::addToPage(JobPage& page, JobReport job, messaging::StoredMessage stored,
-                                      const ShowJobs& request) const
-{
-    addHistory(request.queue, stored.seq, job);
-    if (request.brief)
-        job.history = {};
-    std::size_t bytes = messaging::carriedBytes(stored.message) + job.job.note.size() +
-                        job.history.progress.size() + job.history.result.size();
-    for (const Attempt& attempt : job.history.attempts)
-        bytes += sizeof attempt + attempt.worker.size() + attempt.reason.size() + attempt.answer.body.size();
-    job.message = std::make_shared<const messaging::StoredMessage>(std::move(stored));
-    page.jobs.push_back(std::move(job));
-    return bytes;
-}
-
-Result<JobPage> QueueInspector::page(const TrackedQueue& queue, const ShowJobs& request)
-{
-    JobPage page;
-    JobIndex::Place place = request.after;
-    std::size_t bytes = 0;
-    std::optional<JobSearch> search;
-    if (isSearch(request))
-        search.emplace(queues_, queue, request.labels,
-                       request.hasAnyStatus ? StatusSet().set() : messaging::setOf({request.status}));
-    for (std::size_t looked = 0;; ++looked) {
-        const JobIndex::Place before = place;
-        const auto seq = search ? search->next(Seq(messaging::lastNumberIn(place)), request.backwards)
-                         : request.backwards ? queues_.index().previous(queue, request.status, place)
-                                             : queues_.index().next(queue, request.status, place);
-        if (!seq)
-            return page;
-        if (page.jobs.size() == request.limit || bytes >= shownBytesMax ||
-            looked == std::max(request.limit, queues_.limits().slice)) {
-            page.next = before;
-            return page;
-        }
-        if (search)
-            place = JobIndex::placeOf(*seq);
-        if (search && !search->selected(*seq))
-            continue;
-        JobReport job = report(queue, *seq);
-        const std::string_view reason = job.status != JobStatus::Leased ? job.job.note : std::string_view();
-        if (reason.find(request.reason) == std::string_view::npos ||
-            request.retrying == !awaitsRetry(job.status, job.job))
-            continue;
-        auto message = request.brief ? std::vector{withOnly(*seq)} : reader_.bySeqs({&*seq, 1});
-        if (!message)
-            return message.error();
-        if (message->empty())
-            continue;
-        bytes += addToPage(page, std::move(job), std::move(message->front()), request);
-    }
-}
-
-/// No index has all settled jobs, so this reads one page of the queue's messages.
-Result<JobPage> QueueInspector::settledPage(const TrackedQueue& queue, const ShowJobs& request)
-{
-    constexpr std::size_t readMin = 250;
-    const QueueHead* head = queues_.ledger().find(queue.name);
-    if (head == nullptr)
-        return JobPage();
-    messaging::PageQuery query = head->messages();
-    query.limit = static_cast<std::uint32_t>(std::max(request.limit, readMin));
-    query.bytesMax = shownBytesMax;
-    const Seq place(messaging::lastNumberIn(request.after));
-    if (request.backwards)
-        query.before = place ? place : head->reach.next();
-    else
-        query.after = std::max(place, head->beganAfter);
-    auto read = reader_.page(query);
-    if (!read)
-        return read.error();
-    JobPage page;
-    std::size_t bytes = 0;
-    for (messaging::StoredMessage& stored : read->messages) {
-        if (stored.seq <= head->beganAfter || stored.seq > head->reach)
-            return page;
-        JobReport job = report(queue, stored.seq);
-        if (job.status != request.status || job.job.note.find(request.reason) == std::string::npos)
-            continue;
-        if (page.jobs.size() == request.limit || bytes >= shownBytesMax) {
-            page.next = JobIndex::placeOf(page.jobs.back().message->seq);
-            return page;
-        }
-        bytes += addToPage(page, std::move(job), request.brief ? withOnly(stored.seq) : std::move(stored),
-                           request);
-    }
-    if (read->more)
-        page.next = JobIndex::placeOf(read->scannedThrough);
-    return page;
-}
-
-Result<QueueInspector::Shown<ShowJobs>> QueueInspector::answer(const ShowJobs& request)
-{
-    if (auto why = filterDenial(queues_, request.queue, request.principal))
-        return Shown<ShowJobs>{std::move(*why)};
-    return withQueue<ShowJobs>(request.queue, [&](const TrackedQueue& queue) -> Result<Shown<ShowJobs>> {
-        if (!queue.isExact())
-            return Shown<ShowJobs>{stillReading(), false};
-        auto jobs = request.attempts != ShowJobs::Attempts::None ? attemptPage(queue, request)
-                    : request.status < JobStatus::Cancelled || isSearch(request)
-                        ? page(queue, request)
-                        : settledPage(queue, request);
-        if (!jobs)
-            return jobs.error();
-        return Shown<ShowJobs>{std::move(*jobs)};
-    });
 }
 
 Result<QueueInspector::Shown<ShowSchedules>> QueueInspector::answer(const ShowSchedules& request)

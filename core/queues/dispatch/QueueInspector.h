@@ -72,13 +72,6 @@ private:
     Duration idle(const TrackedQueue& queue) const;
     bool lacksWorkers(const TrackedQueue& queue, Duration least) const;
     Result<QueueSummary> summary(const TrackedQueue& queue, std::size_t detail);
-    Result<JobPage> page(const TrackedQueue& queue, const ShowJobs& request);
-    Result<JobPage> settledPage(const TrackedQueue& queue, const ShowJobs& request);
-    JobReport report(const TrackedQueue& queue, Seq seq) const;
-    void addHistory(const std::string& queue, Seq seq, JobReport& report) const;
-    /// Appends a job to the page, and returns the bytes by which the page has grown.
-    std::size_t addToPage(JobPage& page, JobReport job, messaging::StoredMessage stored,
-                          const ShowJobs& request) const;
     UnixTime expiryOf(const std::string& queue, const Job& job) const;
 
     // --- QueueFigures.cpp ---
@@ -95,7 +88,16 @@ private:
     Result<std::optional<messaging::StoredMessage>> find(const ShowJob& request);
     /// Each id space and id that the request may mean, the likeliest first.
     messaging::Headers readingsOf(const ShowJob& request) const;
+    JobReport report(const TrackedQueue& queue, Seq seq) const;
+    void addHistory(const std::string& queue, Seq seq, JobReport& report) const;
+
+    // --- JobPages.cpp ---
+    Result<JobPage> page(const TrackedQueue& queue, const ShowJobs& request);
+    Result<JobPage> settledPage(const TrackedQueue& queue, const ShowJobs& request);
     Result<JobPage> attemptPage(const TrackedQueue& queue, const ShowJobs& request);
+    /// Appends a job to the page, and returns the bytes by which the page has grown.
+    std::size_t addToPage(JobPage& page, JobReport job, messaging::StoredMessage stored,
+                          const ShowJobs& request) const;
 
     const StateView& machine_;
     QueueState& queues_;
@@ -108,6 +110,22 @@ private:
     /// The work on the index that this request may still do. show() resets it.
     std::size_t budget_ = 0;
 };
+
+template <class Request, class With>
+Result<QueueInspector::Shown<Request>> QueueInspector::withQueue(const std::string& name, const With& with)
+{
+    // Others may have used up the places for recipients without a queue. This one is then read anew each
+    // time.
+    const bool staysTracked = queues_.tryToTrack(name) != nullptr;
+    TrackedQueue* queue = &queues_.track(name);
+    if (auto advanced = queues_.advance(*queue, reader_, time_.stamp, budget_); !advanced)
+        return advanced.error();
+    Result<Shown<Request>> shown = with(*queue);
+    staysTracked ? queues_.release(name) : queues_.index().drop(name);
+    if (auto written = queues_.writeIfOverdue(); !written)
+        return written.error();
+    return shown;
+}
 
 /// The error of a request that needs jobs which the index has not reached yet.
 Error stillReading();
