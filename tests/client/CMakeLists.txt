@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-dsmsg_test_support(dsmsg_fake_node SOURCES FakeNode.cpp FakeNode.h LongTimeouts.h RunCli.cpp RunCli.h ShortLimit.h Taker.h Terminal.h DEPENDS Qt6::Network Qt6::Test)
+dsmsg_test_support(dsmsg_fake_node SOURCES FakeNode.cpp FakeNode.h FakeQueue.h LongTimeouts.h RunCli.cpp RunCli.h ShortLimit.h Taker.h Terminal.h
+  DEPENDS Qt6::Network Qt6::Test)
 add_dependencies(dsmsg_fake_node dsmsg)
 
 foreach(subject access endpoints answers body break_off event_stream headers looks outbox queue_worker send subscription read)
