@@ -3,6 +3,7 @@
 // The requests and answers of /queue/{name}/take and /settle (API.md).
 #pragma once
 
+#include <list>
 #include <vector>
 
 #include "core/base/Result.h"
@@ -29,7 +30,7 @@ struct JobsAnswer
         Milliseconds expiresIn{0}; ///< of a lease that was extended
         bool isCancelled = false;  ///< the lease is `lost` because the job was cancelled
     };
-    std::vector<Taken> taken;
+    std::list<Taken> taken;
     std::vector<Counted> results; ///< in the order of the request
     QStringList takenIds;         ///< of follow-up messages that were not stored
     bool acceptsReports = false;  ///< with `taken`: all nodes support checks, progress and results

@@ -154,12 +154,11 @@ void QueueWorker::gather()
     const std::size_t most = alone_ > 0 ? 1 : resultsPerRequest;
     while (!results_.empty() && request.results.size() < most &&
            results.size() + messages.size() < bytesPerRequest) {
-        Untold result = std::move(results_.front());
-        results_.pop_front();
+        request.results.splice(request.results.end(), results_, results_.begin());
+        const Untold& result = request.results.back();
         add(results, resultBody(result.lease, result.what, result.progress));
-        for (const Draft& draft : std::as_const(result.what.send))
+        for (const Draft& draft : result.what.send)
             add(messages, draftBody(draft, SystemClock().wall(), draft.clock));
-        request.results.push_back(std::move(result));
     }
     if (alone_ == 0)
         addQuestions(request, results);
@@ -228,8 +227,8 @@ void QueueWorker::told(const Call::Outcome& outcome)
         if (!stopping_ || held_ > 0 || !waited || reply.status == 429)
             return QTimer::singleShot(pauseAfter(reply), this, &QueueWorker::tell);
         // A stopped worker does not wait for the end of an outage.
-        std::deque<Untold> untold = std::exchange(results_, {});
-        untold.insert(untold.begin(), settling_->results.begin(), settling_->results.end());
+        std::list<Untold> untold = std::move(settling_->results);
+        untold.splice(untold.end(), results_);
         settling_.reset();
         unsure_ = false;
         turn_.start(0);
@@ -238,7 +237,7 @@ void QueueWorker::told(const Call::Outcome& outcome)
             finish(*result, {QueueOutcome::State::Lost, why});
         return;
     }
-    const Settling request = std::move(*settling_);
+    Settling request = std::move(*settling_);
     settling_.reset();
     // The answer to a repeated settle has the stored results, but not the messages that it took.
     const bool isRepeated = request.isRepeated || outcome.attempts > 1;
@@ -254,7 +253,7 @@ void QueueWorker::told(const Call::Outcome& outcome)
 
 /// Applies the answer to a settle request. `happened` is false if the request took no effect: then only the
 /// lost leases are finished, and the other results are sent again.
-void QueueWorker::count(const Settling& request, const JobsAnswer& answer, bool happened)
+void QueueWorker::count(Settling& request, const JobsAnswer& answer, bool happened)
 {
     const QPointer<QueueWorker> alive(this);
     const std::size_t told = request.results.size();
@@ -272,23 +271,24 @@ void QueueWorker::count(const Settling& request, const JobsAnswer& answer, bool 
             known->second.length = counted.expiresIn.count();
         }
     }
-    if (!happened) {
-        for (std::size_t i = told; i-- > 0;) {
-            if (!answer.results[i].lost)
-                results_.push_front(request.results[i]);
-        }
-    }
+    std::list<Untold> again;
     for (std::size_t i = 0; i < told && alive; ++i) {
+        if (!happened && !answer.results[i].lost) {
+            again.splice(again.end(), request.results, request.results.begin());
+            continue;
+        }
         QueueOutcome outcome = answer.results[i].outcome;
-        for (const Draft& draft : request.results[i].what.send) {
+        for (const Draft& draft : std::as_const(request.results.front().what.send)) {
             if (answer.takenIds.contains(draft.msgId))
                 outcome.notStored.append(draft.msgId);
         }
-        if (happened || answer.results[i].lost)
-            finish(request.results[i], std::move(outcome));
+        finish(request.results.front(), std::move(outcome));
+        request.results.pop_front();
     }
-    if (alive)
-        loseLeases(lost, QStringLiteral("the lease ended"));
+    if (!alive)
+        return;
+    results_.splice(results_.begin(), again);
+    loseLeases(lost, QStringLiteral("the lease ended"));
     if (alive)
         loseLeases(cancelled, QStringLiteral("the job is cancelled"), true);
 }
@@ -318,8 +318,7 @@ void QueueWorker::refused(const QString& reason, bool forbidden)
         return loseLeases(request.extended, reason);
     if (request.results.size() > 1 || !request.extended.isEmpty()) {
         alone_ = request.results.size();
-        for (auto result = request.results.rbegin(); result != request.results.rend(); ++result)
-            results_.push_front(std::move(*result));
+        results_.splice(results_.begin(), request.results);
         return;
     }
     Untold& result = request.results.front();
@@ -328,7 +327,7 @@ void QueueWorker::refused(const QString& reason, bool forbidden)
         return finish(result, {QueueOutcome::State::Lost, reason});
     result.refused = QStringLiteral("its output cannot be sent: ") + reason;
     result.what = {forbidden ? QueueResult::Do::Return : QueueResult::Do::Retry, result.refused, {}, {}};
-    results_.push_front(std::move(result));
+    results_.splice(results_.begin(), request.results);
     if (forbidden && !std::exchange(barred_, true))
         inform({QueueWorkerState::Kind::Refused, reason, {}});
 }
@@ -373,7 +372,7 @@ void QueueWorker::handOut(const JobsAnswer& answer)
     newTake();
     acceptsReports_ = answer.acceptsReports;
     const QPointer<QueueWorker> alive(this);
-    QList<QueueJob> fresh;
+    std::vector<const QueueJob*> fresh;
     for (const JobsAnswer::Taken& taken : answer.taken) {
         const auto [entry, isNew] = leases_.try_emplace(taken.job.lease);
         if (!isNew)
@@ -385,9 +384,10 @@ void QueueWorker::handOut(const JobsAnswer& answer)
                          taken.expiresIn.count()};
         entry->second.asked = clock_.elapsed();
         ++held_;
-        fresh.append(taken.job);
+        fresh.push_back(&taken.job);
     }
-    for (const QueueJob& job : std::as_const(fresh)) {
+    for (const QueueJob* one : fresh) {
+        const QueueJob& job = *one;
         if (stopping_) {
             settle(job.lease, {QueueResult::Do::Return, {}, {}, {}});
             continue;

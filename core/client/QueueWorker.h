@@ -9,8 +9,8 @@
 // a busy worker needs one request a message.
 #pragma once
 
-#include <deque>
 #include <functional>
+#include <list>
 #include <map>
 #include <vector>
 
@@ -110,7 +110,7 @@ private:
     /// A settle request, kept until it is answered.
     struct Settling
     {
-        std::vector<Untold> results;
+        std::list<Untold> results;
         QStringList extended; ///< leases; in the request they follow the results
         QStringList checked;  ///< those of them that are only checked
         QByteArray body;
@@ -136,7 +136,7 @@ private:
               std::function<void(const Call::Outcome&)> answered);
     void tell();
     void told(const Call::Outcome& outcome);
-    void count(const Settling& request, const JobsAnswer& answer, bool happened);
+    void count(Settling& request, const JobsAnswer& answer, bool happened);
     void finish(const Untold& result, QueueOutcome outcome);
     void refused(const QString& reason, bool forbidden);
     void take();
@@ -158,7 +158,7 @@ private:
     QElapsedTimer clock_;
     std::map<QString, Lease> leases_;
     int held_ = 0;
-    std::deque<Untold> results_;       ///< not yet sent to the cluster
+    std::list<Untold> results_;        ///< not yet sent to the cluster
     std::optional<Settling> settling_; ///< the request in flight
     std::size_t alone_ = 0;            ///< results to send one by one, because a request was refused
     QString takeId_;                   ///< reused until a take with it returns messages
