@@ -62,12 +62,16 @@ public:
     ///
     /// Messages with the same `ack` are stored in the order of the calls. A single one is sent at once; those
     /// that come while it is in flight share the next request. Beyond the window's bound they are rejected.
-    /// The time limit begins with this call.
+    /// The time limit begins with this call. A draft with JobOptions::after is sent as by sendGraph().
     void send(const Draft& draft, std::function<void(SendResult)> receiver);
     /// Sends the drafts in a request of their own, beside other requests. Messages and results keep the
     /// order of `drafts`, which must not be empty. The first draft's `ack` applies to all. The batch counts
-    /// as one send in the window.
+    /// as one send in the window. If a draft has JobOptions::after, the batch is sent by sendGraph().
     void sendBatch(QList<Draft> drafts, std::function<void(QList<SendResult>)> receiver);
+    /// As sendBatch(), but stores all drafts or none: up to 10 000, and 8 MiB. They may await each other, in
+    /// any order. The request begins when all earlier sends have their results. Ack::All is refused. Needs
+    /// release 1.2; see also parallelThen().
+    void sendGraph(QList<Draft> drafts, std::function<void(QList<SendResult>)> receiver);
     /// Sends without a result.
     qsizetype sendsUnderWay() const { return outbox_.underWay(); }
     /// Rejects further sends, and calls `closed` when all others have their results. In an outage they are
@@ -126,6 +130,7 @@ private:
     void markOrigin(Draft& draft) const;
     QByteArray bodyOf(Draft& draft);
     void sendOne(const Draft& draft, std::optional<Ack> lane, std::function<void(SendResult)> receiver);
+    void sendTogether(QList<Draft> drafts, bool isGraph, std::function<void(QList<SendResult>)> receiver);
     void submit(Sending sending);
     void sendHalves(const QList<Draft>& drafts, std::function<void(QList<SendResult>)> receiver);
 

@@ -9,6 +9,7 @@
 #include "core/base/NewUuid.h"
 #include "core/client/BatchJudge.h"
 #include "core/client/DraftBody.h"
+#include "core/client/Route.h"
 
 namespace dsmsg::client {
 
@@ -89,6 +90,16 @@ SendResult refusalAsMalformed(const QString& msgId)
     return result;
 }
 
+/// Explains the refusal of a node that lacks POST /send/graph.
+void explainMissingGraphs(SendResult& result)
+{
+    if (result.status != 404 && result.status != 405)
+        return;
+    result.reason =
+        QStringLiteral("graphs and jobs with `after` need release 1.2; upgrade all nodes. ") + result.reason;
+    result.code = Code::NeedsUpgrade;
+}
+
 } // namespace
 
 void Client::markOrigin(Draft& draft) const
@@ -107,7 +118,10 @@ QByteArray Client::bodyOf(Draft& draft)
 
 void Client::send(const Draft& draft, std::function<void(SendResult)> receiver)
 {
-    sendOne(draft, draft.ack, std::move(receiver));
+    if (draft.job.after.isEmpty())
+        return sendOne(draft, draft.ack, std::move(receiver));
+    sendGraph({draft},
+              [receiver = std::move(receiver)](const QList<SendResult>& all) { receiver(all.first()); });
 }
 
 void Client::sendOne(const Draft& draft, std::optional<Ack> lane, std::function<void(SendResult)> receiver)
@@ -145,6 +159,8 @@ void Client::sendOne(const Draft& draft, std::optional<Ack> lane, std::function<
 void Client::sendBatch(QList<Draft> drafts, std::function<void(QList<SendResult>)> receiver)
 {
     DSMSG_ASSERT(!drafts.isEmpty(), "a batch without a message has no result");
+    if (hasSuccessor(drafts))
+        return sendGraph(std::move(drafts), std::move(receiver));
     for (Draft& draft : drafts)
         markOrigin(draft);
     if (drafts.size() == 1)
@@ -153,6 +169,35 @@ void Client::sendBatch(QList<Draft> drafts, std::function<void(QList<SendResult>
     if (std::ranges::any_of(
             drafts, [](const Draft& draft) { return !draft.contentType.isEmpty() || isMalformed(draft); }))
         return sendHalves(drafts, std::move(receiver)); // down to single messages
+    sendTogether(std::move(drafts), false, std::move(receiver));
+}
+
+void Client::sendGraph(QList<Draft> drafts, std::function<void(QList<SendResult>)> receiver)
+{
+    DSMSG_ASSERT(!drafts.isEmpty(), "a graph without a message has no result");
+    const auto malformed = std::ranges::find_if(std::as_const(drafts), isMalformed);
+    if (malformed != drafts.cend()) {
+        SendResult refusal = refusalAsMalformed({});
+        refusal.reason.prepend(
+            QStringLiteral("message %1 of the graph: ").arg(malformed - drafts.cbegin() + 1));
+        QList<SendResult> results;
+        for (const Draft& draft : std::as_const(drafts)) {
+            refusal.msgId = draft.msgId;
+            results.append(refusal);
+        }
+        return QTimer::singleShot(0, &calls_,
+                                  [receiver = std::move(receiver), results] { receiver(results); });
+    }
+    for (Draft& draft : drafts) {
+        markOrigin(draft);
+        draft = inJson(std::move(draft));
+    }
+    sendTogether(std::move(drafts), true, std::move(receiver));
+}
+
+/// Sends JSON drafts in one request.
+void Client::sendTogether(QList<Draft> drafts, bool isGraph, std::function<void(QList<SendResult>)> receiver)
+{
     QByteArrayList bodies;
     const auto each = std::make_shared<std::vector<SendJudge>>(std::size_t(drafts.size()));
     std::vector<Call::Judge> judges;
@@ -163,14 +208,22 @@ void Client::sendBatch(QList<Draft> drafts, std::function<void(QList<SendResult>
     }
     const auto judge = std::make_shared<BatchJudge>(std::move(judges), BatchJudge::Until::All);
     const auto heard = std::make_shared<std::function<void(QList<SendResult>)>>(std::move(receiver));
-    submit({batchRequest(bodies, sendQuery(drafts.first().ack)),
+    Call::Request request = batchRequest(bodies, sendQuery(drafts.first().ack));
+    if (isGraph)
+        request = Route("sendGraph").request({}, request.query, request.body);
+    submit({std::move(request),
             [judge](const HttpReply& reply) { return judge->judge(reply); },
-            [this, judge, each, heard, drafts](const Call::Outcome& outcome) {
-                if (judge->refusedWhole())
+            [this, judge, each, heard, drafts, isGraph](const Call::Outcome& outcome) {
+                if (judge->refusedWhole() && !isGraph)
                     return sendHalves(drafts, *heard);
                 QList<SendResult> results;
-                for (SendJudge& one : *each)
+                for (SendJudge& one : *each) {
+                    if (judge->refusedWhole())
+                        one.judge(outcome.last);
                     results.append(one.conclude(outcome, drafts[results.size()].msgId));
+                    if (judge->refusedWhole())
+                        explainMissingGraphs(results.last());
+                }
                 (*heard)(std::move(results));
             },
             [heard, drafts](const QString& reason, Milliseconds waited) {
@@ -178,7 +231,11 @@ void Client::sendBatch(QList<Draft> drafts, std::function<void(QList<SendResult>
                 for (const Draft& draft : drafts)
                     results.append(rejection(draft.msgId, reason, waited));
                 (*heard)(std::move(results));
-            }});
+            },
+            isGraph ? std::optional(drafts.first().ack) : std::nullopt,
+            {},
+            false,
+            isGraph});
 }
 
 /// Splits a batch that is too large for the node, or that contains a refused message. Keeps the order.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "core/client/DraftBody.h"
 
+#include <algorithm>
+
 #include "core/client/BodyJson.h"
 #include "core/client/HeadersJson.h"
 
@@ -34,6 +36,13 @@ QByteArray jobOptionsJson(const JobOptions& job)
     }
     if (job.maxTime)
         members += "\"max_time\":" + draftSeconds(*job.maxTime);
+    if (!job.after.isEmpty()) {
+        QByteArrayList ids;
+        for (const QString& id : job.after)
+            ids += jsonString(id);
+        members += "\"after\":[" + ids.join(',') + "],\"after_failure\":\"" +
+                   afterFailureNames.at(std::size_t(job.afterFailure)) + '"';
+    }
     return '{' + members.join(',') + '}';
 }
 
@@ -88,6 +97,11 @@ bool isForQueue(const Draft& draft)
 {
     return !draft.key.isEmpty() || draft.priority || !draft.group.isEmpty() || draft.delay || draft.at ||
            !draft.job.isEmpty();
+}
+
+bool hasSuccessor(const QList<Draft>& drafts)
+{
+    return std::ranges::any_of(drafts, [](const Draft& draft) { return !draft.job.after.isEmpty(); });
 }
 
 Draft inJson(Draft draft)

@@ -16,6 +16,8 @@ QByteArray draftMembers(const Draft& draft, UnixTime now, const std::optional<Cl
 
 /// Whether the draft has a field that only queues use. POST /in does not take those.
 bool isForQueue(const Draft& draft);
+/// Whether one of the drafts has JobOptions::after, which a node before release 1.2 would ignore.
+bool hasSuccessor(const QList<Draft>& drafts);
 /// Converts a draft with a content type into a JSON draft, with the payload that a node would store for it. A
 /// majority acknowledges it, as for POST /in.
 Draft inJson(Draft draft);

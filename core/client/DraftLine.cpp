@@ -20,12 +20,14 @@ Error invalid(std::string_view text, std::string_view rest = {})
 }
 
 /// Members that only a stored message has. They are ignored when it is sent to another cluster.
-constexpr std::array<std::string_view, 15> storedOnly{
-    "seq",     "delivery_seq", "receive_ts", "late",     "term", "index",       "clamped",  "lease",
-    "attempt", "expires",      "expires_in", "attempts", "died", "dead_reason", "time_left"};
+constexpr std::array<std::string_view, 17> storedOnly{
+    "seq",       "delivery_seq", "receive_ts",       "late",       "term",     "index", "clamped",
+    "lease",     "attempt",      "expires",          "expires_in", "attempts", "died",  "dead_reason",
+    "time_left", "predecessors", "more_predecessors"};
 /// Further members of a job that a queue has listed. In any other line they are unknown.
-constexpr std::array<std::string_view, 9> jobOnly{"state",      "reason",  "due",      "worker", "since",
-                                                  "cancelling", "history", "progress", "result"};
+constexpr std::array<std::string_view, 13> jobOnly{
+    "state",    "reason", "due",    "worker",     "since",           "cancelling", "history",
+    "progress", "result", "awaits", "successors", "more_successors", "group_limit"};
 
 /// The send times of a stored message.
 struct Times
@@ -124,7 +126,7 @@ Result<void> readMember(std::string_view name, const JsonValue& value, Draft& dr
         draft.job = job.value_or(JobOptions());
         return job ? Result<void>()
                    : invalid(
-                         R"(job must be an object such as {"unique": "a", "replace": true, "attempts": 3, "backoff": [1, 10], "max_time": 60})");
+                         R"(job must be an object such as {"unique": "a", "replace": true, "attempts": 3, "backoff": [1, 10], "max_time": 60, "after": ["id-1"], "after_failure": "hold"})");
     }
     if (name == "correction_metadata") {
         times.error = numberOf(JsonObject(JsonObject(value.raw)["accuracy"].raw)["confidence_interval"]);

@@ -9,6 +9,23 @@
 
 namespace dsmsg::client {
 
+namespace {
+
+/// False: `list` is not an array of ids. A number counts as its digits, as in a msg_id.
+bool readPredecessorIds(const JsonValue& list, QStringList& ids)
+{
+    JsonScanner scanner = scannerOf(list.raw);
+    return eachElement(scanner, [&] {
+        JsonValue id;
+        if (!scanner.value(id))
+            return false;
+        ids.append(id.kind == JsonKind::Number ? QString::fromLatin1(bytesOf(id.raw)) : textOf(id));
+        return !ids.constLast().isEmpty();
+    });
+}
+
+} // namespace
+
 std::optional<int> priorityOf(const JsonValue& value)
 {
     const auto number = numberOf(value);
@@ -33,17 +50,36 @@ std::optional<QList<double>> numbersOf(const JsonValue& list)
 std::optional<JobOptions> jobOptionsOf(const JsonValue& value)
 {
     const JsonObject object(value.raw);
-    const JobOptions job{textOf(object["unique"]),      isTrue(object["replace"]),
-                         counterOf(object["attempts"]), numbersOf(object["backoff"]),
-                         numberOf(object["max_time"]),  textOf(object["name"]),
-                         textOf(object["ref"]),         textOf(object["summary"])};
-    const std::array<bool, 8> read{!job.unique.isEmpty(),    object["replace"].kind == JsonKind::Boolean,
-                                   job.attempts.has_value(), job.backoff.has_value(),
-                                   job.maxTime.has_value(),  !job.name.isEmpty(),
-                                   !job.ref.isEmpty(),       !job.summary.isEmpty()};
+    JobOptions job{textOf(object["unique"]),     isTrue(object["replace"]),    counterOf(object["attempts"]),
+                   numbersOf(object["backoff"]), numberOf(object["max_time"]), textOf(object["name"]),
+                   textOf(object["ref"]),        textOf(object["summary"])};
+    const auto choice = std::ranges::find(afterFailureNames, textOf(object["after_failure"]).toStdString());
+    if (choice != afterFailureNames.end())
+        job.afterFailure = AfterFailure(choice - afterFailureNames.begin());
+    const std::array<bool, 10> read{!job.unique.isEmpty(),
+                                    object["replace"].kind == JsonKind::Boolean,
+                                    job.attempts.has_value(),
+                                    job.backoff.has_value(),
+                                    job.maxTime.has_value(),
+                                    !job.name.isEmpty(),
+                                    !job.ref.isEmpty(),
+                                    !job.summary.isEmpty(),
+                                    readPredecessorIds(object["after"], job.after),
+                                    choice != afterFailureNames.end()};
     const bool isWhole =
         value.kind == JsonKind::Object && std::ranges::count(read, true) == std::ranges::distance(object);
     return isWhole ? std::optional(job) : std::nullopt;
+}
+
+QList<RelatedJob> relatedJobsOf(const JsonValue& list)
+{
+    QList<RelatedJob> jobs;
+    JsonScanner scanner = scannerOf(list.raw);
+    JsonObject job;
+    for (char before = '['; scanner.take(before) && job.scan(scanner); before = ',')
+        jobs.append({textOf(job["id"]), counter(job["seq"]), textOf(job["queue"]), textOf(job["state"]),
+                     bytesOf(job["result"].raw), textOf(job["reason"]), bytesOf(job.raw())});
+    return jobs;
 }
 
 bool readMessage(const JsonObject& object, Message& message)

@@ -15,6 +15,9 @@ bool readMessage(const JsonObject& object, Message& message);
 /// Scans an array of messages.
 bool readMessages(JsonScanner& scanner, Order order, QList<Message>& messages);
 
+/// The predecessors or successors in `list`; empty if it is no array.
+QList<RelatedJob> relatedJobsOf(const JsonValue& list);
+
 /// None: `list` is not an array of numbers.
 std::optional<QList<double>> numbersOf(const JsonValue& list);
 /// The member `job` of a message. None: it is no object, or has a member that is unknown or of another type.

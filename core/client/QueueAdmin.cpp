@@ -51,6 +51,9 @@ QJsonObject membersOf(const QueueSettings& settings)
     add("rate", settings.rate);
     add("rate_period", settings.ratePeriod);
     add("max_time", settings.maxTime);
+    add("group_concurrency", settings.groupConcurrency);
+    add("group_rate", settings.groupRate);
+    add("group_rate_period", settings.groupRatePeriod);
     if (settings.keepDone)
         body.insert(QLatin1String("keep_done"),
                     std::isinf(*settings.keepDone) ? QJsonValue() : QJsonValue(*settings.keepDone));
@@ -94,6 +97,29 @@ void QueueAdmin::configure(const QueueSettings& settings, Receiver<QueueSettings
               readQueueSettings, std::move(receiver));
 }
 
+void QueueAdmin::configureGroup(const GroupSettings& settings, Receiver<QueueChange> receiver) const
+{
+    QJsonObject body = membersOf({.paused = settings.paused,
+                                  .concurrency = settings.concurrency,
+                                  .rate = settings.rate,
+                                  .ratePeriod = settings.ratePeriod});
+    body.insert(QLatin1String("group"), settings.group);
+    for (const char* limit : {"concurrency", "rate", "rate_period"}) {
+        if (settings.resets && !body.contains(QLatin1String(limit)))
+            body.insert(QLatin1String(limit), QJsonValue());
+    }
+    askLeader(*client_,
+              Route("changeGroup").request(queue_, {}, QJsonDocument(body).toJson(QJsonDocument::Compact)),
+              readGroupChange, std::move(receiver));
+}
+
+void QueueAdmin::groups(const QString& after, Receiver<GroupPage> receiver) const
+{
+    askLeader(*client_,
+              Route("listGroups").request(queue_, QLatin1String("limit=1000") + andParameter("after", after)),
+              readGroupPage, std::move(receiver));
+}
+
 void QueueAdmin::jobs(const JobsQuery& query, Receiver<JobPage> receiver) const
 {
     const QString parameters =
@@ -117,6 +143,24 @@ QString QueueAdmin::queryFor(const JobId& id) const
 void QueueAdmin::job(const JobId& id, Receiver<JobStatus> receiver) const
 {
     askLeader(*client_, Route("showJob").request(queue_, queryFor(id)), readOneJob, std::move(receiver));
+}
+
+void QueueAdmin::related(const JobId& id, const char* list, quint64 after,
+                         Receiver<RelatedPage> receiver) const
+{
+    const QString query = queryFor(id) + andParameter("list", QLatin1String(list)) +
+                          andParameter("after", QString::number(after));
+    askLeader(*client_, Route("showJob").request(queue_, query), readRelatedPage, std::move(receiver));
+}
+
+void QueueAdmin::predecessors(const JobId& id, quint64 after, Receiver<RelatedPage> receiver) const
+{
+    related(id, "predecessors", after, std::move(receiver));
+}
+
+void QueueAdmin::successors(const JobId& id, quint64 after, Receiver<RelatedPage> receiver) const
+{
+    related(id, "successors", after, std::move(receiver));
 }
 
 void QueueAdmin::wait(const JobId& id, Milliseconds timeout, Receiver<JobStatus> receiver) const

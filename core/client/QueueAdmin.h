@@ -28,9 +28,17 @@ public:
     void status(Receiver<QueueStatus> receiver) const;
     /// Changes the settings that are set, such as `paused`. The receiver gets all settings.
     void configure(const QueueSettings& settings, Receiver<QueueSettings> receiver) const;
+    /// Sets the exception of one group. It is gone when it has neither a limit nor a pause.
+    void configureGroup(const GroupSettings& settings, Receiver<QueueChange> receiver) const;
+    /// The groups that have an exception. `after`: GroupPage::nextAfter; empty: from the start.
+    void groups(const QString& after, Receiver<GroupPage> receiver) const;
 
     void jobs(const JobsQuery& query, Receiver<JobPage> receiver) const;
     void job(const JobId& id, Receiver<JobStatus> receiver) const;
+    /// `after`: RelatedPage::nextAfter, or how many of them the caller has. A seq is faster than an id.
+    void predecessors(const JobId& id, quint64 after, Receiver<RelatedPage> receiver) const;
+    /// `after`: RelatedPage::nextAfter; 0: from the start. Queues that the token may not read are left out.
+    void successors(const JobId& id, quint64 after, Receiver<RelatedPage> receiver) const;
     /// Gives the job's status once it has ended or the timeout has passed. JobStatus::hasEnded() tells which.
     void wait(const JobId& id, Milliseconds timeout, Receiver<JobStatus> receiver) const;
     /// As cancel(), but also for a leased job, which is cancelled when its worker stops without success.
@@ -38,7 +46,8 @@ public:
     /// Makes a done, cancelled or dead job due, with all its attempts.
     void rerun(const JobId& id, Receiver<JobStatus> receiver) const;
     /// The next four are refused for a job that is leased, done or cancelled; only a cancel may be repeated.
-    /// A dead job that is run or rescheduled gets all its attempts again.
+    /// A dead job that is run or rescheduled gets all its attempts again. A held job that is run goes on
+    /// without its unsuccessful predecessors.
     void cancel(const JobId& id, Receiver<JobStatus> receiver) const;
     void runNow(const JobId& id, Receiver<JobStatus> receiver) const;
     void runAfter(const JobId& id, double delaySeconds, Receiver<JobStatus> receiver) const;
@@ -63,6 +72,7 @@ public:
 
 private:
     QString queryFor(const JobId& id) const;
+    void related(const JobId& id, const char* list, quint64 after, Receiver<RelatedPage> receiver) const;
     void change(const JobId& id, const QByteArray& members, Receiver<JobStatus> receiver) const;
     void changeAll(const char* action, const JobSelection& which, Receiver<QueueChange> receiver) const;
     void remove(const QString& query, Receiver<QueueChange> receiver) const;

@@ -61,7 +61,23 @@ std::optional<JobStatus> jobIn(const JsonObject& object)
     job.result = bytesOf(object["result"].raw);
     job.progress = bytesOf(object["progress"].raw);
     job.history = listWith(object["history"], attemptIn).value_or(QList<JobAttempt>());
+    const JsonObject awaits(object["awaits"].raw);
+    job.awaits = {counter(awaits["total"]), counter(awaits["open"]), counter(awaits["unsuccessful"]),
+                  isTrue(awaits["held"])};
+    job.predecessors = relatedJobsOf(object["predecessors"]);
+    job.morePredecessors = isTrue(object["more_predecessors"]);
+    job.successors = relatedJobsOf(object["successors"]);
+    job.moreSuccessors = isTrue(object["more_successors"]);
+    job.groupLimit = textOf(object["group_limit"]);
     return job;
+}
+
+std::optional<GroupSettings> groupIn(const JsonObject& object)
+{
+    return GroupSettings{textOf(object["group"]),   counterOf(object["concurrency"]),
+                         counterOf(object["rate"]), numberOf(object["rate_period"]),
+                         isTrue(object["paused"]),  false,
+                         bytesOf(object.raw())};
 }
 
 std::optional<Schedule> scheduleIn(const JsonObject& object)
@@ -111,6 +127,8 @@ std::optional<QueueStatus> readQueueStatus(const JsonObject& answer)
     status.delayed = counter(answer["delayed"]);
     status.blocked = counter(answer["blocked"]);
     status.dead = counter(answer["dead"]);
+    status.awaiting = counter(answer["awaiting"]);
+    status.held = counter(answer["held"]);
     status.readyCounted = answer["ready_counted"].raw != "false";
     status.paused = isTrue(answer["paused"]);
     status.oldestAge = numberOf(answer["oldest_age"]);
@@ -139,6 +157,9 @@ std::optional<QueueSettings> readQueueSettings(const JsonObject& answer)
     settings.rate = counterOf(object["rate"]);
     settings.ratePeriod = numberOf(object["rate_period"]);
     settings.maxTime = numberOf(object["max_time"]);
+    settings.groupConcurrency = counterOf(object["group_concurrency"]);
+    settings.groupRate = counterOf(object["group_rate"]);
+    settings.groupRatePeriod = numberOf(object["group_rate_period"]);
     settings.keepDone = numberOf(object["keep_done"]);
     if (!object["filter"].missing())
         settings.filter = textOf(object["filter"]);
@@ -152,6 +173,29 @@ std::optional<QueueChange> readQueueChange(const JsonObject& answer)
         if (const auto count = counterOf(answer[name]))
             return QueueChange{*count, bytesOf(answer.raw())};
     return std::nullopt;
+}
+
+std::optional<QueueChange> readGroupChange(const JsonObject& answer)
+{
+    if (textOf(answer["status"]) != QLatin1String("ok"))
+        return std::nullopt;
+    return QueueChange{1, bytesOf(answer.raw())};
+}
+
+std::optional<GroupPage> readGroupPage(const JsonObject& answer)
+{
+    auto groups = listWith(answer["groups"], groupIn);
+    if (!groups)
+        return std::nullopt;
+    return GroupPage{std::move(*groups), isTrue(answer["more"]) ? textOf(answer["next_after"]) : QString()};
+}
+
+std::optional<RelatedPage> readRelatedPage(const JsonObject& answer)
+{
+    // A node before release 1.2 ignores the parameter `list`, and shows the job, which has no related ones.
+    if (answer["jobs"].missing() && answer["job"].missing())
+        return std::nullopt;
+    return RelatedPage{relatedJobsOf(answer["jobs"]), counterOf(answer["next_after"])};
 }
 
 std::optional<JobPage> readJobPage(const JsonObject& answer)

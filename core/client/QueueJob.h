@@ -25,6 +25,9 @@ struct QueueJob
     Message message;
     QString lease;       ///< identifies the job in QueueWorker::settle()
     quint32 attempt = 1; ///< the first is 1
+    /// The jobs of its JobOptions::after, in that order, with their results: up to 1000, or about 256 KiB.
+    QList<RelatedJob> predecessors{};
+    bool morePredecessors = false; ///< QueueAdmin::predecessors() has the rest
 };
 
 using JobReceiver = std::function<void(const QueueJob&)>;
@@ -61,11 +64,14 @@ struct QueueResult
     QString reason{};                    ///< of Retry and Dead; beyond 4 KiB, its middle is left out
     std::optional<Milliseconds> after{}; ///< Return and Retry: the delay; none: the queue's setting
     /// Follow-up messages. They are stored atomically with the result. A message without an id gets one that
-    /// is the same for each attempt.
+    /// is the same for each attempt. They may be a graph of up to 1000 jobs; see parallelThen().
     QList<Draft> send{};
     QByteArray result{}; ///< Done: one JSON value of up to 64 KiB, which the job keeps; empty: none
     /// The webhook receiver's answer. Unless all nodes run release 1.1, only `retryAfter` counts, as `after`.
     std::optional<ReceiverAnswer> answer{};
+    /// Return and Retry with `after`: no job of this job's group is handed out for so long. Unless all nodes
+    /// run release 1.2, only this job is put off.
+    bool wholeGroup = false;
 };
 
 struct QueueOutcome

@@ -29,6 +29,30 @@ struct QueueSettings
     /// The recipients whose messages are the queue's jobs. Empty, which answers leave unset: its own name.
     std::optional<QString> filter{};
     bool fromFirst = false; ///< a new filter also takes the messages that are stored already
+    /// As `concurrency`, `rate` and `ratePeriod`, but for each group by itself. Jobs without a group have no
+    /// such limits.
+    std::optional<quint64> groupConcurrency{};
+    std::optional<quint64> groupRate{};
+    std::optional<double> groupRatePeriod{};
+};
+
+/// One group's exception from the limits that its queue has for groups. In a request, an unset member leaves
+/// the setting as it is. In an answer, the queue's limit applies.
+struct GroupSettings
+{
+    QString group;
+    std::optional<quint64> concurrency{}; ///< 0: no limit
+    std::optional<quint64> rate{};        ///< 0: no limit
+    std::optional<double> ratePeriod{};
+    std::optional<bool> paused{}; ///< false also ends a delay by QueueResult::wholeGroup
+    bool resets = false;          ///< in a request: the unset limits go back to the queue's
+    QByteArray json{};
+};
+
+struct GroupPage
+{
+    QList<GroupSettings> groups; ///< in no alphabetical order
+    QString nextAfter;           ///< empty: this is the last page
 };
 
 struct QueueStatus
@@ -47,7 +71,7 @@ struct QueueStatus
     quint64 ready = 0;
     quint64 leased = 0;
     quint64 delayed = 0; ///< not due yet
-    quint64 blocked = 0; ///< due, but behind an earlier job of their key
+    quint64 blocked = 0; ///< due, but behind an earlier job of their key, or awaiting predecessors
     quint64 dead = 0;
     bool readyCounted = true; ///< false: the node still reads a backlog, and `ready` is a lower bound
     bool paused = false;
@@ -55,6 +79,8 @@ struct QueueStatus
     std::optional<Totals> totals;    ///< none: the node is of a version without them
     QueueSettings settings;          ///< set only by status()
     QByteArray json;                 ///< from status(), it also has the workers and the busiest keys
+    quint64 awaiting = 0;            ///< the part of `blocked` and `delayed` that awaits predecessors
+    quint64 held = 0;                ///< the part of `awaiting` with a predecessor that ended without success
 };
 
 struct QueuesQuery
@@ -101,6 +127,21 @@ struct JobAttempt
     QString reason;
 };
 
+/// Counts the predecessors of a job.
+struct JobAwaits
+{
+    quint64 total = 0;
+    quint64 open = 0;
+    quint64 unsuccessful = 0;
+    bool held = false; ///< it waits until the unsuccessful ones are revived, or until QueueAdmin::runNow()
+};
+
+struct RelatedPage
+{
+    QList<RelatedJob> jobs;
+    std::optional<quint64> nextAfter; ///< none: this is the last page
+};
+
 struct JobStatus
 {
     Message message; ///< its `json` is the whole job
@@ -117,6 +158,12 @@ struct JobStatus
     QByteArray progress{};         ///< in any state: one JSON value; empty: none
     QList<JobAttempt> history{};   ///< empty if the first attempt succeeded and reported nothing
     bool failed = false;           ///< Done only: its worker has ended it with a failure
+    JobAwaits awaits{};
+    QList<RelatedJob> predecessors{}; ///< the first 100; a JobPage has none
+    bool morePredecessors = false;
+    QList<RelatedJob> successors{}; ///< the first 100; a JobPage has none
+    bool moreSuccessors = false;
+    QString groupLimit{}; ///< why its group holds a ready job back: paused, put_off, rate or concurrency
 
     bool hasEnded() const { return state >= JobState::Dead; }
 };
@@ -186,6 +233,7 @@ struct Schedule
 
 // A QList may move these as bytes, so no member may point into itself, as a std::string does.
 Q_DECLARE_TYPEINFO(dsmsg::client::QueueStatus, Q_RELOCATABLE_TYPE);
+Q_DECLARE_TYPEINFO(dsmsg::client::GroupSettings, Q_RELOCATABLE_TYPE);
 Q_DECLARE_TYPEINFO(dsmsg::client::JobAttempt, Q_RELOCATABLE_TYPE);
 Q_DECLARE_TYPEINFO(dsmsg::client::JobStatus, Q_RELOCATABLE_TYPE);
 Q_DECLARE_TYPEINFO(dsmsg::client::Schedule, Q_RELOCATABLE_TYPE);

@@ -70,6 +70,10 @@ bool readTaken(const JsonObject& object, JobsAnswer::Taken& taken)
     taken.job.lease = textOf(object["lease"]);
     taken.job.attempt = quint32(attempt.value_or(0));
     taken.expiresIn = expiryOf(object);
+    if (const JsonValue predecessors = object["predecessors"]; !predecessors.missing()) {
+        taken.job.predecessors = relatedJobsOf(predecessors);
+        taken.job.morePredecessors = isTrue(object["more_predecessors"]);
+    }
     return attempt && !taken.job.lease.isEmpty() && readMessage(object, taken.job.message);
 }
 
@@ -143,6 +147,7 @@ Result<JobsAnswer> readJobsAnswer(const QByteArray& body)
         return Error{Error::Kind::Corrupt, "the answer to POST /queue is not a dsmsg node's"};
     answer.takenIds.removeAll(QString());
     answer.acceptsReports = !others["release"].missing();
+    answer.acceptsGraphs = answer.acceptsReports && others["release"].raw != "\"1.1\"";
     return answer;
 }
 
@@ -167,6 +172,9 @@ QByteArray resultBody(const QString& lease, const QueueResult& result, const QBy
     QByteArray body = "{\"lease\":" + jsonString(lease) + ",\"do\":\"" + wordOf(result.what) + '"';
     if (result.after)
         body += ",\"after\":" + waitSeconds(std::clamp(*result.after, Milliseconds(0), afterMax));
+    const bool putsOff = result.what == QueueResult::Do::Return || result.what == QueueResult::Do::Retry;
+    if (result.wholeGroup && putsOff && result.after > Milliseconds(0))
+        body += ",\"group\":true";
     if (!result.reason.isEmpty())
         body += ",\"reason\":" + jsonString(keptOf(result.reason));
     if (!result.result.isEmpty())

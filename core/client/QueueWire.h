@@ -34,6 +34,7 @@ struct JobsAnswer
     std::vector<Counted> results; ///< in the order of the request
     QStringList takenIds;         ///< of follow-up messages that were not stored
     bool acceptsReports = false;  ///< with `taken`: all nodes support checks, progress and results
+    bool acceptsGraphs = false;   ///< with `taken`: all nodes support JobOptions::after, and put groups off
 };
 
 /// Reads the body of a 200 of either route, or of a 409 of /settle. Corrupt: the body is malformed.

@@ -93,8 +93,12 @@ void QueueWorker::settle(const QString& lease, QueueResult result, Told told)
         result.after = result.after ? result.after : result.answer->retryAfter;
         result.answer.reset();
     }
-    const QString flaw =
-        result.result.isEmpty() ? QString() : flawOfValue("result", result.result, resultBytesMax);
+    if (!acceptsGraphs_ && std::exchange(result.wholeGroup, false))
+        logJob(held.msgId, "is put off without its group", QStringLiteral("not all nodes run release 1.2"));
+    QString flaw = result.result.isEmpty() ? QString() : flawOfValue("result", result.result, resultBytesMax);
+    if (!acceptsGraphs_ && hasSuccessor(result.send))
+        flaw =
+            QStringLiteral("its output has a job with `after`, which needs release 1.2; upgrade all nodes");
     if (!flaw.isEmpty())
         result = {QueueResult::Do::Retry, flaw};
     // A job that is being returned must not lose an attempt, so that overrides the program's failure.
@@ -371,6 +375,7 @@ void QueueWorker::handOut(const JobsAnswer& answer)
         return;
     newTake();
     acceptsReports_ = answer.acceptsReports;
+    acceptsGraphs_ = answer.acceptsGraphs;
     const QPointer<QueueWorker> alive(this);
     std::vector<const QueueJob*> fresh;
     for (const JobsAnswer::Taken& taken : answer.taken) {

@@ -171,6 +171,7 @@ private:
     bool stopped_ = false;
     bool live_ = false;
     bool acceptsReports_ = false; ///< see JobsAnswer
+    bool acceptsGraphs_ = false;  ///< see JobsAnswer
     QTimer turn_;      ///< starts the next request after the program's callbacks have run
     QTimer extension_; ///< fires when a lease needs attention
     QObject calls_;    ///< parent of the calls in flight; the last member, so that they are destroyed first

@@ -55,6 +55,7 @@ private:
     static constexpr std::array rows{
         Row{"sendMessage", Post, "/send"},
         Row{"sendBatch", Post, "/send/batch"},
+        Row{"sendGraph", Post, "/send/graph"},
         Row{"takeSigned", Post, "/hooks/%1"},
         Row{"readMessages", Get, "/messages"},
         Row{"findMessages", Get, "/find"},
@@ -75,6 +76,8 @@ private:
         Row{"listJobNames", Get, "/queue/%1/names"},
         Row{"showJob", Get, "/queue/%1/job"},
         Row{"changeJob", Post, "/queue/%1/job"},
+        Row{"listGroups", Get, "/queue/%1/groups"},
+        Row{"changeGroup", Post, "/queue/%1/groups"},
         Row{"listSchedules", Get, "/queue/%1/schedules"},
         Row{"setSchedule", Put, "/queue/%1/schedules"},
         Row{"removeSchedule", Delete, "/queue/%1/schedules"},

@@ -29,9 +29,11 @@ SendQueue::Group SendQueue::next()
 {
     if (inFlight_ >= window_.inFlightMax)
         return {};
-    const auto first = std::ranges::find_if(
-        waiting_, [this](const auto& one) { return !one->lane || !busyLanes_.contains(*one->lane); });
-    if (first == waiting_.end())
+    const auto first = std::ranges::find_if(waiting_, [this](const auto& one) {
+        return one->isGraph || !one->lane || !busyLanes_.contains(*one->lane);
+    });
+    // Any earlier send may be a predecessor in a graph. Later ones wait too, or they could starve the graph.
+    if (first == waiting_.end() || ((*first)->isGraph && inFlight_ > 0))
         return {};
     Group group{std::move(*first)};
     if (const std::optional<Ack> lane = group.front()->lane) {

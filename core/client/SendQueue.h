@@ -41,6 +41,7 @@ struct Sending
     std::optional<Ack> lane{}; ///< none: a batch of the caller, which is sent as it is
     QByteArray shared{};       ///< the message as a part of a batch; empty: it is sent alone
     bool needsQuorum = false;  ///< its batch needs at least Ack::Quorum, as POST /in does
+    bool isGraph = false;      ///< it is sent alone, and only when all earlier sends have their results
     QElapsedTimer since{};
     Call::Outcome sofar{}; ///< the combined outcome of the requests that have carried this send
 };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "core/client/Types.h"
 
+#include "core/base/NewUuid.h"
 #include "core/client/BodyJson.h"
 #include "core/client/JsonText.h"
 
@@ -71,6 +72,20 @@ bool isJsonValue(const QByteArray& text)
     JsonScanner scanner = scannerOf(viewOf(text));
     JsonValue value;
     return scanner.value(value) && scanner.atEnd() && QByteArrayView(text).isValidUtf8();
+}
+
+QList<Draft> parallelThen(QList<Draft> parallel, Draft then)
+{
+    const QString stem = (then.msgId.isEmpty() ? QString::fromStdString(newUuid()) : then.msgId) + u'/';
+    int number = 0;
+    for (Draft& draft : parallel) {
+        ++number;
+        if (draft.msgId.isEmpty())
+            draft.msgId = stem + QString::number(number);
+        then.job.after.append(draft.msgId);
+    }
+    parallel.append(std::move(then));
+    return parallel;
 }
 
 QString Message::uniqueId() const

@@ -4,6 +4,7 @@
 // from end to end: through doubles 12345678901234567890 or 1.0 would come back as another number.
 #pragma once
 
+#include <array>
 #include <optional>
 #include <utility>
 
@@ -46,6 +47,16 @@ using Headers = QList<std::pair<QString, QString>>;
 /// Priorities go from -priorityMax to priorityMax. Nodes clamp others to that range.
 constexpr int priorityMax = 9;
 
+/// What becomes of a job when one of its predecessors ends without success.
+enum class AfterFailure
+{
+    Hold, ///< it waits until that predecessor is revived, or until it is run or cancelled itself
+    Cancel,
+    Run,
+};
+/// The names of the values of AfterFailure, in their order.
+inline constexpr std::array afterFailureNames{"hold", "cancel", "run"};
+
 /// The options of one job. An unset one defaults to the queue's setting. Durations are seconds.
 struct JobOptions
 {
@@ -57,11 +68,15 @@ struct JobOptions
     QString name{};    ///< its kind of work, by which jobs are counted, listed and routed
     QString ref{};     ///< by which its sender finds it; several jobs may have the same
     QString summary{}; ///< a line that lists show instead of the payload
+    /// The ids of its predecessors: the jobs, in any queues, that must end first. They are stored already, or
+    /// are in the same graph. Needs release 1.2.
+    QStringList after{};
+    AfterFailure afterFailure = AfterFailure::Hold; ///< counts only with `after`
 
     bool isEmpty() const
     {
         return unique.isEmpty() && !replace && !attempts && !backoff && !maxTime && name.isEmpty() &&
-               ref.isEmpty() && summary.isEmpty();
+               ref.isEmpty() && summary.isEmpty() && after.isEmpty();
     }
 };
 
@@ -94,6 +109,10 @@ struct Draft
     /// handler, and else as Client::Options::fromJob.
     std::optional<bool> fromJob{};
 };
+
+/// The graph "these in parallel, then that", for Client::sendGraph() or QueueResult::send. A draft of
+/// `parallel` without an id gets the id of `then`, or else a random one, followed by a slash and its number.
+QList<Draft> parallelThen(QList<Draft> parallel, Draft then);
 
 /// Where and on which disks a message is.
 struct Receipt
@@ -211,6 +230,18 @@ struct Message
     quint64 number(Order order) const { return order == Order::Seq ? seq : deliverySeq; }
 };
 
+/// A predecessor or a successor of a job.
+struct RelatedJob
+{
+    QString id;
+    quint64 seq = 0;
+    QString queue;
+    QString state;     ///< open, done, dead, failed, cancelled, purged or removed
+    QByteArray result; ///< of a predecessor: one JSON value; empty: none
+    QString reason;    ///< why a predecessor has ended without success
+    QByteArray json;   ///< all of this as the node wrote it
+};
+
 /// Messages that were removed, by a rule of retention or their ttl, before they were read.
 struct MessageGap
 {
@@ -260,3 +291,4 @@ struct NodeStatus
 Q_DECLARE_TYPEINFO(dsmsg::client::Draft, Q_RELOCATABLE_TYPE);
 Q_DECLARE_TYPEINFO(dsmsg::client::SendResult, Q_RELOCATABLE_TYPE);
 Q_DECLARE_TYPEINFO(dsmsg::client::Message, Q_RELOCATABLE_TYPE);
+Q_DECLARE_TYPEINFO(dsmsg::client::RelatedJob, Q_RELOCATABLE_TYPE);
