@@ -43,12 +43,14 @@ add_library(dsmsg_cli STATIC
   mqtt/Mqtt.cpp mqtt/NodeSettings.cpp mqtt/NodeSettings.h mqtt/Remote.cpp mqtt/Remote.h mqtt/RetainedReader.cpp mqtt/RetainedReader.h
   mqtt/SourceFiles.cpp mqtt/SourceFiles.h mqtt/Text.cpp mqtt/Text.h mqtt/TextFile.cpp mqtt/TextFile.h mqtt/Upload.cpp mqtt/Upload.h
   queue/Job.cpp queue/JobList.cpp queue/JobList.h queue/JobText.cpp queue/JobText.h queue/Queue.cpp queue/QueueText.cpp queue/QueueText.h
-  queue/Figures.cpp queue/Figures.h queue/Schedule.cpp queue/SettingOptions.cpp queue/SettingOptions.h
+  queue/Figures.cpp queue/Figures.h queue/Groups.cpp queue/Groups.h queue/Schedule.cpp
+  queue/SettingOptions.cpp queue/SettingOptions.h
   request/Replies.cpp request/Replies.h request/Request.cpp
   retention/Retention.cpp retention/RetentionPreview.cpp retention/RetentionPreview.h
   room/Room.cpp room/RoomText.cpp room/RoomText.h
   send/Drafts.cpp send/Drafts.h send/HeaderOption.cpp send/HeaderOption.h send/ImportDrafts.cpp send/ImportDrafts.h send/LineReader.cpp
   send/LineReader.h send/QueueOptions.cpp send/QueueOptions.h send/Receipt.cpp send/Receipt.h send/Send.cpp send/SendRun.cpp send/SendRun.h
+  send/GraphDrafts.cpp send/GraphDrafts.h
   send/Source.cpp send/Source.h send/TemplateDrafts.cpp send/TemplateDrafts.h send/TextInput.cpp send/TextInput.h
   soak/LeaderWatch.cpp soak/LeaderWatch.h soak/Soak.cpp
   status/ConcernText.cpp status/ConcernText.h status/Status.cpp status/StatusTable.cpp status/StatusTable.h
@@ -57,6 +59,7 @@ add_library(dsmsg_cli STATIC
   token/Leaving.cpp token/Leaving.h
   token/TokenOptions.cpp token/TokenOptions.h token/TokenText.h token/Whoami.cpp
   watch/Screen.cpp watch/Screen.h watch/Watch.cpp
+  work/PredecessorFile.cpp work/PredecessorFile.h
   work/Work.cpp work/WorkReport.cpp work/WorkReport.h work/WorkRun.cpp work/WorkRun.h)
 target_precompile_headers(dsmsg_cli REUSE_FROM dsmsg_precompiled)
 dsmsg_merge(dsmsg_cli)

@@ -13,7 +13,8 @@ from cluster import PROGRAMS, Cluster
 CLIENTS = Path(__file__).resolve().parents[2] / "core/client"
 # The fields whose option has another name, by command. None: it needs no option.
 OPTIONS = {
-    "queue": {"paused": "pause", "rate_period": "rate", "from": "from-first"},
+    "queue": {"paused": "pause", "rate_period": "rate", "group_rate_period": "group-rate",
+              "from": "from-first"},
     "token": {"expires_in": "expires", "token": None},
     "hook": {"secret": "secret-file"},
     "endpoint": {"secret": "secret-file", "filters": "filter", "headers": "header",

@@ -30,7 +30,12 @@ QString messageInWords(const client::Message& message, client::Order order)
 
 QByteArray messageJson(const client::Message& message)
 {
-    return QByteArray(message.json).replace('\n', ' ').replace('\r', ' ');
+    return jsonLine(message.json);
+}
+
+QByteArray jsonLine(QByteArray json)
+{
+    return json.replace('\n', ' ').replace('\r', ' ');
 }
 
 } // namespace dsmsg::cli

@@ -14,5 +14,6 @@ QString headersInWords(const client::Headers& headers);
 QString messageInWords(const client::Message& message, client::Order order);
 /// As the node wrote it, without line ends: between tokens a blank says the same.
 QByteArray messageJson(const client::Message& message);
+QByteArray jsonLine(QByteArray json);
 
 } // namespace dsmsg::cli

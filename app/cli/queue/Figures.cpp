@@ -8,6 +8,7 @@
 #include "app/cli/calls/OneRequest.h"
 #include "app/cli/output/Console.h"
 #include "app/cli/output/Texts.h"
+#include "app/cli/queue/Groups.h"
 #include "app/cli/words/Names.h"
 #include <QJsonDocument>
 #include <map>
@@ -161,6 +162,7 @@ QStringList figuresOf(const CommandLine& line)
     const auto figures = ask(namesRequest(line));
     if (!figures)
         return lines;
+    lines += firstGroupsOf(line);
     if (const QString ran = spreadInWords(objectAt(*figures, "running")); !ran.isEmpty())
         lines += filled("on average an attempt has waited for %1, and run for %2",
                         spreadInWords(objectAt(*figures, "waiting")), ran);

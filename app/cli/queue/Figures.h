@@ -12,7 +12,7 @@ namespace dsmsg::cli {
 /// These two return the exit code.
 int listNames(const CommandLine& line, client::Client& client);
 int listWorkers(const CommandLine& line, client::Client& client);
-/// The first names and the workers of the queue in `line`. What the nodes cannot tell is left out.
+/// The first groups, names and workers of the queue in `line`. What the nodes cannot tell is left out.
 QStringList figuresOf(const CommandLine& line);
 
 } // namespace dsmsg::cli

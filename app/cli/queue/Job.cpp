@@ -29,6 +29,8 @@ CommandLine commandLine()
         "attempts, why the last one failed, its progress and its result. With --state, --name or --ref it lists jobs.\n\n"
         "--cancel, --run, --delay and --at change a job that is neither leased nor done. A dead job that is run or\n"
         "rescheduled gets all its attempts again. A job that awaits a retry is delayed; --run --all runs all of these now.\n\n"
+        "A job that was sent with --after awaits its predecessors. If one of them ends without success, the job is held\n"
+        "until that one is revived or run again. --run lets it go on without the unsuccessful ones.\n\n"
         "--cancel --all cancels the waiting jobs of a --name or --ref, and --rerun --all runs its dead and failed jobs\n"
         "again. --state chooses others. --rerun --all --state failed needs no name.\n\n"
         "With --wait the exit code is 0 if the job is done, 1 if it is dead, failed or cancelled, and 3 if it has not ended.",
@@ -40,11 +42,12 @@ CommandLine commandLine()
         "  dsmsg job rerun orders --all --name refund\n"
         "  dsmsg job orders order-12\n"
         "  dsmsg job orders order-12 --wait 5m\n"
+        "  dsmsg job orders order-12 --predecessors\n"
         "  dsmsg job orders order-12 --cancel\n"
         "  dsmsg job orders --seq 4711 --delay 2h"};
     static constexpr CommandLine::Option options[] = {
         {"state", "STATE",
-         "list the jobs that are ready, delayed, blocked (by their key), leased, dead, cancelled, done or failed",
+         "list the jobs that are ready, delayed, blocked (by a key or predecessors), leased, dead, cancelled, done or failed",
          "ready delayed blocked leased dead cancelled done failed"},
         {"name", "NAME", "list or change only jobs of this name"},
         {"ref", "TEXT", "list or change only jobs with this reference"},
@@ -53,6 +56,8 @@ CommandLine commandLine()
         {"after", "CURSOR", "continue a list, from the CURSOR that it has named"},
         {"id-space", "NAME", "the id space of ID; '' is the common one (that of the token)"},
         {"seq", "SEQ", "the job with this seq, instead of ID"},
+        {"predecessors", "", "list all jobs that it waits for, with their results"},
+        {"successors", "", "list all jobs that wait for it"},
         {"cancel", "", "no worker gets the job, and its key is free. The message stays readable"},
         {"running", "", "with --cancel: if a worker has the job, it is told to stop"},
         {"wait", "DURATION", "wait up to this long until the job is done, dead or cancelled"},
@@ -85,6 +90,9 @@ QString contradiction(const CommandLine& line)
     if (words.isEmpty() || words.contains(QString()) ||
         words.size() + int(lists) + std::ranges::count_if(std::array{"seq", "all"}, isSet) != 2)
         return u"takes a QUEUE, and one of ID, --seq, --state, --name, --ref and --all"_s;
+    const int related = int(line.isSet("predecessors")) + int(line.isSet("successors"));
+    if (related > 0 && (related + changes > 1 || lists || line.isSet("all")))
+        return u"give --predecessors or --successors with one job, and without other actions"_s;
     if (changes > (lists ? 0 : 1))
         return u"use only one of --state, --cancel, --run, --rerun, --wait, --delay and --at; add --all to change many jobs"_s;
     if (line.isSet("all") &&
@@ -197,6 +205,8 @@ int run(const CommandLine& line)
         return line.isSet("run") ? runRetrying(line, client) : changeAll(line, queue);
     }
     const client::JobId id = line.isSet("seq") ? client::JobId(*seq) : line.positional().last();
+    if (line.isSet("predecessors") || line.isSet("successors"))
+        return listRelated(line, queue, id);
     const auto printJob = [&line](const client::JobStatus& job) {
         line.isSet("json") ? print(messageJson(job.message))
                            : printShortened(jobInWords(job).join(QLatin1Char('\n')));

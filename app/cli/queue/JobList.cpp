@@ -81,4 +81,29 @@ int listJobs(const CommandLine& line, const client::QueueAdmin& queue, const QSt
     return code;
 }
 
+int listRelated(const CommandLine& line, const client::QueueAdmin& queue, const client::JobId& id)
+{
+    const bool isBackwards = line.isSet("predecessors");
+    QList<QStringList> rows;
+    std::optional<quint64> after = 0;
+    const client::QueueAdmin::Receiver<client::RelatedPage> add =
+        showAndExit([&](const client::RelatedPage& page) {
+            for (const client::RelatedJob& job : page.jobs)
+                line.isSet("json") ? print(jsonLine(job.json)) : rows.append(relatedCells(job));
+            after = page.nextAfter;
+        });
+    while (after) {
+        isBackwards ? queue.predecessors(id, *after, add) : queue.successors(id, *after, add);
+        if (const int code = QCoreApplication::exec(); code != ExitCode::Ok)
+            return code;
+    }
+    if (!rows.isEmpty())
+        printShortened(
+            filledColumns({{"seq", true}, {"queue"}, {"id"}, {"state"}, {"result"}, {"reason"}}, rows)
+                .join(u'\n'));
+    else if (!line.isSet("json"))
+        print(isBackwards ? u"it waits for no job"_s : u"no job waits for it"_s);
+    return ExitCode::Ok;
+}
+
 } // namespace dsmsg::cli

@@ -15,6 +15,7 @@ namespace {
 
 constexpr qsizetype payloadMax = 60; ///< characters in a table
 constexpr qsizetype reasonMax = 200; ///< characters in a table
+constexpr qsizetype relatedMax = 10; ///< predecessors and successors that a job shows
 
 QString cutForTable(const QString& text)
 {
@@ -46,6 +47,35 @@ QString stateOf(const client::JobStatus& job)
 QString summaryOrPayload(const client::Message& message)
 {
     return cutForTable(message.jobSummary.isEmpty() ? message.payloadText() : message.jobSummary);
+}
+
+QString awaitsInWords(const client::JobAwaits& awaits)
+{
+    return awaits.total == 0 ? QString()
+                             : filled("%1 of %2 predecessors; %3 ended without success", grouped(awaits.open),
+                                      grouped(awaits.total), grouped(awaits.unsuccessful));
+}
+
+QString groupLimitInWords(const QString& limit)
+{
+    return limit.isEmpty()         ? limit
+           : limit == "paused"_L1  ? u"its group is paused"_s
+           : limit == "put_off"_L1 ? u"a worker has put its group off"_s
+                                   : filled("its group is at its %1 limit", limit);
+}
+
+/// The options of a job as JSON, without its predecessors. Empty if it has only those that have own lines.
+QString otherOptions(const client::Message& message)
+{
+    QByteArrayList members;
+    bool hasOthers = false;
+    for (const auto& [name, value] : client::JsonObject(client::JsonObject(message.json)["job"].raw)) {
+        if (name == "after" || (name == "after_failure" && value.raw == "\"hold\""))
+            continue;
+        members += '"' + client::bytesOf(name) + "\":" + client::bytesOf(value.raw);
+        hasOthers |= name != "name" && name != "ref" && name != "summary";
+    }
+    return hasOthers ? filled("{%1}", QString::fromUtf8(members.join(','))) : QString();
 }
 
 } // namespace
@@ -95,6 +125,9 @@ QStringList jobsInWords(const QList<client::JobStatus>& jobs, bool withStates)
         rows.append({QString::number(message.seq), printable(message.jobName), printable(message.jobRef),
                      message.jobRef.isEmpty() ? printable(message.msgId) : QString(),
                      printable(message.idSpace), withStates ? stateOf(job) : QString(),
+                     job.awaits.held       ? u"held"_s
+                     : job.awaits.open > 0 ? grouped(job.awaits.open)
+                                           : QString(),
                      timeOrNothing(job.due), timeOrNothing(job.died), grouped(job.attempts),
                      printable(job.worker), priorityOrNothing(message.priority), printable(message.group),
                      printable(message.key), summaryOrPayload(message), lastLineOf(job.reason),
@@ -107,6 +140,7 @@ QStringList jobsInWords(const QList<client::JobStatus>& jobs, bool withStates)
                           {"id"},
                           {"id space"},
                           {"state"},
+                          {"awaits", true},
                           {"due"},
                           {"died"},
                           {"attempts", true},
@@ -137,6 +171,19 @@ QStringList jobInWords(const client::JobStatus& job)
     add("id space", message.idSpace);
     add("seq", QString::number(message.seq));
     add("state", stateOf(job) + QLatin1String(job.cancelling ? ", and to be cancelled" : ""));
+    add("held",
+        job.awaits.held ? u"until its predecessors are revived; --run goes on without them"_s : QString());
+    add("limit", groupLimitInWords(job.groupLimit));
+    add("awaits", awaitsInWords(job.awaits));
+    const auto addRelated = [&add](const char* name, const QList<client::RelatedJob>& jobs, bool more,
+                                   const char* option) {
+        for (qsizetype at = 0; at < std::min(jobs.size(), relatedMax); ++at)
+            add(name, filled("%1 in %2: %3", jobs[at].id, jobs[at].queue, jobs[at].state));
+        if (more || jobs.size() > relatedMax)
+            add(name, filled("further jobs; --%1 lists all", option));
+    };
+    addRelated("after", job.predecessors, job.morePredecessors, "predecessors");
+    addRelated("before", job.successors, job.moreSuccessors, "successors");
     add("attempts", grouped(job.attempts));
     add("due", timeOrNothing(job.due));
     add("worker", job.worker);
@@ -148,11 +195,7 @@ QStringList jobInWords(const client::JobStatus& job)
     add("key", message.key);
     add("headers", headersInWords(message.headers));
     add("payload", message.payloadText());
-    const client::JsonObject whole(message.json);
-    const int labels =
-        int(!message.jobName.isEmpty()) + int(!message.jobRef.isEmpty()) + int(!message.jobSummary.isEmpty());
-    if (std::ranges::distance(client::JsonObject(whole["job"].raw)) > labels)
-        add("job", QString::fromUtf8(client::bytesOf(whole["job"].raw)));
+    add("job", otherOptions(message));
     add("progress", QString::fromUtf8(job.progress));
     add("result", QString::fromUtf8(job.result));
     quint64 expected = 1;
@@ -172,6 +215,16 @@ QStringList jobInWords(const client::JobStatus& job)
     for (const QString& line : reason.split(QLatin1Char('\n'), Qt::SkipEmptyParts))
         add(std::exchange(name, ""), line);
     return lines;
+}
+
+QStringList relatedCells(const client::RelatedJob& job)
+{
+    return {QString::number(job.seq),
+            printable(job.queue),
+            printable(job.id),
+            printable(job.state),
+            cutForTable(QString::fromUtf8(job.result)),
+            lastLineOf(job.reason)};
 }
 
 QStringList schedulesInWords(const QList<client::Schedule>& schedules)

@@ -15,6 +15,8 @@ QString nameOfState(client::JobState state);
 /// A table of jobs, of which there is at least one.
 QStringList jobsInWords(const QList<client::JobStatus>& jobs, bool withStates);
 QStringList jobInWords(const client::JobStatus& job);
+/// Its seq, queue, id, state, result and reason, for a table.
+QStringList relatedCells(const client::RelatedJob& job);
 QStringList schedulesInWords(const QList<client::Schedule>& schedules);
 QStringList scheduleInWords(const client::Schedule& schedule);
 

@@ -14,6 +14,7 @@
 #include "app/cli/output/MessageText.h"
 #include "app/cli/output/Texts.h"
 #include "app/cli/queue/Figures.h"
+#include "app/cli/queue/Groups.h"
 #include "app/cli/queue/JobList.h"
 #include "app/cli/queue/JobText.h"
 #include "app/cli/queue/QueueText.h"
@@ -25,7 +26,7 @@ namespace dsmsg::cli {
 
 namespace queueParts {
 
-constexpr std::array actions{"dead", "revive", "purge", "purge-dead", "forget", "names", "workers"};
+constexpr std::array actions{"dead", "revive", "purge", "purge-dead", "forget", "names", "workers", "groups"};
 
 CommandLine commandLine()
 {
@@ -37,6 +38,8 @@ CommandLine commandLine()
         "A job is dead when its last attempt has failed. --dead lists these with their reasons, and --revive gives\n"
         "them all their attempts again. --reason and --name select among them.\n\n"
         "The options from --pause on set how QUEUE hands out its jobs. What is left out stays.\n\n"
+        "With --group, the options --concurrency, --rate, --pause and --resume make an exception for that group. Its limits\n"
+        "replace --group-concurrency and --group-rate. --resume also ends a delay by dsmsg work --postpone-group.\n\n"
         "A single word is a QUEUE, even if it is spelt like an action. Only list is the action, unless a queue has that\n"
         "name. An action fails for a QUEUE that has had no message, worker or setting; create and set make it.",
         "  dsmsg queue\n"
@@ -49,6 +52,8 @@ CommandLine commandLine()
         "  dsmsg queue orders --purge-dead --reason 'no such order'\n"
         "  dsmsg queue pause orders\n"
         "  dsmsg queue orders --concurrency 20 --rate 100/m --max-time 1h\n"
+        "  dsmsg queue orders --group-concurrency 2 --group-rate 100/m\n"
+        "  dsmsg queue orders --group acme --concurrency 10\n"
         "  dsmsg queue orders --attempts 10 --backoff 1,30,5m --on-dead hold"};
     static constexpr CommandLine::Option options[] = {
         searchOption,
@@ -56,6 +61,9 @@ CommandLine commandLine()
         offsetOption,
         {"names", "", "list the names of the jobs, with their counts, failures and times"},
         {"workers", "", "list the workers of QUEUE, or of all queues, also the idle ones"},
+        {"groups", "", "list the groups that have their own limits, or are paused"},
+        {"group", "GROUP", "show or set the exception of this group"},
+        {"reset", "", "--group: it has the limits of the queue again; a pause stays until --resume"},
         {"dead", "", "list the dead jobs and their reasons"},
         {"limit", "N", "list at most this many, 1 to 1000 (1000 queues, 50 jobs)"},
         {"after", "SEQ", "--dead: only those with a greater seq; --names: only those after this name"},
@@ -74,7 +82,7 @@ CommandLine commandLine()
 
 bool setsUp(const CommandLine& line)
 {
-    return hasSettingOptions(line) || line.verb() == "create"_L1;
+    return hasSettingOptions(line) || line.isSet("reset") || line.verb() == "create"_L1;
 }
 
 /// Describes a conflict between the options; empty: there is none.
@@ -84,12 +92,14 @@ QString contradiction(const CommandLine& line)
     const auto acts = std::ranges::count_if(actions, isSet);
     const bool sets = setsUp(line);
     const QStringList words = line.positional();
-    if (acts > 1 || (acts == 1 && sets))
-        return u"use only one of --dead, --revive, --purge, --purge-dead, --forget, --names and --workers, and "
-               "without settings"_s;
+    if (acts > 1 || (acts == 1 && (sets || line.isSet("group"))))
+        return u"use only one of --dead, --revive, --purge, --purge-dead, --forget, --names, --workers and --groups, "
+               "and without settings or --group"_s;
+    if (QString wrong = wrongGroupOptions(line); !wrong.isEmpty())
+        return wrong;
     if (line.verb() == "set"_L1 && !sets)
         return u"say what to set, such as --attempts 10"_s;
-    if (words.isEmpty() && !line.isSet("workers") && (acts > 0 || sets))
+    if (words.isEmpty() && !line.isSet("workers") && (acts > 0 || sets || line.isSet("group")))
         return u"say which QUEUE"_s;
     if (words.size() > 1 && !line.isSet("revive"))
         return u"takes one QUEUE"_s;
@@ -250,7 +260,8 @@ int run(const CommandLine& line)
         return listQueues(line, client);
     const QString name = line.positional().first();
     const client::QueueAdmin queue(client, name);
-    if (!setsUp(line) && std::ranges::none_of(actions, [&line](const char* one) { return line.isSet(one); }))
+    if (!setsUp(line) && !line.isSet("group") &&
+        std::ranges::none_of(actions, [&line](const char* one) { return line.isSet(one); }))
         return showQueue(line, queue);
     const bool mayCreate = setsUp(line) && line.verb() != "pause"_L1 && line.verb() != "resume"_L1;
     if (mayCreate)
@@ -262,6 +273,8 @@ int run(const CommandLine& line)
     if (line.isSet("dead"))
         return line.isSet("reason") || hasLabels(line) ? listJobs(line, queue, {u"dead"_s})
                                                        : listDead(line, client);
+    if (line.isSet("group") || line.isSet("groups"))
+        return setsUp(line) ? changeGroup(line, queue, settings) : listGroups(line, queue);
     if (line.isSet("names"))
         return listNames(line, client);
     if (line.isSet("revive"))

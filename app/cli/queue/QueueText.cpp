@@ -37,6 +37,17 @@ QString withUnit(double seconds)
     return QString::number(seconds, 'g', 12) + " s"_L1;
 }
 
+QStringList limitsInWords(std::optional<quint64> concurrency, std::optional<quint64> rate,
+                          std::optional<double> period)
+{
+    QStringList limits;
+    if (concurrency.value_or(0) > 0)
+        limits.append(filled("%1 leased", grouped(*concurrency)));
+    if (rate.value_or(0) > 0)
+        limits.append(filled("%1 in %2", grouped(*rate), withUnit(period.value_or(1))));
+    return limits;
+}
+
 QStringList workersIn(const QJsonObject& queue)
 {
     Table table({{"worker"}, {"seq", true}, {"attempt", true}, {"for", true}});
@@ -73,6 +84,9 @@ QStringList queuesInWords(const QList<client::QueueStatus>& queues)
         std::ranges::any_of(queues, [](const auto& one) { return one.totals && one.totals->failed > 0; });
     if (hasFailed)
         columns.append({"failed", true});
+    const bool hasHeld = std::ranges::any_of(queues, &client::QueueStatus::held);
+    if (hasHeld)
+        columns.append({"held", true});
     if (std::ranges::any_of(queues, &client::QueueStatus::paused))
         columns.append({"state"});
     Table table(columns);
@@ -87,6 +101,8 @@ QStringList queuesInWords(const QList<client::QueueStatus>& queues)
                                  {queue.totals ? grouped(queue.totals->done) : u"-"_s}};
         if (hasFailed)
             cells.append({queue.totals ? grouped(queue.totals->failed) : u"-"_s});
+        if (hasHeld)
+            cells.append({grouped(queue.held), queue.held > 0 ? Style::Bad : Style::Plain});
         if (queue.paused)
             cells.append({u"paused"_s, Style::Bold});
         table.addRow(cells);
@@ -103,6 +119,11 @@ QStringList queueInWords(const client::QueueStatus& queue)
     if (queue.oldestAge)
         line += filled("; the oldest has waited for %1", durationInShort(*queue.oldestAge));
     QStringList lines{line};
+    if (queue.awaiting > 0)
+        lines.append(filled("of the blocked and delayed, %1 awaiting other jobs", grouped(queue.awaiting)));
+    if (queue.held > 0)
+        lines.last() +=
+            filled("; %1 held, because a predecessor has ended without success", grouped(queue.held));
     if (const auto& totals = queue.totals)
         lines.append(filled("in total: %1 sent, %2 done, %3 retried, %4 dead, %5 dropped",
                             grouped(totals->sent), grouped(totals->done), grouped(totals->retried),
@@ -124,8 +145,9 @@ QStringList queueInWords(const client::QueueStatus& queue)
                             isOne ? u"waits"_s : u"wait"_s, countIn(busy, "seq")));
     }
     if (listed > 0 && queue.blocked > listed)
-        lines.append(filled("and %1 with other keys, which dsmsg job --state blocked lists",
-                            grouped(queue.blocked - listed)));
+        lines.append(filled("and %1 with other keys%2, which dsmsg job --state blocked lists",
+                            grouped(queue.blocked - listed),
+                            queue.awaiting > 0 ? u" or predecessors"_s : QString()));
     return lines + workersIn(answer) + settingsInWords(queue.settings);
 }
 
@@ -151,15 +173,14 @@ QStringList settingsInWords(const client::QueueSettings& settings)
         attempts == 0 ? u"attempts without end"_s : attemptsInWords(attempts),
         pauses.isEmpty() ? u"0 s"_s : pauses.join(", "_L1),
         settings.deadHoldsKey.value_or(false) ? u"blocks later jobs with its key"_s : u"blocks no others"_s)};
-    QStringList limits;
-    if (settings.concurrency.value_or(0) > 0)
-        limits.append(filled("%1 leased", grouped(*settings.concurrency)));
-    if (settings.rate.value_or(0) > 0)
-        limits.append(filled("%1 in %2", grouped(*settings.rate), withUnit(settings.ratePeriod.value_or(1))));
+    QStringList limits = limitsInWords(settings.concurrency, settings.rate, settings.ratePeriod);
     if (settings.maxTime.value_or(0) > 0)
         limits.append(filled("%1 for an attempt", withUnit(*settings.maxTime)));
     if (!limits.isEmpty())
         lines.append(filled("at most %1", limits.join(", "_L1)));
+    limits = limitsInWords(settings.groupConcurrency, settings.groupRate, settings.groupRatePeriod);
+    if (!limits.isEmpty())
+        lines.append(filled("for each group at most %1", limits.join(", "_L1)));
     if (settings.filter)
         lines.append(filled("its jobs are the messages that match %1", printable(*settings.filter)));
     if (settings.keepDone)

@@ -25,21 +25,22 @@ bool readKeepDone(const CommandLine& line, client::QueueSettings& settings)
     return settings.keepDone.has_value();
 }
 
-/// Reads --rate: 10 is ten a second; 100/5m and 100/h name their period.
-bool readRate(const CommandLine& line, client::QueueSettings& settings)
+/// Reads a rate: 10 is ten a second; 100/5m and 100/h name their period.
+bool readRate(const CommandLine& line, const char* option, std::optional<quint64>& rate,
+              std::optional<double>& ratePeriod)
 {
-    if (!line.isSet("rate"))
+    if (!line.isSet(option))
         return true;
-    const QString text = line.text("rate");
+    const QString text = line.text(option);
     const QString period = text.contains(QLatin1Char('/')) ? text.section(QLatin1Char('/'), 1) : u"s"_s;
     bool isNumber = false;
-    settings.rate = text.section(QLatin1Char('/'), 0, 0).toUInt(&isNumber);
+    rate = text.section(QLatin1Char('/'), 0, 0).toUInt(&isNumber);
     const bool isUnit = !period.isEmpty() && period.front().isLetter();
-    settings.ratePeriod = readDuration(isUnit ? QLatin1Char('1') + period : period);
-    if (isNumber && settings.ratePeriod.value_or(0) > 0)
+    ratePeriod = readDuration(isUnit ? QLatin1Char('1') + period : period);
+    if (isNumber && ratePeriod.value_or(0) > 0)
         return true;
-    line.wrongUsage(filled("--rate takes a whole number and a period, such as 10, 100/m or 500/15m, not '%1'",
-                           printable(text)));
+    line.wrongUsage(filled("--%1 takes a whole number and a period, such as 10, 100/m or 500/15m, not '%2'",
+                           option, printable(text)));
     return false;
 }
 
@@ -62,6 +63,8 @@ bool readSettingOptions(const CommandLine& line, client::QueueSettings& settings
     if (line.isSet("filter"))
         settings.filter = line.text("filter");
     return line.duration("lease", settings.lease) && line.duration("max-time", settings.maxTime) &&
+           readLimit(line, "group-concurrency", settings.groupConcurrency) &&
+           readRate(line, "group-rate", settings.groupRate, settings.groupRatePeriod) &&
            readSharedSettings(line, settings);
 }
 
@@ -72,7 +75,7 @@ bool readSharedSettings(const CommandLine& line, client::QueueSettings& settings
         settings.deadHoldsKey = line.choice("on-dead", "pass") == "hold"_L1;
     return readLimit(line, "attempts", settings.attempts) &&
            readLimit(line, "concurrency", settings.concurrency) && readBackoff(line, settings.backoff) &&
-           readRate(line, settings) && readKeepDone(line, settings);
+           readRate(line, "rate", settings.rate, settings.ratePeriod) && readKeepDone(line, settings);
 }
 
 } // namespace dsmsg::cli

@@ -21,6 +21,8 @@ inline constexpr CommandLine::Option settingOptions[] = {
      "pass hold"},
     {"concurrency", "N", "at most N jobs are leased, among all workers; 0: no limit"},
     {"rate", "N[/DURATION]", "hand out at most N jobs in any second, or in any DURATION; 0: no limit"},
+    {"group-concurrency", "N", "as --concurrency, for each group by itself"},
+    {"group-rate", "N[/DURATION]", "as --rate, for each group by itself"},
     {"max-time", "DURATION", "an attempt ends after this long, however often it is extended; 0: no limit"},
     {"keep-done", "DURATION",
      "remove a job this long after it is done or cancelled; 0: at once; forever: do not"},

@@ -36,6 +36,9 @@ public:
     virtual QString nameOf(quint64 number) const = 0; ///< for a person: "line 17"
     virtual qint64 done() const { return 0; }         ///< of total(), bytes or messages
     virtual qint64 total() const { return 0; }        ///< 0: not known
+    /// Call it before next(). Once it gives all messages, if they must be stored as one graph; next() then
+    /// gives them without their content. Empty: they are no graph. None: ready() will tell.
+    virtual std::optional<QList<client::Draft>> takeGraph() { return QList<client::Draft>(); }
 
 Q_SIGNALS:
     void ready();

@@ -61,6 +61,19 @@ bool readJobOptions(const CommandLine& line, client::JobOptions& job)
            line.duration("max-time", job.maxTime);
 }
 
+bool readAfterOptions(const CommandLine& line, client::JobOptions& job)
+{
+    job.after = line.texts("after");
+    const QString choice = line.choice("after-failure", "hold");
+    job.afterFailure = choice == "cancel"_L1 ? client::AfterFailure::Cancel
+                       : choice == "run"_L1  ? client::AfterFailure::Run
+                                             : client::AfterFailure::Hold;
+    const bool lacksId = job.after.isEmpty() ? line.isSet("after-failure") : job.after.contains(QString());
+    if (lacksId)
+        line.wrongUsage(u"--after takes the ID of a job, and --after-failure needs it"_s);
+    return !lacksId;
+}
+
 bool readDueOptions(const CommandLine& line, std::optional<double>& delay, std::optional<double>& at)
 {
     if (!line.duration("delay", delay) || !line.moment("at", at))

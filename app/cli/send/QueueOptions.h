@@ -26,8 +26,17 @@ inline constexpr CommandLine::Option jobOptions[] = {
     {"backoff", "DURATION[,DURATION...]", "pauses after its failures (as the queue says)"},
     {"max-time", "DURATION", "an attempt ends after this long; 0: no limit (as the queue says)"},
 };
-/// These three complain and return false when an option is wrong.
+/// The options of a job that a schedule cannot have.
+inline constexpr CommandLine::Option afterOptions[] = {
+    {"after", "ID",
+     "the job waits until the job with this ID, in any queue, has ended; repeat it for several", "", "",
+     true},
+    {"after-failure", "WHAT",
+     "if one of those ends without success, the job is held, cancelled or run (hold)", "hold cancel run"},
+};
+/// These four complain and return false when an option is wrong.
 bool readJobOptions(const CommandLine& line, client::JobOptions& job);
+bool readAfterOptions(const CommandLine& line, client::JobOptions& job);
 bool readLimit(const CommandLine& line, const char* option, std::optional<quint64>& limit);
 bool readBackoff(const CommandLine& line, std::optional<QList<double>>& pauses);
 /// Reads --delay and --at, in seconds. Complains and returns false when one is wrong, or both are given.

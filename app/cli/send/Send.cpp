@@ -9,6 +9,7 @@
 #include "app/cli/output/Console.h"
 #include "app/cli/output/Texts.h"
 #include "app/cli/process/Interrupt.h"
+#include "app/cli/send/GraphDrafts.h"
 #include "app/cli/send/HeaderOption.h"
 #include "app/cli/send/QueueOptions.h"
 #include "app/cli/send/SendRun.h"
@@ -40,6 +41,9 @@ CommandLine commandLine()
         "{{n}}, {{uuid}}, {{now}}, {{iso}}, {{random 1 100}}, {{pick a|b|c}} and {{fill 64}}; \\{{ stays two braces.\n\n"
         "--key, --priority, --group, --delay and --at count when a worker takes the message from the queue of --to\n"
         "(dsmsg work). Inboxes show it at once.\n\n"
+        "If a line of --ndjson or --import has \"job\":{\"after\":[ID,...]}, the input is a graph: all of it is stored, or\n"
+        "nothing. That holds for up to 10000 lines and 8 MiB, from a file or from a pipe that gives them at once, and not\n"
+        "with --window. Otherwise it is stored in parts, and a job must come after those that it waits for.\n\n"
         "After Ctrl+C dsmsg reads no more input, waits for the answers that are still open and reports what was\n"
         "acknowledged.\n\n"
         "Good to know:\n"
@@ -65,6 +69,7 @@ CommandLine commandLine()
         "  dsmsg send --file report.txt --file picture.png\n"
         "  dsmsg send --to orders --header trace:4711 -H 'Reply-To: shop' \"12 apples\"\n"
         "  dsmsg send --to mails --key alice --delay 10m \"Your cart waits\"\n"
+        "  dsmsg send --to albums --after resize-1 --after resize-2 holiday\n"
         "  dsmsg send --ndjson --file orders.ndjson --id orders-2026-11 --json\n"
         "  dsmsg send --import orders.csv --to orders --dry-run\n"
         "  dsmsg send --repeat 1000 --to orders --value '{\"order\": {{n}}, \"item\": \"{{pick nut|bolt}}\"}'"};
@@ -91,7 +96,7 @@ CommandLine commandLine()
         {"window", "N", "send each line in its own request, up to N at a time, 1 to 64"},
         {"verbose", "", "print each attempt on stderr: redirects, retries"},
     };
-    return CommandLine(page, {options, jobOptions});
+    return CommandLine(page, {options, jobOptions, afterOptions});
 }
 
 void tellAttempt(const client::Attempt& attempt)
@@ -113,7 +118,7 @@ void tellAttempt(const client::Attempt& attempt)
 bool readForQueue(const CommandLine& line, client::Draft& draft)
 {
     if (!readDueOptions(line, draft.delay, draft.at) || !readOrderOptions(line, draft) ||
-        !readJobOptions(line, draft.job))
+        !readJobOptions(line, draft.job) || !readAfterOptions(line, draft.job))
         return false;
     if (line.isSet("unique") && (line.isSet("import") || line.isSet("repeat"))) {
         line.wrongUsage(u"--unique names one job; give each its own name in its line of JSON"_s);
@@ -171,7 +176,7 @@ int run(const CommandLine& line)
         complain(filled("all words are the text, and it goes to everybody. For a queue or a topic: --to %1",
                         printable(words.first().left(60))));
     ExitCode whyNot{};
-    const auto source = sourceOf(line, common, whyNot);
+    auto source = sourceOf(line, common, whyNot);
     if (!source)
         return whyNot;
     if (line.isSet("dry-run"))
@@ -181,6 +186,8 @@ int run(const CommandLine& line)
     options->window.inFlightMax = int(*window);
     const bool isImport = line.isSet("import");
     options->clock.enabled = !isImport; // a file's times do not come from this computer's clock
+    if ((isImport || line.isSet("ndjson")) && !line.isSet("window"))
+        source = std::make_unique<GraphDrafts>(std::move(source));
 
     client::Client client(*options);
     const bool many =

@@ -35,15 +35,23 @@ SendRun::SendRun(client::Client& client, Drafts& drafts, Settings settings, Done
     , drafts_(drafts)
     , settings_(settings)
     , done_(std::move(done))
-    , sender_({settings.window, settings.together}, std::bind_front(&client::Client::sendBatch, &client),
-              std::bind_front(&SendRun::next, this), [this] { finishIfDone(); })
 {
+    setUp({settings.window, settings.together});
     connect(&drafts_, &Drafts::ready, this, &SendRun::feed);
     connect(&progressTimer_, &QTimer::timeout, this, &SendRun::showProgress);
     connect(&clockPatience_, &QTimer::timeout, this, [this] {
         clockPatience_.stop();
         feed();
     });
+}
+
+void SendRun::setUp(load::Window window)
+{
+    // The sender would split a graph by its size, so it gets and counts those messages without their content.
+    const auto transport = [this](QList<client::Draft> drafts, auto receiver) {
+        client_.sendBatch(graph_.isEmpty() ? std::move(drafts) : graph_, std::move(receiver));
+    };
+    sender_.emplace(window, transport, std::bind_front(&SendRun::next, this), [this] { finishIfDone(); });
 }
 
 void SendRun::start()
@@ -65,16 +73,22 @@ void SendRun::interrupt()
     reading_ = false;
     interrupted_ = true;
     progress_.clear();
-    if (sender_.counts().inFlight > 0)
+    if (sender_->counts().inFlight > 0)
         complain(filled("interrupted; waiting for %1 answers; interrupt again to end at once",
-                        sender_.counts().inFlight));
+                        sender_->counts().inFlight));
     finishIfDone();
 }
 
 void SendRun::feed()
 {
-    if (!clockPatience_.isActive())
-        sender_.fill();
+    const auto graph = clockPatience_.isActive() || !reading_ ? std::nullopt : drafts_.takeGraph();
+    if (!graph)
+        return;
+    if (!graph->isEmpty()) {
+        graph_ = *graph;
+        setUp({1, int(graph_.size())});
+    }
+    sender_->fill();
 }
 
 std::optional<load::Sender::Message> SendRun::next()
@@ -116,7 +130,8 @@ void SendRun::settled(quint64 number, const QString& recipient, const SendResult
     const ExitCode code = exitCodeOf(result);
     const bool isUnsettled = code == ExitCode::Unreachable || code == ExitCode::Undecided || result.noAccess;
     // The messages of one request fail for the same reason, so only the first is reported.
-    if (isUnsettled && settings_.together > 1 && !unsettled_.empty())
+    if (graph_.isEmpty() ? isUnsettled && settings_.together > 1 && !unsettled_.empty()
+                         : code_ != ExitCode::Ok)
         code_ = graver(code_, code);
     else if (code != ExitCode::Ok)
         failed(number, failureInWords(result, recipient), code);
@@ -130,7 +145,9 @@ void SendRun::failed(quint64 number, const QString& words, ExitCode code)
 {
     code_ = graver(code_, code);
     progress_.clear();
-    complain(settings_.many ? drafts_.nameOf(number) + ": "_L1 + words : words);
+    complain(!graph_.isEmpty() ? "the graph: "_L1 + words
+             : settings_.many  ? drafts_.nameOf(number) + ": "_L1 + words
+                               : words);
 }
 
 void SendRun::showProgress()
@@ -145,7 +162,7 @@ void SendRun::showProgress()
 
 void SendRun::finishIfDone()
 {
-    if (reading_ || sender_.counts().inFlight > 0 || !done_)
+    if (reading_ || sender_->counts().inFlight > 0 || !done_)
         return;
     progressTimer_.stop();
     progress_.clear();
@@ -159,7 +176,7 @@ void SendRun::finishIfDone()
 
 void SendRun::summarise()
 {
-    const load::Counts& counts = sender_.counts();
+    const load::Counts& counts = sender_->counts();
     QString words = grouped(acknowledged()) + " acknowledged"_L1;
     if (counts.duplicates > 0)
         words +=

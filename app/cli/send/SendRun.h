@@ -42,6 +42,7 @@ public:
     void interrupt();
 
 private:
+    void setUp(load::Window window);
     void feed();
     std::optional<load::Sender::Message> next();
     void settled(quint64 number, const QString& recipient, const client::SendResult& result);
@@ -49,7 +50,7 @@ private:
     void showProgress();
     void finishIfDone();
     void summarise();
-    quint64 acknowledged() const { return sender_.counts().stored - sender_.counts().belowQuorum; }
+    quint64 acknowledged() const { return sender_->counts().stored - sender_->counts().belowQuorum; }
 
     static constexpr Milliseconds clockPatience{250};
 
@@ -66,7 +67,8 @@ private:
     quint64 malformed_ = 0;       ///< parts of the input that are not valid messages
     std::set<quint64> unsettled_; ///< numbers that the cluster could not take; the window bounds them
     ExitCode code_ = ExitCode::Ok;
-    load::Sender sender_;
+    QList<client::Draft> graph_; ///< the whole input, if it is a graph
+    std::optional<load::Sender> sender_;
 };
 
 } // namespace dsmsg::cli

@@ -22,6 +22,8 @@ CommandLine commandLine()
         "DSMSG_ID_SPACE, DSMSG_SENDER, DSMSG_RECIPIENT, DSMSG_TS, DSMSG_CONTENT_TYPE, DSMSG_HEADERS (a JSON object),\n"
         "DSMSG_KEY, DSMSG_PRIORITY, DSMSG_GROUP, DSMSG_JOB_NAME, DSMSG_JOB_REF and DSMSG_ATTEMPT. It also has\n"
         "DSMSG_FROM_JOB=1, with which a full cluster still takes what the command sends by dsmsg, Python or JavaScript.\n\n"
+        "If the job was sent with --after, DSMSG_PREDECESSORS names a temporary file with a JSON array of all its\n"
+        "predecessors: {id, seq, queue, state, result?, reason?}, in their order. For other jobs it is empty.\n\n"
         "The exit code of COMMAND decides what becomes of the job:\n"
         "  0         it is done\n"
         "  75        it is tried again after a pause, up to as many times as the queue says (dsmsg queue)\n"
@@ -61,6 +63,8 @@ CommandLine commandLine()
         {"progress", "", "a line 'progress: TEXT' on its stderr is the progress of its job"},
         {"postpone", "DURATION",
          "after exit code 75 the job waits this long, and the attempt does not count"},
+        {"postpone-group", "",
+         "with --postpone: all jobs of its group wait this long, as for a rate limit of a service"},
         {"stop-timeout", "DURATION",
          "end the commands this long after SIGTERM, and give their jobs back (never)"},
         {"max-time", "DURATION",
@@ -84,6 +88,8 @@ QString contradiction(const CommandLine& line)
         return u"--wait needs --drain; without it dsmsg waits for ever"_s;
     if (line.isSet("send-output") && line.text("send-output").isEmpty())
         return u"--send-output takes a NAME"_s;
+    if (line.isSet("postpone-group") && !line.isSet("postpone"))
+        return u"--postpone-group needs --postpone DURATION"_s;
     if (line.isSet("output-type") && !line.isSet("send-output"))
         return u"--output-type needs --send-output"_s;
     static const QRegularExpression type(QStringLiteral(R"(\A(?=.*/)[ -~]{3,256}\z)"));
@@ -129,6 +135,7 @@ int run(const CommandLine& line)
         settings.postponement = std::max(*postponement, Milliseconds(100)); // the shortest pause of a node
     if (line.isSet("stop-timeout"))
         settings.stopTimeout = *stopTimeout;
+    settings.postponesGroup = line.isSet("postpone-group");
     settings.drains = line.isSet("drain");
     settings.connectTimeout = options->limits.total;
 

@@ -58,7 +58,8 @@ QByteArray jsonOf(const QByteArray& output)
 } // namespace
 
 WorkRun::WorkRun(client::Client& client, Settings settings)
-    : settings_(std::move(settings))
+    : client_(client)
+    , settings_(std::move(settings))
     , follow_(settings_.connectTimeout)
     , report_(settings_.json)
 {
@@ -69,28 +70,47 @@ WorkRun::WorkRun(client::Client& client, Settings settings)
 
 void WorkRun::begin(const client::QueueJob& job)
 {
+    Running& running = running_[job.lease];
+    running.job = job;
+    running.since.start();
+    if (job.predecessors.isEmpty() && !job.morePredecessors)
+        return start(job.lease, {});
+    running.predecessors = std::make_unique<PredecessorFile>(
+        client_, settings_.query.queue, job.message.seq,
+        [this, lease = job.lease](const QString& problem) { start(lease, problem); });
+    running.predecessors->fill(job);
+}
+
+/// Starts the command of a job, or gives the job back if there is a `problem`.
+void WorkRun::start(const QString& lease, const QString& problem)
+{
+    Running& running = running_[lease];
+    const client::QueueJob& job = running.job;
+    if (!problem.isEmpty()) {
+        complain(filled("seq %1: %2", job.message.seq, printable(problem)));
+        return settle(lease, {End::Kind::NotStarted, 0, "did not start: "_L1 + problem});
+    }
     using Output = UserCommand::Output;
     const Output output = settings_.outputTo || settings_.keepsResult ? Output::Kept
                           : settings_.json                            ? Output::ToErrors
                                                                       : Output::Passed;
-    Running& running = running_[job.lease];
-    running.job = job;
-    running.since.start();
     UserCommand::Settings command{settings_.command, settings_.wholeMessage, output,
                                   UserCommand::Errors::Watched, settings_.timeMax};
     if (settings_.readsProgress)
-        command.progress = [this, lease = job.lease](const QByteArray& text) {
+        command.progress = [this, lease](const QByteArray& text) {
             worker_->reportProgress(lease, jsonOf(text));
         };
-    running.command = std::make_unique<UserCommand>(
-        std::move(command), warden_, [this, lease = job.lease](const End& end) { ended(lease, end); });
+    running.command = std::make_unique<UserCommand>(std::move(command), warden_,
+                                                    [this, lease](const End& end) { ended(lease, end); });
     running.command->start(job.message, {{"DSMSG_ATTEMPT", QString::number(job.attempt)},
                                          {"DSMSG_FROM_JOB", QStringLiteral("1")},
                                          {"DSMSG_JOB_NAME", job.message.jobName},
                                          {"DSMSG_JOB_REF", job.message.jobRef},
                                          {"DSMSG_KEY", job.message.key},
                                          {"DSMSG_PRIORITY", QString::number(job.message.priority)},
-                                         {"DSMSG_GROUP", job.message.group}});
+                                         {"DSMSG_GROUP", job.message.group},
+                                         {"DSMSG_PREDECESSORS",
+                                          running.predecessors ? running.predecessors->path() : QString()}});
 }
 
 void WorkRun::ended(const QString& lease, const End& end)
@@ -105,7 +125,8 @@ void WorkRun::settle(const QString& lease, const End& end)
 {
     auto node = running_.extract(lease);
     Running& running = node.mapped();
-    running.command.release()->deleteLater(); // this may run inside the command's callback
+    if (running.command)
+        running.command.release()->deleteLater(); // this may run inside the command's callback
     WorkReport::Line line{running.job.message, running.job.attempt, Milliseconds(running.since.elapsed()),
                           end};
     const client::QueueResult result = resultOf(running.job, end);
@@ -169,7 +190,10 @@ client::QueueResult WorkRun::resultOf(const client::QueueJob& job, const End& en
     }
     const bool isTemporary = end.kind == End::Kind::Exited && end.code == tryAgain;
     if (isTemporary && settings_.postponement)
-        return {Do::Return, end.errors, settings_.postponement};
+        return {.what = Do::Return,
+                .reason = end.errors,
+                .after = settings_.postponement,
+                .wholeGroup = settings_.postponesGroup};
     result.what = isTemporary ? Do::Retry : settings_.onError;
     result.reason = end.errors.isEmpty() || end.kind == End::Kind::Useless ? errorsAndProblem : end.errors;
     return result;
@@ -207,6 +231,10 @@ void WorkRun::leaseLost(const client::QueueWorkerState& state)
     if (found == running_.end())
         return;
     Running& running = found->second;
+    if (!running.command)
+        return settle(
+            state.lease,
+            {.kind = End::Kind::NotStarted, .problem = "did not start: "_L1 + state.reason, .aborted = true});
     complain(filled("seq %1: %2, so its command is ended", running.job.message.seq, printable(state.reason)));
     running.command->abort(state.overTime    ? u"ran longer than the queue allows"_s
                            : state.cancelled ? u"was ended, because its job is cancelled"_s
@@ -219,6 +247,11 @@ void WorkRun::interrupt()
         code_ = ExitCode::Interrupted;
     worker_->stop();
     interrupted_ = true;
+    for (auto next = running_.begin(); next != running_.end();) {
+        const auto& [lease, running] = *next++;
+        if (!running.command)
+            settle(lease, {End::Kind::NotStarted, 0, u"did not start before the signal"_s});
+    }
     if (settings_.stopTimeout)
         QTimer::singleShot(*settings_.stopTimeout, this, [this] { hurry(); });
     secondSignal_.emplace([this] { endCommands(); });

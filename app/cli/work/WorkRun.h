@@ -10,6 +10,7 @@
 #include "app/cli/calls/Follow.h"
 #include "app/cli/process/Interrupt.h"
 #include "app/cli/process/UserCommand.h"
+#include "app/cli/work/PredecessorFile.h"
 #include "app/cli/work/WorkReport.h"
 #include "core/client/Client.h"
 
@@ -34,8 +35,10 @@ public:
         bool readsProgress = false;                 ///< see UserCommand::Settings::progress
         std::optional<Milliseconds> postponement{}; ///< after the exit code for a temporary failure
         std::optional<Milliseconds> stopTimeout{};  ///< from the first signal until the commands are ended
+        bool postponesGroup = false;                ///< `postponement` is for the whole group of the job
     };
 
+    /// `client` outlives this object.
     WorkRun(client::Client& client, Settings settings);
 
     /// Starts no more commands, and ends the program when all messages are settled.
@@ -45,11 +48,13 @@ private:
     struct Running
     {
         client::QueueJob job;
-        std::unique_ptr<UserCommand> command;
+        std::unique_ptr<UserCommand> command; ///< null while `predecessors` is being filled
         QElapsedTimer since;
+        std::unique_ptr<PredecessorFile> predecessors;
     };
 
     void begin(const client::QueueJob& job);
+    void start(const QString& lease, const QString& problem);
     void ended(const QString& lease, const UserCommand::End& end);
     void settle(const QString& lease, const UserCommand::End& end);
     client::QueueResult resultOf(const client::QueueJob& job, const UserCommand::End& end);
@@ -60,6 +65,7 @@ private:
     void endCommands();
     void hurry();
 
+    client::Client& client_;
     const Settings settings_;
     Follow follow_;
     WorkReport report_;
