@@ -26,7 +26,7 @@ std::pair<Code, const char*> denialOfBatch(int status)
 
 } // namespace
 
-void BatchWrites::submit(const Request& request, const Caller& caller)
+void BatchWrites::submit(const Request& request, const Caller& caller, bool isGraph)
 {
     const ReplyTo to = caller.to;
     auto ack = replica::AckLevel::Default;
@@ -40,12 +40,19 @@ void BatchWrites::submit(const Request& request, const Caller& caller)
     Group fresh;
     fresh.to = to;
     fresh.query = request.query;
+    fresh.path = isGraph ? "/send/graph" : "/send/batch";
     fresh.seesPeers = request.seesPeers;
     fresh.detail = request.prefersMinimal() ? Detail::Minimal : Detail::Whole;
     fresh.slices.resize(messages.size());
     fresh.text.reserve(messages.size() * resultBytesUsual);
     fresh.missing = messages.size();
     const std::uint64_t number = groups_.add(std::move(fresh));
+    const auto hasPredecessors = [](const DraftOrRefusal& message) {
+        const auto* draft = std::get_if<replica::Draft>(&message);
+        return draft != nullptr && draft->hasPredecessors();
+    };
+    if (isGraph || std::ranges::any_of(messages, hasPredecessors))
+        return submitGraph(messages, ack, caller, number);
     for (std::size_t i = 0; i < messages.size(); ++i) {
         std::optional<Refusal> refusal;
         auto* draft = std::get_if<replica::Draft>(&messages[i]);
@@ -59,6 +66,26 @@ void BatchWrites::submit(const Request& request, const Caller& caller)
         addResult(*groups_.find(number), i, [&](JsonWriter& json) { writeBadRequest(json, *refusal); });
         finishIfComplete(number);
     }
+}
+
+void BatchWrites::submitGraph(std::vector<DraftOrRefusal>& messages, replica::AckLevel ack,
+                              const Caller& caller, std::uint64_t number)
+{
+    std::vector<replica::Draft> drafts;
+    drafts.reserve(messages.size());
+    for (DraftOrRefusal& message : messages) {
+        if (auto* draft = std::get_if<replica::Draft>(&message)) {
+            drafts.push_back(std::move(*draft));
+            continue;
+        }
+        const replica::SendResult refused = replica::Denied{
+            replica::Denied::Cause::Invalid, "message " + std::to_string(drafts.size() + 1) +
+                                                 " of the graph: " + std::get<Refusal>(message).reason};
+        for (std::size_t i = 0; i < messages.size(); ++i)
+            settled({{number, i}, 0, refused});
+        return;
+    }
+    caller.client.publishGraph(std::move(drafts), ack, *this, {number, 0});
 }
 
 template <class Write>

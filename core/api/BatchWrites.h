@@ -12,8 +12,8 @@
 
 namespace dsmsg::api {
 
-/// POST /send/batch: many messages in one request, each with a result of its own, in their order. Not atomic:
-/// some may be taken and others not.
+/// POST /send/batch: many messages in one request, each with a result of its own, in their order. Some may be
+/// taken and others not, unless the batch is a graph of jobs.
 class BatchWrites final : private front::OutcomeReceiver
 {
 public:
@@ -23,7 +23,8 @@ public:
         , limits_(limits)
     {
     }
-    void submit(const Request& request, const Caller& caller);
+    /// `isGraph`: the batch is one even if no message has predecessors.
+    void submit(const Request& request, const Caller& caller, bool isGraph);
 
 private:
     /// One request whose results are still coming, in whatever order.
@@ -31,6 +32,7 @@ private:
     {
         ReplyTo to;
         std::string query;                                       ///< for a redirect
+        const char* path = nullptr;                              ///< likewise
         bool seesPeers = true;                                   ///< see Request::seesPeers
         Detail detail = Detail::Whole;
         std::string text;                                        ///< results, as they came
@@ -44,6 +46,8 @@ private:
         std::string leaderUrl;     ///< of the leader that took them, else of the one that would
     };
 
+    void submitGraph(std::vector<DraftOrRefusal>& messages, replica::AckLevel ack, const Caller& caller,
+                     std::uint64_t number);
     void settled(const front::Settled& one) override;
     static void count(Group& group, const replica::SendResult& result);
     static void count(Group& group, const Refusal& refusal);

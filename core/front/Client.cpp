@@ -150,6 +150,10 @@ std::optional<Failure> Client::admitFilter(const messaging::TopicFilter& filter,
 std::optional<Failure> Client::publish(replica::Draft&& draft, replica::AckLevel ack,
                                        OutcomeReceiver& receiver, ReplyTag tag) const
 {
+    if (draft.hasPredecessors()) {
+        publishGraph({std::move(draft)}, ack, receiver, tag);
+        return std::nullopt;
+    }
     if (auto failure = admitMessage(draft))
         return failure;
     front_.submissions_.submit({0, std::move(draft), ack, isForwarded(), principal_->credential()}, receiver,

@@ -37,8 +37,8 @@ messaging::Grant grantFor(const Intent& intent, const messaging::TokenPtr& token
 {
     using messaging::Act;
     const Right right = intent.operation.right;
-    if (right == Right::Endpoint)
-        return {Act::Endpoint, intent.name};
+    if (right == Right::Endpoint || right == Right::Send)
+        return {right == Right::Send ? Act::Send : Act::Endpoint, intent.name};
     if (right == Right::Follow)
         return {token && !token->may(Act::Consume, intent.name) ? Act::Read : Act::Consume, intent.name};
     return {right == Right::Consume || right == Right::List ? Act::Consume

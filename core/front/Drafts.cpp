@@ -31,10 +31,17 @@ std::optional<Failure> checkField(std::string_view, const std::optional<std::int
     return std::nullopt;
 }
 
-std::optional<Failure> checkField(std::string_view, const std::optional<messaging::JobOptions>&,
+std::optional<Failure> checkField(std::string_view, const std::optional<messaging::JobOptions>& job,
                                   const Limits&)
 {
-    return std::nullopt;
+    std::size_t bytes = 0;
+    for (std::size_t i = 0; job && i < job->after.size(); ++i)
+        bytes += job->after[i].size();
+    if (bytes <= messaging::predecessorBytesMax)
+        return std::nullopt;
+    return Failure{Code::TooLarge, "the ids in after have more than " +
+                                       std::to_string(messaging::predecessorBytesMax) +
+                                       " bytes; put a job in between that waits for some of them"};
 }
 
 std::optional<Failure> checkField(std::string_view, bool, const Limits&)

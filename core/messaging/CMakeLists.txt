@@ -6,7 +6,8 @@ dsmsg_layer(messaging WITHOUT_MOC
           ReservedNames.cpp ReservedNames.h
           SeqSet.cpp SeqSet.h StatePart.h Store.h Token.cpp Token.h Users.cpp Users.h
           compat/ArrayForms.h compat/ChunkVersions.h compat/CommandVersions.h
-          jobs/Endpoint.cpp jobs/Endpoint.h jobs/JobHistory.h jobs/JobOptions.h jobs/JobStatus.h jobs/Jobs.cpp jobs/Jobs.h jobs/Schedule.h
+          jobs/Endpoint.cpp jobs/Endpoint.h jobs/Group.h jobs/JobHistory.h jobs/JobLinks.h
+          jobs/JobOptions.h jobs/JobStatus.h jobs/Jobs.cpp jobs/Jobs.h jobs/Schedule.h
           owners/Owner.cpp owners/Owner.h owners/OwnerNames.cpp owners/OwnerNames.h
           records/Forms.h records/Record.cpp records/Record.h records/Tables.cpp
           room/Holder.h room/Room.h room/RoomGate.cpp room/RoomGate.h room/RoomReport.h

@@ -33,14 +33,19 @@ std::string idBelongsToAnother(const std::string& msgId)
            "\", so this one was not stored; give each an id of its own";
 }
 
+std::string keyOf(const Draft& draft)
+{
+    if (!draft.job || draft.job->unique.empty() || !draft.key.empty())
+        return draft.key;
+    return "unique:" + toHex(hashMessageId(draft.job->unique, draft.idSpace + '\xff' + draft.recipient));
+}
+
 Message messageOf(Draft&& draft, UnixTime receiveTs, const Correction& correction)
 {
     if (draft.delay)
         draft.at = receiveTs + *draft.delay;
-    // Jobs of one unique name share a key, so that a job that replaces a running one waits for its end.
-    if (draft.job && !draft.job->unique.empty() && draft.key.empty())
-        draft.key =
-            "unique:" + toHex(hashMessageId(draft.job->unique, draft.idSpace + '\xff' + draft.recipient));
+    if (draft.job)
+        draft.key = keyOf(draft);
     return {std::move(static_cast<Properties&>(draft)),
             std::move(draft.msgId),
             std::move(draft.sender),

@@ -33,6 +33,9 @@ std::string flawOf(const Draft& draft, UnixTime now);
 /// The sentence for Denied::Cause::Conflict. It shows nothing of the first message.
 std::string idBelongsToAnother(const std::string& msgId);
 
+/// The key that the message will have. Jobs of one unique name share one, so that a job that replaces a
+/// running one waits for its end.
+std::string keyOf(const Draft& draft);
 Message messageOf(Draft&& draft, UnixTime receiveTs, const Correction& correction);
 
 } // namespace dsmsg::messaging

@@ -31,9 +31,13 @@ std::size_t textBytes(const std::optional<Value>&)
 
 std::size_t textBytes(const std::optional<JobOptions>& options)
 {
-    return options
-               ? options->unique.size() + options->name.size() + options->ref.size() + options->summary.size()
-               : 0;
+    if (!options)
+        return 0;
+    std::size_t bytes = options->unique.size() + options->name.size() + options->ref.size() +
+                        options->summary.size() + options->links.size();
+    for (const std::string& id : options->after)
+        bytes += id.size();
+    return bytes;
 }
 
 std::size_t textBytes(bool /*flag*/)
@@ -237,7 +241,7 @@ Need needOf(const Properties& properties)
         if (property.since > Release::V1_0 && isSet(properties.*member))
             need.add({property.since, property.name});
     });
-    if (properties.job && properties.job->hasLabels())
+    if (properties.job && (properties.job->hasLabels() || properties.hasPredecessors()))
         need.add(needOf(RecordView(*properties.job)));
     return need;
 }

@@ -50,6 +50,7 @@ struct Properties
     bool briefId = false;  ///< its id is needed only until its request is answered
     std::optional<JobOptions> job{}; ///< never with all defaults
 
+    bool hasPredecessors() const { return job && !job->after.empty(); }
     bool operator==(const Properties&) const = default;
 };
 

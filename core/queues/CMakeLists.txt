@@ -25,6 +25,9 @@ dsmsg_layer(queues WITHOUT_MOC
           state/JobOptionTable.h state/QueueHead.cpp state/QueueHead.h state/QueueLimits.h state/QueueRows.cpp state/QueueRows.h
           state/JobOutcomes.cpp state/JobTallies.cpp state/JobTallies.h state/OwnerLedger.cpp state/OwnerLedger.h
           state/QueueState.cpp state/QueueState.h state/QueueUpkeep.cpp state/ScheduleTable.cpp state/ScheduleTable.h state/UniqueJobs.cpp
+          dispatch/GroupLimits.cpp dispatch/GroupLimits.h dispatch/Linker.cpp dispatch/Linker.h dispatch/Relatives.cpp dispatch/Relatives.h
+          state/AwaitingJobs.cpp state/GroupGates.cpp state/GroupGates.h state/GroupTable.cpp state/GroupTable.h state/JobGraph.cpp
+          state/JobGraph.h state/Starts.cpp state/Starts.h Linking.h
           state/compat/LegacyQueues.cpp state/compat/LegacyQueues.h
   COLD dispatch/JobSearch.cpp dispatch/JobSearch.h dispatch/QueueFigures.cpp
   DEPENDS dsmsg_base dsmsg_messaging)

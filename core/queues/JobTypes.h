@@ -3,6 +3,7 @@
 // The values of core/messaging/jobs, which nearly every line of this layer names.
 #pragma once
 
+#include "core/messaging/jobs/JobLinks.h"
 #include "core/messaging/jobs/JobOptions.h"
 #include "core/messaging/jobs/JobStatus.h"
 #include "core/messaging/jobs/Jobs.h"
@@ -17,6 +18,7 @@ using messaging::JobNote;
 using messaging::JobOptions;
 using messaging::JobState;
 using messaging::JobStatus;
+using messaging::LinkState;
 using messaging::QueueRule;
 using messaging::Schedule;
 using messaging::SetSchedule;

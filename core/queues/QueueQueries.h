@@ -58,6 +58,8 @@ struct QueueSummary
     std::uint64_t failedAttempts = 0; ///< of its next few delayed jobs; only with ShowQueues::onlyBusy
     std::uint64_t lateSchedules = 0;  ///< whose ticks have been due for a while; likewise
     FailureStreak failing{};
+    std::uint64_t awaiting = 0; ///< the blocked and delayed jobs that wait for their predecessors
+    std::uint64_t held = 0;     ///< of those, the ones with a predecessor that has ended without success
     // With ShowQueues::names.
     std::optional<Tally> tally{};
     std::vector<NameSummary> names{};
@@ -171,6 +173,31 @@ inline bool awaitsRetry(JobStatus status, const Job& job)
     return status == JobStatus::Delayed && job.attempts > 0 && job.lease != 0;
 }
 
+/// A predecessor or a successor of a job.
+struct Relative
+{
+    Seq seq;
+    std::string id{};
+    std::string queue{};
+    LinkState state = LinkState::Open;
+    std::string outcome{}; ///< of a predecessor: its result if it is done, or else its reason
+};
+
+struct Relatives
+{
+    std::vector<Relative> jobs{};
+    std::optional<std::uint64_t> next{}; ///< for ShowJob::after; none: the list has ended
+};
+
+/// The predecessors of a job, counted.
+struct Awaited
+{
+    std::uint64_t total = 0;
+    std::uint64_t open = 0;
+    std::uint64_t unsuccessful = 0;
+    std::string whyHeld{}; ///< empty: it is not held
+};
+
 struct JobReport
 {
     std::shared_ptr<const messaging::StoredMessage> message;
@@ -179,6 +206,11 @@ struct JobReport
     std::optional<UnixTime> due{};     ///< none: it is dead or settled
     std::optional<UnixTime> expires{}; ///< when its lease ends
     messaging::JobHistory history{};
+    Awaited awaited{};
+    // Not in lists of jobs.
+    Relatives predecessors{};
+    Relatives successors{};
+    std::string groupLimit{}; ///< GroupLimit::name, if it is ready and its group is at a limit
 };
 
 struct ShowJob
@@ -189,8 +221,18 @@ struct ShowJob
     messaging::TokenPtr principal{};
     Milliseconds wait{}; ///< how long to wait for the job to be dead, cancelled or done
     Cancellation cancelled{};
+    /// Asks only for a page of these, from the place `after` on.
+    enum class List : std::uint8_t
+    {
+        None,
+        Predecessors,
+        Successors
+    };
+    List list = List::None;
+    std::uint64_t after = 0;
 
     bool isCancelled() const { return cancelled != nullptr && cancelled->load(); }
+    Need need() const { return list != List::None ? Need{Release::V1_2, "list"} : Need(); }
 };
 
 struct JobPage

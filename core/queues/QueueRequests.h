@@ -18,6 +18,7 @@
 
 namespace dsmsg::queues {
 
+struct Linking;
 struct SettledJobs;
 struct JobCount;
 
@@ -42,6 +43,7 @@ struct LeasedMessage
     UnixTime expires{};                ///< `until` in the cluster's time
     std::optional<Duration> allowed{}; ///< until its max_time is over; none: it has none
     std::string endpoint{};            ///< QueueRule::endpoint
+    Relatives predecessors{};
 };
 
 struct TakenJobs
@@ -108,6 +110,7 @@ struct JobResult
 inline constexpr std::size_t reportedBytesMax = std::size_t{256} * 1024;
 
 /// Settles leased messages and sends follow-up messages. With follow-up messages it is all or nothing.
+/// Without a queue and results, it only sends a graph of jobs.
 struct SettleJobs
 {
     using Answer = messaging::FromLeader<SettledJobs>;
@@ -117,6 +120,8 @@ struct SettleJobs
     /// Also takes the next messages if some are ready, without waiting. One log entry holds both.
     std::optional<TakeJobs> take{};
     messaging::TokenPtr principal{};
+    /// The leader sets it if a message has predecessors.
+    std::shared_ptr<Linking> linking{};
 
     /// Whether the request only sends a test event to an endpoint.
     bool isTest() const { return results.empty() && !take && queue.starts_with(messaging::endpointPrefix); }

@@ -16,6 +16,7 @@ dsmsg_layer(replica WITHOUT_MOC HEADERS dsmsg_precompiled_gateway
           forwarding/Codec.h forwarding/Forwarding.cpp forwarding/Forwarding.h forwarding/LeaderRequest.h forwarding/PeerMessage.cpp
           forwarding/PeerMessage.h forwarding/RequestCodec.h forwarding/RequestForwarding.cpp forwarding/RequestForwarding.h
           forwarding/RequestServing.cpp forwarding/RequestServing.h forwarding/ValueCodec.h
+          queues/Graphs.cpp queues/Graphs.h
           queues/BatchLinger.h queues/JobWaits.cpp queues/JobWaits.h queues/Offering.h queues/QueueBatcher.cpp queues/QueueBatcher.h
           queues/QueueOffers.cpp queues/QueueOffers.h queues/QueueReads.cpp queues/QueueReads.h queues/UnansweredRequests.cpp
           queues/UnansweredRequests.h

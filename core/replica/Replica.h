@@ -28,7 +28,7 @@
 #include "core/replica/Writes.h"
 #include "core/replica/forwarding/Forwarding.h"
 #include "core/replica/forwarding/RequestForwarding.h"
-#include "core/replica/queues/QueueBatcher.h"
+#include "core/replica/queues/Graphs.h"
 #include "core/replica/sessions/Sessions.h"
 
 namespace dsmsg::replica {
@@ -130,7 +130,7 @@ private:
     {
         return std::tie(leadership_, firstRoom_, orders_, screening_, roomWatch_, clocks_, members_,
                         forwarding_, writes_, inboxes_, reads_, retention_, deliveries_, compaction_,
-                        divergence_, tokens_, tokenWatch_, bridges_, queues_, sessions_, serving_,
+                        divergence_, tokens_, tokenWatch_, bridges_, queues_, graphs_, sessions_, serving_,
                         requestForwarding_, catchUp_);
     }
     template <class Call>
@@ -157,6 +157,7 @@ private:
     Members members_;
     Forwarding forwarding_;
     QueueBatcher queues_;
+    Graphs graphs_{engine_, leadership_, screening_, queues_, identity_.url};
     Writes writes_;
     Inboxes inboxes_;
     Reads reads_;

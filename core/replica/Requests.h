@@ -27,6 +27,23 @@ namespace dsmsg::replica {
 template <class Request>
 using AnswerTo = std::function<void(typename Request::Answer)>;
 
+struct SentGraph
+{
+    std::vector<Accepted> messages; ///< in the order of the request
+};
+
+/// Stores all messages in one entry, or none. Only this request and a settlement store jobs with
+/// predecessors.
+struct SendGraph
+{
+    using Answer = FromLeader<SentGraph>;
+    std::vector<Draft> drafts;
+    bool isFromJob = false; ///< Draft::fromJob of them all
+    messaging::TokenPtr principal{};
+
+    static Need need() { return {Release::V1_2, "a graph of jobs"}; }
+};
+
 /// How fresh an answer must be.
 struct ReadBarrier
 {

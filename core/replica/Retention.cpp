@@ -66,8 +66,13 @@ void Retention::handle(const RemoveMessage& remove, AnswerTo<RemoveMessage> answ
             auto stored = state.find(seq);
             if (!stored)
                 return stored.error();
-            return StatePort::Then([this, look, seq, stored = std::move(*stored)] {
-                if (auto asked = looking_.extract(look))
+            const bool isBeingLinked = state.dispatcher().isBeingLinked(seq);
+            return StatePort::Then([this, look, seq, isBeingLinked, stored = std::move(*stored)] {
+                if (auto asked = looking_.extract(look); asked && isBeingLinked)
+                    asked.mapped()(
+                        Error{Error::Kind::Busy,
+                              "a job that waits for this one is being stored; try again in a moment"});
+                else if (asked)
                     this->remove(seq, stored, std::move(asked.mapped()));
             });
         });

@@ -104,6 +104,9 @@ std::optional<SendResult> Screening::refusal(const Submission& submission, UnixT
         return std::move(*denied);
     if (auto why = objection(submission.draft, now))
         return Denied{Denied::Cause::Invalid, std::move(why->text)};
+    if (submission.draft.hasPredecessors())
+        return Denied{Denied::Cause::Invalid,
+                      "this message cannot wait for others; send it by POST /send/graph"};
     std::string why = whyNoRoom(submission.draft.recipient);
     if (why.empty() || submission.draft.fromJob)
         return std::nullopt;

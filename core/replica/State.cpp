@@ -76,7 +76,8 @@ StateReport State::report() const
     report.held = machine_.order().held();
     report.oldestHeld = machine_.order().oldest();
     report.hasQueues = !machine_.queues().ledger().all().empty();
-    report.hasLeaversToHandle =
+    report.hasQueueUpkeep =
+        machine_.queues().graph().hasNews() ||
         machine_.queues().owners().leaverAfter(0, messaging::Owner::Work::Things).number != 0;
     report.sessions = machine_.sessions().outlook();
     report.room = machine_.room();

@@ -41,7 +41,7 @@ struct StateReport
     bool isRoomUrgent = false;  ///< see messaging::RoomScan::isUrgent()
     bool isRoomDecided = false; ///< a room was ever set or taken away
     bool hasQueues = false;
-    bool hasLeaversToHandle = false;      ///< see queues::Leavers
+    bool hasQueueUpkeep = false;          ///< see queues::Leavers, and queues::JobGraph::hasNews()
     std::vector<std::string> queueNews{}; ///< queues that may have a message for a waiting taker
     std::string expiredIn{};              ///< a queue in which an open job has expired; empty: none
     std::shared_ptr<const messaging::Access> access = std::make_shared<const messaging::Access>();
@@ -102,6 +102,11 @@ public:
     /// The lowest watermark that leaves at most `count` messages undelivered; none when no more are.
     std::optional<UnixTime> watermarkLeaving(std::size_t count) const;
     Result<std::optional<messaging::StoredMessage>> find(Seq seq) { return reader_.bySeq(seq); }
+    /// See MessageReader::bySeqs().
+    Result<std::vector<messaging::StoredMessage>> findAll(std::span<const Seq> seqs)
+    {
+        return reader_.bySeqs(seqs);
+    }
     /// A piece of the state for a follower, of about `bytes` bytes.
     Result<raft::SnapshotRead> piece(const raft::SnapshotReadRequest& request, std::size_t bytes);
 

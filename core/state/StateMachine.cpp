@@ -264,7 +264,11 @@ Result<void> StateMachine::applyBatch(TailEntry& added, AppliedState& state, App
         done = openStore();
     if (done && isStoreOpen_)
         done = added.writeTo(store_);
-    return done ? applyOrders(std::move(batch->orders), state, out) : done;
+    if (done)
+        done = applyOrders(std::move(batch->orders), state, out);
+    if (done && queues_.graph().wasUsed())
+        queues_.tellSuccessors(out.jobs);
+    return done;
 }
 
 Result<void> StateMachine::addMessages(const Batch& batch, const SessionState::Effect* effect,
@@ -297,6 +301,7 @@ Result<void> StateMachine::addMessages(const Batch& batch, const SessionState::E
     if (!found)
         return found.error();
     const std::vector<std::uint32_t> firsts = firstPositions(read->ids);
+    std::vector<std::size_t> successors;
 
     for (std::uint32_t position = 0; position < messages.size(); ++position) {
         const MessageView& message = read->messages[position];
@@ -328,8 +333,8 @@ Result<void> StateMachine::addMessages(const Batch& batch, const SessionState::E
         state.kept.bytes += contentBytes(message);
         accounts_.added(message.recipient, state.lastSeq, contentBytes(message));
         queues_.added(message, state.lastSeq);
-        if (!message.job.empty())
-            queues_.takeName(message, state.lastSeq, batch.orders, out.jobs);
+        if (!message.job.empty() && queues_.takeName(message, state.lastSeq, batch.orders, out.jobs))
+            successors.push_back(position);
         if (const std::string* owner = effect != nullptr ? effect->retainerOf(position) : nullptr)
             sessions_.retain(message, state.lastSeq, *owner, *access_);
         if (const auto expiry = message.expiry())
@@ -340,6 +345,8 @@ Result<void> StateMachine::addMessages(const Batch& batch, const SessionState::E
         record.recipients.push_back(message.recipient);
         ++record.count;
     }
+    for (const std::size_t position : successors)
+        queues_.link(read->messages, out.messages, position);
     return {};
 }
 

@@ -50,7 +50,7 @@ public:
     /// Writes the tail into the store. After DiskFull the tail is unchanged.
     Result<void> commit();
     /// Like the store's functions, but they include the ids of the tail.
-    Result<std::vector<std::optional<Seq>>> findIds(std::span<const IdHash> ids) const;
+    Result<std::vector<std::optional<Seq>>> findIds(std::span<const IdHash> ids) const override;
     Result<std::optional<Seq>> findId(const IdHash& id) const override;
 
     /// What is applied and waits for its time; to be asked after load() or apply() succeeded.

@@ -178,6 +178,45 @@ def named_jobs(s: Session) -> None:
     s.ask(change, {"do": "cancel"}, 400)
 
 
+def graphs(s: Session) -> None:
+    parts = [{"recipient": "parts", "msg_id": f"part-{number}"} for number in (1, 2)]
+    join = {"recipient": "join", "msg_id": "join",
+            "job": {"after": ["part-1", "part-2"], "after_failure": "hold"}}
+    s.ask("POST /send/graph?ack=quorum", {"messages": [join]}, 400)
+    s.ask("POST /send/graph", b'{"payload":1}\n{"ttl":-1}\n', 400,
+          headers={"Content-Type": "application/x-ndjson"})
+    s.ask("POST /send/graph", {"messages": [*parts, join]})
+    s.ask("POST /send/graph", {"messages": [join]}, headers={"Prefer": "return=minimal"})
+    first, second = s.ask("POST /queue/parts/take", {"max": 2, "wait": 10})["messages"]
+    s.ask("POST /queue/parts/settle", {"results": [
+        {"lease": first["lease"], "do": "done", "result": 1},
+        {"lease": second["lease"], "do": "dead", "reason": "why"}]})
+    for query in ("join/job?id=join", "join/job?id=join&list=predecessors&after=1",
+                  "parts/job?id=part-1", "parts/job?id=part-1&list=successors"):
+        s.ask(f"GET /queue/{query}")
+    s.ask("GET /queue/join/job?id=join&list=parents", None, 400)
+    s.ask("POST /queue/join/job", {"id": "join", "do": "run"})
+    s.ask("POST /queue/join/take", {"lease": HOUR, "wait": 10})
+
+
+def groups(s: Session) -> None:
+    s.ask("PUT /queue/tenants", {"group_concurrency": 1, "group_rate": 9, "group_rate_period": 2})
+    for name in ("big", "bigger"):
+        s.ask("POST /queue/tenants/groups",
+              {"group": name, "concurrency": 5, "rate": 50, "rate_period": 1, "paused": False})
+    s.ask("POST /queue/tenants/groups", {"paused": True}, 400)
+    page = s.ask("GET /queue/tenants/groups?limit=1")
+    s.ask(f"GET /queue/tenants/groups?after={page['next_after']}")
+    s.ask("GET /queue/tenants/groups?after=big", None, 400)
+    for number in (1, 2):
+        s.ask("POST /send", {"recipient": "tenants", "group": "small", "msg_id": f"g{number}"})
+    job = s.ask("POST /queue/tenants/take", {"wait": 10})["messages"][0]
+    put_off = {"lease": job["lease"], "do": "return", "group": True}
+    s.ask("POST /queue/tenants/settle", {"results": [put_off]}, 400)
+    s.ask("POST /queue/tenants/settle", {"results": [put_off | {"after": HOUR}]})
+    s.ask("GET /queue/tenants/job?id=g2")
+
+
 def queue_settings(s: Session) -> None:
     limits = {"concurrency": 5, "rate": 100, "rate_period": 0.5, "max_time": HOUR}
     s.ask("PUT /queue/limited", limits | {"paused": True})

@@ -8,6 +8,7 @@
 
 #include "app/sim/memory/MemoryStore.h"
 #include "core/messaging/Command.h"
+#include "core/queues/Linking.h"
 #include "core/replica/Stamping.h"
 #include "core/replica/State.h"
 #include "core/state/snapshots/Snapshot.h"
@@ -87,14 +88,17 @@ public:
             return std::nullopt;
         std::vector<messaging::Message> messages;
         if (const auto* settle = std::get_if<SettleJobs>(&request)) {
-            for (const Draft& draft : settle->send)
-                if (decided->replies[0].when == When::Applied)
-                    messages.push_back(
-                        {{}, draft.msgId, "s", draft.recipient, draft.payload, stamp(), stamp(), {}});
+            for (std::size_t i = 0; decided->replies[0].when == When::Applied && i < settle->send.size();
+                 ++i) {
+                Draft draft = settle->send[i];
+                if (draft.job && settle->linking)
+                    draft.job->links = settle->linking->links.at(i);
+                messages.push_back(messageOf(std::move(draft), stamp(), {}));
+            }
         }
         for (Draft& tick : decided->messages)
             messages.push_back(messageOf(std::move(tick), stamp(), {}));
-        if (!decided->operations.empty())
+        if (!decided->operations.empty() || !messages.empty())
             commit(messages, decided->operations);
         due = decided->due;
         if (const auto& rest = decided->replies[0].rest)

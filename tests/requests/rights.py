@@ -88,8 +88,8 @@ _READING = (
     "GET /find",
 )
 _SENDING = (
-    "POST /send", "POST /send/batch", "POST /replicate", "POST /in/{recipient}", "frame pub",
-    "POST /retained", "DELETE /retained", "POST /mqtt/publish",
+    "POST /send", "POST /send/batch", "POST /send/graph", "POST /replicate", "POST /in/{recipient}",
+    "frame pub", "POST /retained", "DELETE /retained", "POST /mqtt/publish",
 )
 
 

@@ -148,6 +148,7 @@ class Samples:
         return {
             "POST /send": lambda: {"body": message()},
             "POST /send/batch": lambda: {"body": {"messages": [message(), message()]}},
+            "POST /send/graph": lambda: {"body": {"messages": [message(), message()]}},
             "POST /replicate": lambda: {"body": {"msg": message()}},
             "POST /in/{recipient}": lambda: {"body": CANARY, "query": (
                 {"msg_id": self.new_id(), "sender": "boss"} if rich else {})},

@@ -15,7 +15,7 @@ from tour import Call, Target, calls, own_target, routes
 
 # Besides every GET, only these are left out of the audit.
 FLOW_OF_MESSAGES = {
-    "POST /send", "POST /send/batch", "POST /replicate", "POST /in/{recipient}",
+    "POST /send", "POST /send/batch", "POST /send/graph", "POST /replicate", "POST /in/{recipient}",
     "POST /queue/{name}/take", "POST /queue/{name}/settle", "POST /inbox/{recipient}/ack",
     "PUT /bridges/{name}", "POST /request_vote", "POST /append_entries", "POST /retained",
     "POST /mqtt/publish"}

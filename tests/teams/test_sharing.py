@@ -35,10 +35,11 @@ SHARED_ON_A_NODE = {  # with the file that applies messaging::Stock to it
 ONLY_FOR_ADMINISTRATORS = "tokens users accessBytes hooks retentionRules"
 OF_ONE_THING = """
     attemptReasonBytes branchLevels changes endpointConcurrency filterBytes forgettings headerBytes
-    headers history jobNameBytes jobSummaryBytes listedAttempts nameBytes pageMessages pauses
-    payloadBytes priority progressBytes shortNameBytes
+    groupExceptions headers history jobNameBytes jobSummaryBytes listedAttempts nameBytes
+    pageMessages pauses payloadBytes predecessorBytes predecessors priority progressBytes relatives
+    shortNameBytes
     readTime reasonBytes removals reportedBytes resultBytes scheduleBytes scheduleBytesPerQueue
-    schedulesPerQueue sessionFilters taken texts time tokenBytes userBytes wait workerBytes"""
+    schedulesPerQueue sessionFilters taken time tokenBytes userBytes wait workerBytes"""
 REFUSING_NOBODY = "feedBytes feedMessages feedTurn removedTopics"  # caches, and slices of work
 
 

@@ -59,6 +59,8 @@ constexpr auto concernWords = std::to_array<Concern::Words>({
      "a full room keeps its events for a week only; dsmsg endpoint resume NAME, or dsmsg endpoint remove NAME"},
     {"dead_jobs", "warning", "queue", "the queue {name} has {dead job|dead jobs}",
      "dsmsg queue NAME --dead says why; revive or purge them"},
+    {"held_jobs", "warning", "queue", "the queue {name} holds {job|jobs} whose predecessor has not succeeded",
+     "dsmsg job NAME --state blocked names it; revive or rerun that one, or run or cancel the held job"},
     {"failing_jobs", "warning", "queue", "jobs of the queue {name} fail, in at least {attempt|attempts}",
      "dsmsg job list NAME shows the reasons"},
     {"no_worker", "warning", "queue", "the queue {name} has no worker, and {job waits|jobs wait}, the oldest for {time}",

@@ -45,6 +45,7 @@ struct Concern
         FailedEvents,
         LostEvents,
         DeadJobs,
+        HeldJobs,
         FailingJobs,
         NoWorker,
         GrowingBacklog,

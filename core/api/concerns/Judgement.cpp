@@ -21,7 +21,7 @@ constexpr std::chrono::hours deviceLossLasts{1};
 
 std::uint64_t waitingIn(const queues::QueueSummary& queue)
 {
-    return queue.ready + queue.blocked;
+    return queue.ready + queue.blocked - std::min(queue.blocked, queue.awaiting);
 }
 
 /// Returns true if a concern about the endpoint already explains its backlog.
@@ -75,6 +75,8 @@ void judgeQueues(const front::QueueSurvey& survey, std::vector<Concern>& all)
         const bool isExplained = isEndpoint && judgeEndpoint(queue, all);
         if (!isEndpoint && queue.dead > 0)
             all.push_back({Trouble::DeadJobs, queue.queue, queue.dead});
+        if (queue.held > 0)
+            all.push_back({Trouble::HeldJobs, queue.queue, queue.held});
         if (const queues::FailureStreak& streak = queue.failing; streak.jobs > 0)
             all.push_back({Trouble::FailingJobs,
                            queue.queue,

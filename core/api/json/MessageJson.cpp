@@ -65,7 +65,8 @@ void writeValue(Writer& json, const std::optional<messaging::JobOptions>& job)
     json.beginObject();
     for (const auto& [name, text] :
          {std::pair("name", &options.name), std::pair("ref", &options.ref),
-          std::pair("summary", &options.summary), std::pair("unique", &options.unique)}) {
+          std::pair("summary", &options.summary), std::pair("unique", &options.unique),
+          std::pair("after_failure", &options.afterFailure)}) {
         if (!text->empty())
             json.field(name, *text);
     }
@@ -77,6 +78,12 @@ void writeValue(Writer& json, const std::optional<messaging::JobOptions>& job)
         json.key("backoff").beginArray();
         for (const Duration pause : options.backoff)
             json.value(pause);
+        json.endArray();
+    }
+    if (!options.after.empty()) {
+        json.key("after").beginArray();
+        for (const std::string& id : options.after)
+            json.value(id);
         json.endArray();
     }
     if (options.maxTime)

@@ -53,6 +53,8 @@ void writeCounts(JsonWriter& json, const queues::QueueSummary& queue)
         .field("delayed", queue.delayed)
         .field("dead", queue.dead)
         .field("blocked", queue.blocked)
+        .field("awaiting", queue.awaiting)
+        .field("held", queue.held)
         .field("oldest_age", queue.oldestAge)
         .key("totals")
         .beginObject()
@@ -74,6 +76,22 @@ void writeHealth(JsonWriter& json, const queues::QueueSummary& queue)
     else
         json.field("state", queue.health.failures > 0 ? "failing" : "active");
     writeMembers(json, queue.health);
+}
+
+void writeRelatives(JsonWriter& json, std::string_view name, std::string_view moreName,
+                    const queues::Relatives& page)
+{
+    json.key(name).beginArray();
+    for (const queues::Relative& job : page.jobs) {
+        json.beginObject().field("id", job.id).field("seq", job.seq).field("queue", job.queue);
+        json.field("state", nameOf(job.state));
+        if (!job.outcome.empty() && job.state == messaging::LinkState::Done)
+            json.key("result").payload(job.outcome);
+        else if (!job.outcome.empty())
+            json.field("reason", job.outcome);
+        json.endObject();
+    }
+    json.endArray().field(moreName, page.next.has_value());
 }
 
 void writeAttempt(JsonWriter& json, const messaging::Attempt& attempt)

@@ -26,6 +26,9 @@ void writeState(JsonWriter& json, messaging::JobStatus status);
 void writeCounts(JsonWriter& json, const queues::QueueSummary& queue);
 /// Writes the health of an endpoint. `queue` must be the queue of an endpoint.
 void writeHealth(JsonWriter& json, const queues::QueueSummary& queue);
+/// Writes the array `name`, and whether it has more under `moreName`.
+void writeRelatives(JsonWriter& json, std::string_view name, std::string_view moreName,
+                    const queues::Relatives& page);
 void writeAttempt(JsonWriter& json, const messaging::Attempt& attempt);
 /// What a deliverer needs to post the job of an endpoint.
 void writeDestination(JsonWriter& json, const queues::LeasedMessage& leased, UnixTime now);

@@ -87,11 +87,11 @@ struct FieldReader
         if (json.kind == JsonKind::Array) {
             forEachElement(json.raw, [&](const JsonValue& element) {
                 refusal = read(element, texts.emplace_back());
-                return !refusal && texts.size() <= messaging::forms::textsMax;
+                return !refusal && texts.size() <= field.form.textsMax;
             });
         }
-        if (json.kind != JsonKind::Array || texts.size() > messaging::forms::textsMax)
-            return mustBe("a list of at most " + std::to_string(messaging::forms::textsMax) + " texts");
+        if (json.kind != JsonKind::Array || texts.size() > field.form.textsMax)
+            return mustBe("a list of at most " + std::to_string(field.form.textsMax) + " texts");
         return refusal;
     }
     std::optional<Refusal> read(const JsonValue& json, std::vector<Grant>& grants) const

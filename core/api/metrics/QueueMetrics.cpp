@@ -93,6 +93,13 @@ void writeQueues(PrometheusText& text, const queues::QueueReport& report)
               std::pair("dead", queue.dead)})
             text.sample(messages, {{"queue", queue.queue}, {"state", state}});
     }
+    text.family(
+        Type::Gauge, "dsmsg_queue_awaiting_jobs",
+        "Leader: the blocked and delayed jobs that wait for their predecessors, in queues that have some.");
+    for (const Queue& queue : report.queues) {
+        if (queue.awaiting > 0)
+            text.sample(queue.awaiting, {{"queue", queue.queue}});
+    }
     text.family(Type::Counter, "dsmsg_queue_jobs_total", "Leader: the totals of a queue, by event.");
     for (const Queue& queue : report.queues) {
         const queues::JobTotals& totals = queue.totals;

@@ -10,6 +10,7 @@ namespace dsmsg::api {
 // Sending.cpp
 void sendMessage(const Request& request, const Caller& caller);
 void sendBatch(const Request& request, const Caller& caller);
+void sendGraph(const Request& request, const Caller& caller);
 void replicateMessage(const Request& request, const Caller& caller);
 
 // Intake.cpp

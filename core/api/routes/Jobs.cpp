@@ -45,9 +45,20 @@ void writeJob(JsonWriter& json, const queues::JobReport& report, bool brief = fa
         beginMessage(json, *report.message);
     writeState(json, report.status);
     json.field("attempts", job.attempts);
-    const bool hasReason = report.status != JobStatus::Leased && !job.note.empty();
-    json.field("reason", hasReason ? std::optional<std::string_view>(job.note) : std::nullopt)
-        .field("due", report.due);
+    const queues::Awaited& awaited = report.awaited;
+    const std::string_view reason = awaited.whyHeld.empty() ? job.note : awaited.whyHeld;
+    const bool hasReason = report.status != JobStatus::Leased && !reason.empty();
+    json.field("reason", hasReason ? std::optional(reason) : std::nullopt).field("due", report.due);
+    if (awaited.total > 0) {
+        json.key("awaits").beginObject().field("total", awaited.total).field("open", awaited.open);
+        json.field("unsuccessful", awaited.unsuccessful).field("held", !awaited.whyHeld.empty()).endObject();
+    }
+    if (!report.predecessors.jobs.empty())
+        writeRelatives(json, "predecessors", "more_predecessors", report.predecessors);
+    if (!report.successors.jobs.empty() || report.successors.next)
+        writeRelatives(json, "successors", "more_successors", report.successors);
+    if (!report.groupLimit.empty())
+        json.field("group_limit", report.groupLimit);
     if (report.status == JobStatus::Leased)
         json.field("worker", job.note).field("since", job.at).field("expires", report.expires);
     if (report.status == JobStatus::Delayed)
@@ -65,6 +76,16 @@ Response jobResponse(const queues::JobReport& report)
 {
     OkJson json;
     writeJob(json.key("job"), report);
+    return json.finish();
+}
+
+Response relativesResponse(const queues::JobReport& report)
+{
+    const queues::Relatives& page =
+        report.predecessors.jobs.empty() ? report.successors : report.predecessors;
+    OkJson json;
+    writeRelatives(json, "jobs", "more", page);
+    json.field("next_after", page.next);
     return json.finish();
 }
 
@@ -210,11 +231,21 @@ void showJob(const Request& request, const Caller& caller)
     if (const auto refusal =
             readLeaderWait(parseSeconds(query->find("wait").value_or("0")), caller.limits(), show.wait))
         return caller.refuse(*refusal);
+    constexpr std::array<std::string_view, 3> lists{"", "predecessors", "successors"};
+    const auto list = named<queues::ShowJob::List>(lists, query->find("list").value_or(""));
+    const auto after = decodeCounter(query->find("after").value_or("0"));
+    const bool isList = list != queues::ShowJob::List::None;
+    if (!list || (isList && (!after || query->find("wait"))))
+        return caller.refuse(
+            {400,
+             "list must be predecessors or successors, without wait; after is the next_after of the page before"});
+    show.list = *list;
+    show.after = after.value_or(0);
     if (query->find("wait")) {
         show.wait = std::max(show.wait, Milliseconds(1));
         caller.services.sink.idles(caller.to);
     }
-    caller.administer(request, std::move(show), jobResponse);
+    caller.administer(request, std::move(show), isList ? relativesResponse : jobResponse);
 }
 
 void changeJob(const Request& request, const Caller& caller)

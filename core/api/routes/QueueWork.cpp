@@ -91,6 +91,8 @@ void writeTaken(JsonWriter& json, const Caller& caller, const queues::TakenJobs&
         writeLeft(json, now, leased.until, leased.expires);
         if (leased.allowed)
             json.field("time_left", *leased.allowed);
+        if (leased.message->message.hasPredecessors())
+            writeRelatives(json, "predecessors", "more_predecessors", leased.predecessors);
         if (minimal && !leased.endpoint.empty())
             json.field("recipient", leased.message->message.recipient);
         if (!leased.endpoint.empty())

@@ -59,7 +59,12 @@ void sendMessage(const Request& request, const Caller& caller)
 
 void sendBatch(const Request& request, const Caller& caller)
 {
-    caller.services.batchWrites.submit(request, caller);
+    caller.services.batchWrites.submit(request, caller, false);
+}
+
+void sendGraph(const Request& request, const Caller& caller)
+{
+    caller.services.batchWrites.submit(request, caller, true);
 }
 
 /// POST /replicate, kept for existing peers. Its message goes through Raft like any other; the seq and

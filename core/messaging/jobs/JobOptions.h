@@ -7,6 +7,8 @@ namespace dsmsg::messaging {
 
 inline constexpr std::size_t jobNameBytesMax = 256; ///< of a name, and of a reference
 inline constexpr std::size_t jobSummaryBytesMax = 1024;
+inline constexpr std::size_t predecessorsMax = 200'000;                  ///< of all jobs of one request
+inline constexpr std::size_t predecessorBytesMax = std::size_t{4} << 20; ///< of the ids of one job
 
 /// What a message asks of the queues that hand it out. A setting that is unset is that of the queue.
 struct JobOptions
@@ -21,10 +23,17 @@ struct JobOptions
     std::string ref{};     ///< by which its sender knows it; several jobs may have the same
     std::string summary{}; ///< a line that lists show instead of its payload
 
+    std::vector<std::string> after{}; ///< the ids of its predecessors: it waits until they have ended
+    std::string afterFailure{};       ///< "cancel" or "run", if one ends without success; else it is held
+    std::string links{};              ///< the jobs that the leader has found for `after`; see JobLinks
+
     /// Whether an open job of its name keeps the message from being stored.
     bool yields() const { return !unique.empty() && !replace; }
     bool hasLabels() const { return !name.empty() || !ref.empty() || !summary.empty(); }
-    bool hasOnlyLabels() const { return unique.empty() && !attempts && backoff.empty() && !maxTime; }
+    bool hasOnlyLabels() const
+    {
+        return unique.empty() && !attempts && backoff.empty() && !maxTime && after.empty();
+    }
     bool operator==(const JobOptions&) const = default;
     static const Table table;
 };

@@ -29,7 +29,7 @@ enum Length : std::uint8_t
 /// The lengths of a record's array, by Length.
 struct Fields
 {
-    std::array<std::uint64_t, 3> counts;
+    std::array<std::uint64_t, 4> counts;
 
     void write(CborWriter& writer, Length length) const { writer.array(counts[length]); }
     Length read(CborReader& reader) const
@@ -40,12 +40,12 @@ struct Fields
         return found == counts.end() ? Legacy : static_cast<Length>(found - counts.begin());
     }
 };
-constexpr Fields jobFields{{9, 11, 12}};
-constexpr Fields changeFields{{6, 8, 10}};
+constexpr Fields jobFields{{9, 11, 12, 12}};
+constexpr Fields changeFields{{6, 8, 10, 11}};
 constexpr std::uint64_t noteFields = 4;
 /// The flags of a job, from the lowest bit on.
-constexpr std::array jobFlags{&Job::stopping, &Job::ahead,  &Job::expired,
-                              &Job::once,     &Job::failed, &Job::resent};
+constexpr std::array jobFlags{&Job::stopping, &Job::ahead,  &Job::expired,   &Job::once,
+                              &Job::failed,   &Job::resent, &Job::regardless};
 
 Duration readTime(CborReader& reader)
 {
@@ -161,7 +161,7 @@ std::optional<std::size_t> QueueRule::firstMatch(std::string_view recipient) con
 
 bool JobChange::hasLaterFields() const
 {
-    return lengthOf(*this) == Later || std::ranges::any_of(jobs, &Job::hasFlags);
+    return lengthOf(*this) >= Later || std::ranges::any_of(jobs, &Job::hasFlags);
 }
 
 JobStatus settledStatusOf(const std::optional<Job>& record)
@@ -252,7 +252,7 @@ void writeJobChange(CborWriter& writer, const JobChange& change)
         return;
     writeSeqs(writer, change.dropped);
     writer.unsignedInteger(change.sent);
-    if (lengthOf(change) != Later)
+    if (lengthOf(change) < Later)
         return;
     writer.array(change.notes.size());
     for (const JobNote& note : change.notes)
@@ -280,7 +280,7 @@ JobChange readJobChange(CborReader& reader)
         change.dropped = readSeqs(reader);
         change.sent = reader.unsignedInteger();
     }
-    if (length != Later)
+    if (length < Later)
         return change;
     for (std::uint64_t n = reader.array(); n > 0 && reader.ok(); --n)
         change.notes.push_back(readNote(reader));

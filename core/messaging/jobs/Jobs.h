@@ -122,12 +122,13 @@ struct Job
     bool once = false;     ///< Leased: it has begun, and is dead if its lease ends
     bool failed = false;   ///< Cancelled: it has run to its end, and has failed
     bool resent = false;   ///< Cancelled: its attempt has failed, and another job makes the next one
+    bool regardless = false; ///< Waiting: from now on, a predecessor without success does not hold it
 
     /// The job with the same unique name that runs instead of this one; 0: none.
     Seq successor() const { return Seq(state == JobState::Cancelled ? take : 0); }
     bool hasFlags() const { return stopping || ahead || expired || hasOutcomeFlags(); }
     /// Whether it has a flag that release 1.1 cannot read.
-    bool hasOutcomeFlags() const { return once || failed || resent; }
+    bool hasOutcomeFlags() const { return once || failed || resent || regardless; }
     bool operator==(const Job&) const = default;
 };
 

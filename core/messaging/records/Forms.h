@@ -12,7 +12,6 @@ inline constexpr std::uint64_t leaseMost = std::uint64_t{366} * 24 * 3600 * 1'00
 /// The longest duration that a client may give, in microseconds: half of what a record can store.
 inline constexpr std::uint64_t durationMost = std::uint64_t{1} << 59;
 inline constexpr std::size_t pausesMax = 32;
-inline constexpr std::size_t textsMax = 256; ///< in a list that a client gives
 
 // clang-format off
 inline constexpr Form plain{};

@@ -58,6 +58,7 @@ struct Form
     bool isNullIfUnset = false;  ///< 0 or an empty text is shown as null
     bool isBinary = false;       ///< a text that need not be UTF-8
     std::string_view choices{};  ///< words separated by "|"; for a bool, those for false and true
+    std::size_t textsMax = 256;  ///< in a list
 };
 
 /// What clients do with a field.

@@ -80,6 +80,9 @@ constexpr Field jobOptions[]{
     {1, "attempts", member<&JobOptions::attempts>, countLimit, Both, V1_1, "as the setting of a queue, for this job"},
     {2, "backoff", member<&JobOptions::backoff>, pauses, Both, V1_1, "likewise"},
     {3, "max_time", member<&JobOptions::maxTime>, leaseLimit, Both, V1_1, "likewise"},
+    {9, "after", member<&JobOptions::after>, {.textsMax = predecessorsMax}, Both, V1_2, "it waits until the jobs with these ids have ended, and gets their results"},
+    {10, "after_failure", member<&JobOptions::afterFailure>, oneOf("hold|cancel|run"), Both, V1_2, "what happens to it if one of them ends without success; default: hold"},
+    {11, "links", member<&JobOptions::links>, binary, Nothing, V1_2},
 };
 
 constexpr Field attempt[]{

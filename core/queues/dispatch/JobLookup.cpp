@@ -5,6 +5,7 @@
 
 #include "core/queues/QueueRights.h"
 #include "core/queues/dispatch/QueueInspector.h"
+#include "core/queues/dispatch/Relatives.h"
 
 namespace dsmsg::queues {
 
@@ -80,20 +81,9 @@ Result<std::optional<messaging::StoredMessage>> QueueInspector::find(const ShowJ
     return byRef ? reader_.bySeq(byRef) : std::optional<messaging::StoredMessage>();
 }
 
-std::uint32_t attemptsOfDone(const QueueHead& queue, Seq seq, const messaging::JobHistory& history)
-{
-    if (!history.attempts.empty())
-        return history.attempts.back().outcome == messaging::outcomes::done
-                   ? std::max(history.attempts.back().number, 1U)
-                   : 0;
-    return !queue.traits().listsAttempts && queue.historiesAfter &&
-                   seq > std::max(*queue.historiesAfter, queue.beganAfter)
-               ? 1
-               : 0;
-}
-
 void QueueInspector::addHistory(const std::string& queue, Seq seq, JobReport& report) const
 {
+    report.awaited = awaitedBy(queues_.graph(), report, seq);
     report.history = queues_.ledger().histories().find(queue, seq);
     if (report.status < JobStatus::Done)
         report.history.result.clear(); // of an earlier run
@@ -120,10 +110,26 @@ JobReport QueueInspector::report(const TrackedQueue& queue, Seq seq) const
     return report;
 }
 
+QueueInspector::Shown<ShowJob> QueueInspector::relatives(const ShowJob& request, Seq seq) const
+{
+    JobReport job{std::make_shared<const messaging::StoredMessage>(withOnly(seq))};
+    std::size_t bytesLeft = SIZE_MAX;
+    if (request.list == ShowJob::List::Predecessors)
+        job.predecessors = predecessorsOf(queues_, seq, request.after, relativesMax, bytesLeft);
+    else
+        job.successors = successorsOf(queues_, seq, Seq(request.after), relativesMax, request.principal);
+    return {std::move(job)};
+}
+
 Result<QueueInspector::Shown<ShowJob>> QueueInspector::answer(const ShowJob& request)
 {
     if (auto why = filterDenial(queues_, request.queue, request.principal))
         return Shown<ShowJob>{std::move(*why)};
+    // The message has all ids of the predecessors, so their pages are not to read it.
+    const auto successor =
+        request.list != ShowJob::List::None ? queues_.graph().successor(request.job.seq) : std::nullopt;
+    if (successor && queues_.ledger().takes(request.queue, successor->recipient))
+        return relatives(request, successor->seq);
     auto found = find(request);
     if (!found)
         return found.error();
@@ -133,13 +139,26 @@ Result<QueueInspector::Shown<ShowJob>> QueueInspector::answer(const ShowJob& req
             Error::Kind::NotFound,
             "this queue has no such job: it was not sent to it, or has been removed by its ttl, by keep_done, by retention or by a full room"}};
     const Seq wanted = stored->seq;
+    if (request.list != ShowJob::List::None)
+        return relatives(request, wanted);
     const auto message = std::make_shared<const messaging::StoredMessage>(std::move(*stored));
-    return withQueue<ShowJob>(request.queue, [&](const TrackedQueue& queue) {
+    return withQueue<ShowJob>(request.queue, [&](TrackedQueue& queue) {
         if (!queue.covers(wanted))
             return Shown<ShowJob>{stillReading(), false};
         JobReport job = report(queue, wanted);
         addHistory(queue.name, wanted, job);
         job.message = message;
+        constexpr std::size_t shownMax = 100;
+        std::size_t bytesLeft = SIZE_MAX;
+        job.predecessors = predecessorsOf(queues_, wanted, 0, shownMax, bytesLeft);
+        job.successors = successorsOf(queues_, wanted, {}, shownMax, request.principal);
+        const QueueHead* head = queues_.ledger().find(queue.name);
+        if (const std::string key = shortName(message->message.group);
+            head != nullptr && job.status == JobStatus::Ready && !key.empty() &&
+            (head->rule.limitsGroups() || queues_.groups().hasAny(queue.name)))
+            job.groupLimit = limitOf(queues_.groups().find(queue.name, key), head->rule,
+                                     queues_.index().gatesOf(queue).leased(key), time_.stamp)
+                                 .name;
         return Shown<ShowJob>{std::move(job), queue.isExact()};
     });
 }

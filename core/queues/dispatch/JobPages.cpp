@@ -13,7 +13,13 @@ namespace {
 
 constexpr std::size_t shownBytesMax = std::size_t{4} << 20; // of one page; the first job always fits
 
-/// A placeholder message with only its seq, and a dummy id, which it needs to travel between nodes.
+bool isSearch(const ShowJobs& request)
+{
+    return request.labels.areGiven() || request.status == JobStatus::Failed;
+}
+
+} // namespace
+
 messaging::StoredMessage withOnly(Seq seq)
 {
     messaging::StoredMessage bare{};
@@ -21,13 +27,6 @@ messaging::StoredMessage withOnly(Seq seq)
     bare.message.msgId = "-";
     return bare;
 }
-
-bool isSearch(const ShowJobs& request)
-{
-    return request.labels.areGiven() || request.status == JobStatus::Failed;
-}
-
-} // namespace
 
 std::size_t QueueInspector::addToPage(JobPage& page, JobReport job, messaging::StoredMessage stored,
                                       const ShowJobs& request) const

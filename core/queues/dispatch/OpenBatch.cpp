@@ -209,6 +209,14 @@ std::optional<Error> OpenBatch::whyNotCreate(const std::string& queue) const
                                                 "(dsmsg queue NAME --forget)."};
 }
 
+std::optional<Error> OpenBatch::create(const std::string& queue)
+{
+    auto why = whyNotCreate(queue);
+    if (!why && ledger().find(queue) == nullptr && !std::exchange(decision(queue).creates, true))
+        decision(queue).claimant = ownerName();
+    return why;
+}
+
 std::string OpenBatch::ownerName() const
 {
     return time_.keepsOwners ? machine_.access()->ownerNameOf(principal_) : std::string();

@@ -79,6 +79,10 @@ public:
     bool hasTime() const { return used_.work < queues_.limits().slice && hasRoom(); }
     /// Why the principal cannot create the queue; none: it exists, or can be created.
     std::optional<Error> whyNotCreate(const std::string& queue) const;
+    /// Has the queue exist after this batch, unless whyNotCreate() has a reason.
+    std::optional<Error> create(const std::string& queue);
+    /// See RemovalGuard::spare().
+    void spare(const std::shared_ptr<const Linking>& linking) { guard_.spare(linking); }
 
     /// This batch's decision on the queue. The reference is valid until finish().
     Decision& decision(const std::string& queue);

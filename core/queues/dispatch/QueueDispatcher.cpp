@@ -97,6 +97,10 @@ Result<DecidedBatch> QueueDispatcher::serve(const std::vector<QueueRequest>& req
     if (auto read = deciders_->takes.readMessages(decided.replies); !read)
         return read.error();
     deciders_->batch.finish(decided);
+    // Every entry tells some successors of their predecessors, also one that changes no job.
+    if (decided.operations.empty() && queues_.graph().hasNews() && !queues_.ledger().all().empty())
+        decided.operations.emplace_back(
+            JobChange{queues_.ledger().all().begin()->first, {}, false, {}, {}, {}});
     planNextBatch(decided);
     if (auto written = queues_.writeIfOverdue(); !written)
         return written.error();

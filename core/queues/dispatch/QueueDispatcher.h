@@ -40,6 +40,8 @@ public:
     /// Announces the messages that retention is about to remove, which are no longer handed out. Replaces the
     /// previous announcement. False: one of them is being handed out, and must not be removed.
     bool announceRemoval(const std::vector<messaging::SeqRange>& ranges);
+    /// Whether a request is about to make the message a predecessor.
+    bool isBeingLinked(Seq seq) const { return guard_.isSpared({seq, 1}); }
     /// The time of the last batch; none: this node does not lead.
     std::optional<QueueTime> time() const;
     /// This node no longer leads.

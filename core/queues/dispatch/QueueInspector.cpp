@@ -99,6 +99,8 @@ Result<QueueSummary> QueueInspector::summary(const TrackedQueue& queue, std::siz
     summary.delayed = queue.count(JobStatus::Delayed);
     summary.dead = queue.count(JobStatus::Dead);
     summary.blocked = queue.count(JobStatus::Blocked);
+    summary.awaiting = queue.awaiting;
+    summary.held = queue.held;
     if (queue.oldestDue)
         summary.oldestAge = std::max(time_.stamp - *queue.oldestDue, Duration::zero());
     summary.idle = idle(queue);

@@ -12,9 +12,8 @@
 
 namespace dsmsg::queues {
 
-/// The attempts of a done job. 0: none is known to have succeeded, because the job was purged, or done under
-/// release 1.0.
-std::uint32_t attemptsOfDone(const QueueHead& queue, Seq seq, const messaging::JobHistory& history);
+/// A placeholder message with only its seq, and a dummy id, which it needs to travel between nodes.
+messaging::StoredMessage withOnly(Seq seq);
 /// The space and the id in "@SPACE/ID", as a receiver of webhooks sees it, also percent-encoded; none for
 /// another id.
 messaging::Headers spacesNamedIn(const std::string& id);
@@ -89,6 +88,8 @@ private:
     /// Each id space and id that the request may mean, the likeliest first.
     messaging::Headers readingsOf(const ShowJob& request) const;
     JobReport report(const TrackedQueue& queue, Seq seq) const;
+    /// The page of ShowJob::list.
+    Shown<ShowJob> relatives(const ShowJob& request, Seq seq) const;
     void addHistory(const std::string& queue, Seq seq, JobReport& report) const;
 
     // --- JobPages.cpp ---

@@ -24,12 +24,27 @@ void RemovalGuard::takeBack(const std::string& queue, std::uint64_t leases)
                   [&](const HandedOut& batch) { return batch.queue == queue && batch.leases == leases; });
 }
 
+void RemovalGuard::spare(const std::shared_ptr<const Linking>& linking)
+{
+    std::erase_if(spared_, [](const auto& other) { return other.expired(); });
+    spared_.emplace_back(linking);
+}
+
+bool RemovalGuard::isSpared(const messaging::SeqRange& range) const
+{
+    return std::ranges::any_of(spared_, [&](const auto& weak) {
+        const auto linking = weak.lock();
+        return linking &&
+               linking->stored.lower_bound(range.first) != linking->stored.lower_bound(range.end());
+    });
+}
+
 bool RemovalGuard::isHandedOut(const messaging::SeqRange& range) const
 {
-    return std::ranges::any_of(handedOut_, [&](const HandedOut& batch) {
-        const auto next = std::ranges::lower_bound(batch.seqs, range.first);
-        return next != batch.seqs.end() && *next < range.end();
-    });
+    return isSpared(range) || std::ranges::any_of(handedOut_, [&](const HandedOut& batch) {
+               const auto next = std::ranges::lower_bound(batch.seqs, range.first);
+               return next != batch.seqs.end() && *next < range.end();
+           });
 }
 
 void RemovalGuard::dropApplied(const JobLedger& queues)

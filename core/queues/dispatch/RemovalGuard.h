@@ -6,10 +6,12 @@
 #pragma once
 
 #include <map>
+#include <memory>
 #include <string>
 #include <vector>
 
 #include "core/messaging/Orders.h"
+#include "core/queues/Linking.h"
 #include "core/queues/state/JobLedger.h"
 
 namespace dsmsg::queues {
@@ -22,6 +24,9 @@ public:
     void handsOut(const JobChange& change, std::uint64_t leases);
     /// Forgets a batch that did not get into the log.
     void takeBack(const std::string& queue, std::uint64_t leases);
+    /// Has Linking::stored count as handed out, as long as that object lives.
+    void spare(const std::shared_ptr<const Linking>& linking);
+    bool isSpared(const messaging::SeqRange& range) const;
     bool isHandedOut(const messaging::SeqRange& range) const;
     /// Forgets the batches that are applied: the queue state has their leases.
     void dropApplied(const JobLedger& queues);
@@ -46,6 +51,7 @@ private:
 
     /// The leases of the batches that may not be applied yet. An item goes when the ledger has its number.
     std::vector<HandedOut> handedOut_;
+    std::vector<std::weak_ptr<const Linking>> spared_;
     /// The messages of the last announcement that are not removed yet, at most a messaging::RemovalQuota.
     /// None is in `handedOut_`: takes skip them, and announceRemoval() refuses the others.
     /// They are ranges: the key is the end of one, and the value its first seq.

@@ -70,6 +70,10 @@ std::optional<Error> Scheduler::noRoomFor(const SetSchedule& operation) const
 
 Result<Reply> Scheduler::serve(const ChangeSchedule& request)
 {
+    if (request.schedule && request.schedule->message.hasPredecessors())
+        return Reply{When::Now,
+                     Error{Error::Kind::Invalid,
+                           "the job of a schedule cannot wait for others; let its worker send the graph"}};
     Decision& decision = batch_.decision(request.queue);
     if (!decision.isUndisturbed() || !batch_.hasRoom())
         return Reply{When::NextBatch};

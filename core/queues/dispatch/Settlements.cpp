@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/base/Utf8Prefix.h"
+#include "core/queues/dispatch/Linker.h"
 #include "core/queues/dispatch/Transitions.h"
 
 namespace dsmsg::queues {
@@ -283,6 +284,11 @@ Result<Reply> Settlements::serve(const SettleJobs& request, QueueKind& kind)
     // With `send` the request is atomic.
     if (!request.send.empty() && !std::ranges::all_of(objections, &std::string::empty))
         return refuseOrRepeat(request, kind, objections);
+    auto unlinked = request.linking ? Linker(batch_, request, settled.sent).link() : std::optional<Reply>();
+    if (!unlinked)
+        return unlinked.error();
+    if (std::optional<Reply>& reply = *unlinked)
+        return std::move(*reply);
 
     const std::size_t before = batch_.used().changes;
     // The history repeats a part of each reason, and the name of the worker.
@@ -301,8 +307,7 @@ Result<Reply> Settlements::serve(const SettleJobs& request, QueueKind& kind)
                              {},
                              job && (job->stopping || (job->state == JobState::Cancelled && !job->failed))});
     }
-    const bool changes = batch_.used().changes != before || !request.send.empty();
-    return takeAlong(request, kind, changes ? When::Applied : When::Now, std::move(settled));
+    return {};
 }
 
 Result<Reply> Settlements::refuseOrRepeat(const SettleJobs& request, QueueKind& kind,
@@ -325,7 +330,8 @@ Result<Reply> Settlements::refuseOrRepeat(const SettleJobs& request, QueueKind& 
 Result<Reply> Settlements::takeAlong(const SettleJobs& request, QueueKind& kind, When when,
                                      SettledJobs settled)
 {
-    attendance_.note(request.queue, batch_.time().now);
+    if (!request.queue.empty())
+        attendance_.note(request.queue, batch_.time().now);
     if (request.take) {
         auto next = kind.take(*request.take);
         if (!next)

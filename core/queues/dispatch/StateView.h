@@ -16,6 +16,7 @@ class StateView
 public:
     virtual messaging::AppliedState applied() const = 0;
     virtual const std::shared_ptr<const messaging::Access>& access() const = 0;
+    virtual Result<std::vector<std::optional<Seq>>> findIds(std::span<const messaging::IdHash> ids) const = 0;
     virtual Result<std::optional<Seq>> findId(const messaging::IdHash& id) const = 0;
     /// The number of MQTT sessions that subscribe to the queue.
     virtual std::uint64_t subscribersOf(const std::string& queue) const = 0;

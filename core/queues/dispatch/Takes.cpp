@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "core/queues/dispatch/Relatives.h"
+
 namespace dsmsg::queues {
 
 namespace {
@@ -254,12 +256,20 @@ TakenJobs Takes::handOut(Decision& decision, const TakeJobs& request, std::size_
 Result<void> Takes::readMessages(std::vector<Reply>& replies)
 {
     std::vector<Seq> seqs;
+    // Workers ask for the predecessors that do not fit.
+    const std::size_t relativeBytes = takenBytesMax(budget_->free());
+    std::size_t bytesLeft = relativeBytes;
     for (Reply& reply : replies) {
-        if (const TakenJobs* taken = takenIn(reply.answer)) {
-            for (const LeasedMessage& leased : taken->messages)
-                seqs.push_back(leased.lease.seq);
+        TakenJobs* taken = takenIn(reply.answer);
+        if (taken == nullptr)
+            continue;
+        for (LeasedMessage& leased : taken->messages) {
+            seqs.push_back(leased.lease.seq);
+            if (batch_.state().graph().wasUsed())
+                leased.predecessors = predecessorsOf(batch_.state(), seqs.back(), 0, relativesMax, bytesLeft);
         }
     }
+    batch_.used().messageBytes += relativeBytes - bytesLeft;
     if (seqs.empty())
         return {};
     std::ranges::sort(seqs);

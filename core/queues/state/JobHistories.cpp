@@ -4,7 +4,7 @@
 // finds the rows of a removed message in all queues, and a report of progress rewrites no attempt.
 #include "core/queues/state/JobHistories.h"
 
-#include "core/messaging/jobs/Jobs.h"
+#include "core/queues/state/QueueHead.h"
 
 namespace dsmsg::queues {
 
@@ -121,6 +121,18 @@ void JobHistories::removed(Seq seq)
 {
     while (const auto row = wasUsed_ ? rows_.first(rows_.key(0, historyList, seq.value)) : std::nullopt)
         rows_.erase(std::string(row->key));
+}
+
+std::uint32_t attemptsOfDone(const QueueHead& queue, Seq seq, const messaging::JobHistory& history)
+{
+    if (!history.attempts.empty())
+        return history.attempts.back().outcome == messaging::outcomes::done
+                   ? std::max(history.attempts.back().number, 1U)
+                   : 0;
+    return !queue.traits().listsAttempts && queue.historiesAfter &&
+                   seq > std::max(*queue.historiesAfter, queue.beganAfter)
+               ? 1
+               : 0;
 }
 
 } // namespace dsmsg::queues

@@ -54,4 +54,10 @@ private:
     bool wasUsed_ = false;
 };
 
+struct QueueHead;
+
+/// The attempts of a done job. 0: none is known to have succeeded, because the job was purged, or done under
+/// release 1.0.
+std::uint32_t attemptsOfDone(const QueueHead& queue, Seq seq, const messaging::JobHistory& history);
+
 } // namespace dsmsg::queues

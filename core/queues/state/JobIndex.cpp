@@ -6,18 +6,40 @@
 
 #include <algorithm>
 
+#include "core/queues/state/JobGraph.h"
+
 namespace dsmsg::queues {
 
 namespace {
 
-bool hasAge(const IndexedJob* job)
+bool isAwaiting(const IndexedJob* job)
 {
-    return job != nullptr && job->status != JobStatus::Delayed && job->status != JobStatus::Dead;
+    return job != nullptr && job->awaits && job->waits();
 }
 
+bool hasAge(const IndexedJob* job)
+{
+    return job != nullptr && job->status != JobStatus::Delayed && job->status != JobStatus::Dead &&
+           !isAwaiting(job);
+}
+
+/// Whether it is blocked by its key.
 bool isBlocked(const IndexedJob* job)
 {
-    return job != nullptr && job->status == JobStatus::Blocked;
+    return job != nullptr && job->status == JobStatus::Blocked && !job->awaits;
+}
+
+void followGroup(GroupGates& gates, const IndexedJob* before, const IndexedJob* after)
+{
+    const std::string& group = (after != nullptr ? after : before)->group;
+    if (group.empty())
+        return;
+    if (before != nullptr && before->status == JobStatus::Leased)
+        gates.leaseEnded(group);
+    if (after != nullptr && after->status == JobStatus::Leased)
+        gates.leaseBegan(group);
+    if (after != nullptr && after->status == JobStatus::Ready)
+        gates.open(group);
 }
 
 /// Whether a waiting job is delayed, ready or blocked. `isFree`: no job of its key is before it.
@@ -25,7 +47,7 @@ JobStatus statusOfWaiting(const IndexedJob& job, UnixTime now, bool isFree)
 {
     if (job.due != job.received && job.due > now)
         return JobStatus::Delayed;
-    return isFree ? JobStatus::Ready : JobStatus::Blocked;
+    return isFree && !job.awaits ? JobStatus::Ready : JobStatus::Blocked;
 }
 
 } // namespace
@@ -52,6 +74,15 @@ void IndexedJob::follow(const Job& job)
         due = job.due;
 }
 
+/// The wait for its predecessors does not count as the job's age.
+void IndexedJob::follow(const Successor& job)
+{
+    awaits = job.awaits();
+    isHeld = job.isHeld();
+    received = std::max(received, job.freed);
+    due = std::max(due, received);
+}
+
 void JobIndex::add(TrackedQueue& queue, IndexedJob job)
 {
     update(queue, nullptr, &job);
@@ -65,6 +96,16 @@ void JobIndex::change(TrackedQueue& queue, const Job& job)
     IndexedJob after = *before;
     after.follow(job);
     update(queue, &*before, job.state != JobState::Cancelled ? &after : nullptr);
+}
+
+void JobIndex::change(TrackedQueue& queue, const Successor& job)
+{
+    const auto before = this->job(queue, job.seq);
+    if (!before)
+        return;
+    IndexedJob after = *before;
+    after.follow(job);
+    update(queue, &*before, &after);
 }
 
 void JobIndex::erase(TrackedQueue& queue, Seq seq)
@@ -159,6 +200,16 @@ void JobIndex::relist(TrackedQueue& queue, const IndexedJob* before, const Index
         countBlocked(queue, isBlocked(after) ? after->key : before->key, isBlocked(after));
     if (!(after != nullptr ? after : before)->name.empty())
         relistByName(queue, before, after);
+    if (isAwaiting(before)) {
+        --queue.awaiting;
+        queue.held -= before->isHeld ? 1U : 0U;
+    }
+    if (isAwaiting(after)) {
+        ++queue.awaiting;
+        queue.held += after->isHeld ? 1U : 0U;
+    }
+    if (queue.gates)
+        followGroup(*queue.gates, before, after);
 }
 
 void JobIndex::relistByName(const TrackedQueue& queue, const IndexedJob* before, const IndexedJob* after)

@@ -10,12 +10,15 @@
 
 #include <array>
 #include <map>
+#include <memory>
 #include <set>
 
 #include "core/queues/JobTypes.h"
 #include "core/queues/state/QueueRows.h"
 
 namespace dsmsg::queues {
+
+struct Successor;
 
 struct IndexedJob
 {
@@ -25,15 +28,18 @@ struct IndexedJob
     std::int8_t priority = 0;
     bool recorded = false;   ///< the ledger has a Job for it
     std::uint64_t bytes = 0; ///< carriedBytes()
-    UnixTime received{};
+    UnixTime received{};     ///< or freed by its predecessors
     UnixTime due{};                    ///< `received`, unless it has a time
     std::string key{};                 ///< shortName() of the message's key
     std::string group{};               ///< shortName() of its group
     std::optional<UnixTime> expires{}; ///< the end of its ttl
     std::string name{};                ///< JobOptions::name
+    bool awaits = false;               ///< Successor::awaits()
+    bool isHeld = false;               ///< Successor::isHeld()
 
     bool waits() const { return status != JobStatus::Leased && status != JobStatus::Dead; }
     void follow(const Job& job);
+    void follow(const Successor& job);
     /// hashOf() the whole key; 0: it has none.
     std::uint64_t keyHash() const;
 };
@@ -59,6 +65,10 @@ struct TrackedQueue
     bool stale = false;
     bool changed = false; ///< since it was written
     bool news = false;    ///< changed since JobIndex::takeNews()
+    std::uint64_t awaiting = 0; ///< the blocked and delayed jobs that wait for their predecessors
+    std::uint64_t held = 0;     ///< of those
+    /// Null until a leader finds a limit on the groups of this queue; see JobIndex::gatesOf().
+    std::shared_ptr<GroupGates> gates{};
 
     std::uint64_t count(JobStatus status) const { return counts[static_cast<std::size_t>(status)]; }
     std::uint64_t open() const;
@@ -105,6 +115,7 @@ public:
     void add(TrackedQueue& queue, IndexedJob job);
     /// change() and erase() ignore a job that is not in the index.
     void change(TrackedQueue& queue, const Job& job);
+    void change(TrackedQueue& queue, const Successor& job);
     void erase(TrackedQueue& queue, Seq seq);
     /// Sorts the jobs that are due at `now`, or are no longer due, and those that wait for a recheck.
     /// Subtracts the work from `budget`.

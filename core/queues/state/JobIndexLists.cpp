@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The keys and values of the index, and reading its lists. Most keys end with the seq of a job. A value of
-// AllJobs is status, suspicion, recorded, priority, bytes, received, due - received, key, group, and then, if
-// the job has a ttl or a name, expires or null, and the name. A value of CountsByName is the counts.
+// AllJobs is status, suspicion with the flags of awaiting, recorded, priority, bytes, received, due -
+// received, key, group, and then, if the job has a ttl or a name, expires or null, and the name. A value of
+// CountsByName is the counts.
 #include "core/queues/state/JobIndex.h"
 
 namespace dsmsg::queues {
@@ -11,6 +12,8 @@ namespace {
 
 constexpr std::uint64_t timeOffset = std::uint64_t{1} << 63; // makes times before 1970 sort first
 constexpr std::size_t laneBytes = QueueRows::listBytes + 2;  // up to the priority
+constexpr std::uint64_t awaitsFlag = 4;
+constexpr std::uint64_t heldFlag = 8;
 
 } // namespace
 
@@ -72,7 +75,8 @@ void JobIndex::put(const TrackedQueue& queue, const IndexedJob& job)
 {
     writer_.clear();
     writer_.unsignedInteger(static_cast<std::uint64_t>(job.status));
-    writer_.unsignedInteger(static_cast<std::uint64_t>(job.suspicion));
+    writer_.unsignedInteger(static_cast<std::uint64_t>(job.suspicion) | (job.awaits ? awaitsFlag : 0) |
+                            (job.isHeld ? heldFlag : 0));
     writer_.boolean(job.recorded);
     writer_.integer(job.priority);
     writer_.unsignedInteger(job.bytes);
@@ -95,7 +99,10 @@ std::optional<IndexedJob> JobIndex::decode(Seq seq, std::string_view value) cons
     IndexedJob job{seq};
     const std::uint64_t status = reader.unsignedInteger();
     job.status = static_cast<JobStatus>(status);
-    job.suspicion = static_cast<Suspicion>(reader.unsignedInteger());
+    const std::uint64_t flags = reader.unsignedInteger();
+    job.suspicion = static_cast<Suspicion>(flags % awaitsFlag);
+    job.awaits = (flags & awaitsFlag) != 0;
+    job.isHeld = (flags & heldFlag) != 0;
     job.recorded = reader.boolean();
     job.priority = static_cast<std::int8_t>(reader.integer());
     job.bytes = reader.unsignedInteger();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The queues that the index tracks. A head is name, indexed, current, dead hold, rechecked or null, now, the
-// counts, next due or null, oldest due or null.
+// counts, next due or null, oldest due or null, and the awaiting and the held jobs if there are some.
 #include <numeric>
 
 #include "core/queues/state/JobIndex.h"
@@ -22,6 +22,10 @@ void writeTracked(CborWriter& writer, const TrackedQueue& queue)
         writer.unsignedInteger(count);
     for (const std::optional<UnixTime>& time : {queue.nextDue, queue.oldestDue})
         time ? writer.integer(time->time_since_epoch().count()) : writer.null();
+    if (queue.awaiting == 0)
+        return;
+    writer.unsignedInteger(queue.awaiting);
+    writer.unsignedInteger(queue.held);
 }
 
 TrackedQueue readTracked(CborReader& reader, std::uint64_t number)
@@ -38,6 +42,10 @@ TrackedQueue readTracked(CborReader& reader, std::uint64_t number)
     for (std::optional<UnixTime>* time : {&queue.nextDue, &queue.oldestDue}) {
         if (!reader.skipNull())
             *time = UnixTime(Duration(reader.integer()));
+    }
+    if (!reader.finished()) {
+        queue.awaiting = reader.unsignedInteger();
+        queue.held = reader.unsignedInteger();
     }
     return queue;
 }

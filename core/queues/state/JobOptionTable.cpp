@@ -93,6 +93,8 @@ void JobOptionTable::add(const messaging::MessageView& message, Seq seq)
     if (options.hasLabels() && !std::exchange(hasLabels_, true))
         rows_.put(rows_.key(0, refList), {});
     options.summary.clear();
+    options.after.clear();
+    options.links.clear();
     if (!options.ref.empty())
         rows_.put(withSeq(listOfRef(options.ref), seq), message.recipient);
     std::string expiry;

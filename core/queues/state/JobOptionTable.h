@@ -25,7 +25,7 @@ public:
     bool wasUsed() const { return wasUsed_; }
     /// Whether a message with labels was stored, which release 1.1 cannot read.
     bool hasLabels() const { return hasLabels_; }
-    /// The options of a message, without its unique name and its summary.
+    /// The options of a message, without its unique name, its summary and its predecessors.
     std::optional<JobOptions> find(Seq seq) const;
     /// JobOptions::name of a message.
     std::string jobNameOf(Seq seq) const

@@ -54,8 +54,7 @@ struct QueueHead
     /// The highest lease number that is applied. It only rises, also through a purge.
     std::uint64_t leases = 0;
     JobTotals totals{};
-    /// When recent leases began, ascending; readers skip those before the period of the rate. They are
-    /// stored, so a rate holds through an election.
+    /// When recent leases began, ascending; readers skip those before the period of the rate.
     std::vector<Starts> starts{};
     /// How often `rule.keepDone` has changed since this node loaded the queue. Not stored.
     std::uint64_t keepChanges = 0;

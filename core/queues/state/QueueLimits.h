@@ -20,7 +20,10 @@ struct QueueLimits
     std::size_t recentRemovals = 100'000;
     /// Stored bytes that one transaction of a removal rewrites, about.
     std::size_t removalBytes = std::size_t{4} << 20;
-    /// The exception: these decide what tokens may make, and differ from the usual ones only in tests.
+    // The exceptions, which differ from the usual ones only in tests.
+    /// The calls of JobGraph::step() in one entry.
+    std::size_t linkSteps = 8192;
+    /// These decide what tokens may make.
     messaging::SharedLimits shared = messaging::usualSharedLimits();
 };
 

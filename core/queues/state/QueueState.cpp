@@ -29,6 +29,8 @@ Result<void> QueueState::load(const std::vector<messaging::StatePart>& parts)
     if (auto loaded = index_.load(); !loaded)
         return loaded;
     options_.load();
+    graph_.load();
+    groups_.load();
     owners_.load();
     hasLaterMark_ = std::ranges::count(parts, messaging::laterFieldsMark, &messaging::StatePart::key) > 0;
     hasMark12_ = std::ranges::count(parts, messaging::release12Mark, &messaging::StatePart::key) > 0;
@@ -77,6 +79,7 @@ void QueueState::removed(const messaging::RemovedMessage& message)
 {
     ledger_.removed(message.recipient, message.seq);
     options_.removed(message.seq);
+    graph_.removed(message.seq);
     ledger_.forEachFiltered(message.recipient,
                             [&](const QueueHead& head) { index_.erase(track(head.name), message.seq); });
     if (TrackedQueue* queue = trackedByName(message.recipient)) {
@@ -93,6 +96,8 @@ bool QueueState::carryOut(const messaging::SetQueue& operation)
             owners_.release(Thing::schedule(operation.queue, name));
         ledger_.forget(operation.queue);
         schedules_.forget(operation.queue);
+        graph_.purged(operation.queue, Seq(UINT64_MAX));
+        groups_.forget(operation.queue);
         index_.drop(operation.queue);
         return true;
     }
@@ -113,6 +118,8 @@ void QueueState::reopen(QueueHead& head, const messaging::Reopening& job)
         return;
     IndexedJob indexed = indexedJobOf(message, job.seq, message.priority.value_or(0), &head);
     indexed.bytes = job.bytes;
+    if (const auto successor = graph_.successor(job.seq))
+        indexed.follow(*successor);
     if (TrackedQueue& queue = track(head.name); queue.covers(job.seq))
         index_.add(queue, std::move(indexed));
 }
@@ -141,6 +148,15 @@ bool QueueState::carryOut(const JobChange& operation)
         index_.change(queue, job);
         hasOutcomeFlags_ = hasOutcomeFlags_ || job.hasOutcomeFlags();
     }
+    for (const Group& group : operation.groups) {
+        groups_.set(operation.queue, group);
+        if (queue.gates)
+            queue.gates->open(group.key);
+    }
+    if (groups_.wasUsed())
+        groups_.expire(stamp_);
+    if (graph_.wasUsed())
+        followInGraph(operation);
     return true;
 }
 
@@ -163,7 +179,8 @@ Result<void> QueueState::write()
     std::vector<messaging::StatePart> parts = ledger_.takeChanges();
     if (hasLaterFields && !std::exchange(hasLaterMark_, true))
         parts.push_back({std::string(messaging::laterFieldsMark), "1"});
-    if ((options_.hasLabels() || hasOutcomeFlags_) && !std::exchange(hasMark12_, true))
+    if ((options_.hasLabels() || hasOutcomeFlags_ || graph_.wasUsed() || groups_.wasUsed()) &&
+        !std::exchange(hasMark12_, true))
         parts.push_back({std::string(messaging::release12Mark), "1"});
     for (const messaging::StatePart& part : parts) {
         if (auto set = store_.setPart(part); !set)

@@ -7,6 +7,7 @@
 // time, a priority or a group, or that a client has queried, so that its first take finds the jobs sorted.
 #pragma once
 
+#include "core/messaging/AppliedEntry.h"
 #include "core/messaging/Command.h"
 #include "core/queues/state/JobIndex.h"
 #include "core/queues/state/JobLedger.h"
@@ -47,6 +48,8 @@ public:
     const JobLedger& ledger() const { return ledger_; }
     const ScheduleTable& schedules() const { return schedules_; }
     const JobOptionTable& options() const { return options_; }
+    const JobGraph& graph() const { return graph_; }
+    const GroupTable& groups() const { return groups_; }
     OwnerLedger& owners() { return owners_; }
     const OwnerLedger& owners() const { return owners_; }
     JobIndex& index() { return index_; }
@@ -69,11 +72,17 @@ public:
     Seq holderOfName(const messaging::MessageView& message, std::span<const messaging::Order> operations);
     void added(const messaging::MessageView& message, Seq seq);
     /// Stores a message's job options, after added(). Appends the cancellations that its unique name causes.
-    void takeName(const messaging::MessageView& message, Seq seq,
+    /// True: the job has predecessors, and needs link().
+    bool takeName(const messaging::MessageView& message, Seq seq,
                   std::span<const messaging::Order> operations, std::vector<JobChange>& cancelled);
     /// Call before `operation` is carried out. Gives the changes to carry out after it: they cancel the jobs
     /// that come back from a worker, and were replaced while they ran.
     std::vector<JobChange> followNames(const JobChange& operation);
+    /// Makes the job at `position` wait for its predecessors, after all messages of its command are added.
+    void link(std::span<const messaging::MessageView> messages,
+              std::span<const messaging::AppliedMessage> outcomes, std::size_t position);
+    /// Ends a command: tells some successors of their predecessors, and appends the jobs that this cancels.
+    void tellSuccessors(std::vector<JobChange>& cancelled);
     void removed(const messaging::RemovedMessage& message);
     /// These three return false if the limit of queues is reached.
     bool carryOut(const messaging::SetQueue& operation);
@@ -122,6 +131,10 @@ private:
                  std::span<const messaging::Order> operations) const;
     JobChange cancellation(std::string_view queue, const Job& job, Seq successor) const;
 
+    // --- AwaitingJobs.cpp ---
+    void reindex(const Successor& job);
+    void followInGraph(const JobChange& operation);
+
     void reopen(QueueHead& head, const messaging::Reopening& job);
     /// What the index tracks for the messages to this name; null: nothing.
     TrackedQueue* trackedByName(std::string_view recipient);
@@ -138,6 +151,8 @@ private:
     QueueRows local_;
     JobOptionTable options_{replicated_};
     JobLedger ledger_{replicated_, options_};
+    JobGraph graph_{replicated_, ledger_};
+    GroupTable groups_{replicated_};
     ScheduleTable schedules_{replicated_};
     OwnerLedger owners_{replicated_, limits_.shared};
     JobIndex index_{local_};

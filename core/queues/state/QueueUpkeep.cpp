@@ -56,6 +56,8 @@ void QueueState::index(TrackedQueue& queue, const messaging::StoredMessage& stor
     if (head != nullptr && !ledger_.isOpen(*head, stored.seq, message.key))
         return;
     IndexedJob job = indexedJobOf(message, stored.seq, message.priority.value_or(0), head);
+    if (const auto successor = graph_.successor(stored.seq))
+        job.follow(*successor);
     if (const auto record = head != nullptr ? ledger_.job(*head, stored.seq) : std::nullopt)
         job.follow(*record);
     index_.add(queue, std::move(job));

@@ -112,7 +112,7 @@ std::vector<Job> QueueState::outdatedNamesakes(const QueueHead* queue, Seq seq, 
     return outdated;
 }
 
-void QueueState::takeName(const messaging::MessageView& message, Seq seq,
+bool QueueState::takeName(const messaging::MessageView& message, Seq seq,
                           std::span<const messaging::Order> operations, std::vector<JobChange>& cancelled)
 {
     const JobOptions options = jobOptionsIn(message);
@@ -136,6 +136,7 @@ void QueueState::takeName(const messaging::MessageView& message, Seq seq,
     }
     for (const JobChange& change : std::span(cancelled).subspan(first))
         carryOut(change);
+    return !options.after.empty();
 }
 
 std::vector<JobChange> QueueState::followNames(const JobChange& operation)

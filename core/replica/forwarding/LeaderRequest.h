@@ -18,14 +18,14 @@ using LeaderRequest =
                  PreviewRetention, RemoveMessage, ChangeToken, NoteBridge, ForceDelivery, ChangeMembers,
                  TransferLeadership, queues::ShowJob, queues::ChangeJob, queues::ShowSchedules,
                  queues::ChangeSchedule, AmendToken, ChangeHook, ExchangeSessions, ChangeUsers, SetRoom,
-                 ShowRoom, RemoveOwner, queues::ChangeJobs>;
+                 ShowRoom, RemoveOwner, queues::ChangeJobs, SendGraph>;
 using LeaderAnswer =
     std::variant<Redirected, Error, queues::TakenJobs, queues::SettledJobs, messaging::QueueRule,
                  queues::JobCount, queues::QueueReport, queues::JobPage, Seq, messaging::RetentionRule,
                  messaging::RetentionEffect, RemoveMessage::Outcome, messaging::SetToken,
                  messaging::SetBridge, ForcedDelivery, raft::Configuration, queues::JobReport,
                  queues::Schedules, ExchangedSessions, ChangeUsers::Count, messaging::Room,
-                 messaging::RoomReport, messaging::Departure>;
+                 messaging::RoomReport, messaging::Departure, SentGraph>;
 
 /// The answer to such a request when it succeeds.
 template <class Request>
@@ -44,6 +44,8 @@ auto draftsIn(Request& request) -> std::span<std::conditional_t<std::is_const_v<
 {
     if (auto* settle = std::get_if<queues::SettleJobs>(&request); settle != nullptr && !settle->isTest())
         return settle->send;
+    if (auto* graph = std::get_if<SendGraph>(&request))
+        return graph->drafts;
     if (auto* change = std::get_if<queues::ChangeSchedule>(&request); change != nullptr && change->schedule)
         return {&change->schedule->message, 1};
     return {};

@@ -40,10 +40,11 @@ void parts(auto& io, A<queues::ReviveJobs> auto& v) { record(io, v.queue, v.seqs
 void parts(auto& io, A<queues::ChangeJobs> auto& v) { record(io, v.queue, v.cancels, v.status, v.labels, v.reason); }
 void parts(auto& io, A<queues::ShowQueues> auto& v) { record(io, v.queue, v.after, v.limit, v.detail, v.search, v.sort, v.offset, v.idle, v.onlyEndpoints, v.onlyBusy, v.names, v.namesAfter, v.listsWorkers); }
 void parts(auto& io, A<queues::ShowJobs> auto& v) { record(io, v.queue, v.status, v.after, v.limit, v.reason, v.backwards, v.brief, v.attempts, v.retrying, v.labels, v.hasAnyStatus); }
-void parts(auto& io, A<queues::ShowJob> auto& v) { record(io, v.queue, v.job.seq, v.job.msgId, v.job.idSpace, v.wait); }
+void parts(auto& io, A<queues::ShowJob> auto& v) { record(io, v.queue, v.job.seq, v.job.msgId, v.job.idSpace, v.wait, v.list, v.after); }
 void parts(auto& io, A<queues::ChangeJob> auto& v) { record(io, v.queue, v.job.seq, v.job.msgId, v.action, v.at, v.delay, v.job.idSpace); }
 void parts(auto& io, A<queues::ShowSchedules> auto& v) { record(io, v.queue); }
 void parts(auto& io, A<queues::ChangeSchedule> auto& v) { record(io, v.queue, v.name, v.schedule); }
+void parts(auto& io, A<SendGraph> auto& v) { record(io, v.drafts, v.isFromJob); }
 void parts(auto& io, A<AckInbox> auto& v) { record(io, v.cursor.recipient, v.cursor.seq); }
 void parts(auto& io, A<SetInbox> auto& v) { record(io, v.order.recipient, v.order.seq, v.toLast, v.order.setsFilter, v.order.filter); }
 void parts(auto& io, A<SetRetention> auto& v) { record(io, v.rule); }
@@ -93,7 +94,11 @@ void parts(In& in, std::shared_ptr<const T>& shared)
     shared = read;
 }
 
-void parts(auto& io, A<queues::LeasedMessage> auto& v) { record(io, v.message, v.lease.seq, v.lease.number, v.attempt, v.until, v.expires, v.allowed, v.lease.endpoint, v.endpoint); }
+void parts(auto& io, A<queues::Relative> auto& v) { record(io, v.seq, v.id, v.queue, v.state, v.outcome); }
+void parts(auto& io, A<queues::Relatives> auto& v) { record(io, v.jobs, v.next); }
+void parts(auto& io, A<queues::Awaited> auto& v) { record(io, v.total, v.open, v.unsuccessful, v.whyHeld); }
+void parts(auto& io, A<messaging::Group> auto& v) { record(io, later(v)); }
+void parts(auto& io, A<queues::LeasedMessage> auto& v) { record(io, v.message, v.lease.seq, v.lease.number, v.attempt, v.until, v.expires, v.allowed, v.lease.endpoint, v.endpoint, v.predecessors); }
 void parts(auto& io, A<queues::TakenJobs> auto& v) { record(io, v.messages, releaseFlag(v.release), laterRelease(v.release)); }
 void parts(auto& io, A<queues::SettledJob> auto& v) { record(io, v.state, v.lost, v.until, v.expires, v.isCancelled); }
 void parts(auto& io, A<queues::SentMessage> auto& v) { record(io, v.msgId, v.seq, v.duplicate, v.yielded, v.isDropped); }
@@ -114,7 +119,7 @@ void parts(auto& io, A<queues::QueueSummary> auto& v)
 {
     record(io, v.queue, v.rule, v.counted, v.ready, v.leased, v.delayed, v.dead, v.blocked, v.oldestAge,
            v.leases, v.keys, v.totals, v.exists, v.idle, later(v.health), v.failedAttempts, v.lateSchedules,
-           v.failing, v.tally, v.names, v.hasMoreNames);
+           v.failing, v.tally, v.names, v.hasMoreNames, v.awaiting, v.held);
 }
 
 void parts(auto& io, A<queues::QueueReport> auto& v)
@@ -124,7 +129,8 @@ void parts(auto& io, A<queues::QueueReport> auto& v)
 }
 
 void parts(auto& io, A<messaging::Attempt> auto& v) { record(io, later(v)); }
-void parts(auto& io, A<queues::JobReport> auto& v) { record(io, v.message, v.status, v.job, v.due, v.expires, v.history.attempts, v.history.progress, v.history.result); }
+void parts(auto& io, A<queues::JobReport> auto& v) { record(io, v.message, v.status, v.job, v.due, v.expires, v.history.attempts, v.history.progress, v.history.result, v.awaited, v.predecessors, v.successors, v.groupLimit); }
+void parts(auto& io, A<SentGraph> auto& v) { items(io, v.messages); }
 void parts(auto& io, A<queues::JobPage> auto& v) { record(io, v.jobs, v.next); }
 void parts(auto& io, A<queues::Schedules> auto& v) { record(io, v.schedules); }
 

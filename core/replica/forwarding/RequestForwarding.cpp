@@ -65,6 +65,9 @@ LeaderAnswer answerToGivenUp(const LeaderRequest& request)
 /// Whether the answer is a failure or has the type that the request expects. Another node is not trusted.
 bool fits(const LeaderRequest& request, const LeaderAnswer& answer)
 {
+    if (const auto* graph = std::get_if<SentGraph>(&answer);
+        graph != nullptr && graph->messages.size() != draftsIn(request).size())
+        return false;
     return !isSuccess(answer) ||
            std::visit([&]<class Request>(
                           const Request&) { return std::holds_alternative<ResultOf<Request>>(answer); },

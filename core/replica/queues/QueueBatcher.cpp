@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/messaging/Payload.h"
+#include "core/queues/Linking.h"
 #include "core/replica/Stamping.h"
 
 namespace dsmsg::replica {
@@ -52,13 +53,24 @@ void QueueBatcher::add(queues::QueueRequest request, PendingRequest::Respond res
         return respond(Error{Error::Kind::Invalid,
                              "the messages in send are too large for one entry of the log; "
                              "send them by themselves"});
-    if (const auto* settle = std::get_if<queues::SettleJobs>(&request)) {
-        for (const Draft& draft : settle->send) {
-            if (auto why = Screening::objection(draft, sequencing_.stamp()))
-                return respond(std::move(*why));
-        }
+    std::size_t predecessors = 0;
+    auto* settle = std::get_if<queues::SettleJobs>(&request);
+    for (const Draft& draft : settle != nullptr ? settle->send : std::span<const Draft>()) {
+        if (auto why = Screening::objection(draft, sequencing_.stamp()))
+            return respond(std::move(*why));
+        predecessors += draft.job ? draft.job->after.size() : 0;
     }
-    requests_.add(std::move(request), std::move(respond), sent);
+    if (predecessors > messaging::predecessorsMax)
+        return respond(Error{Error::Kind::Invalid,
+                             "the jobs of one request may name " +
+                                 std::to_string(messaging::predecessorsMax) +
+                                 " predecessors; put a job in between that waits for some of them",
+                             Code::TooLarge});
+    if (predecessors > 0)
+        settle->linking = std::make_shared<queues::Linking>();
+    // A predecessor may be acknowledged before it is applied.
+    requests_.add(std::move(request), std::move(respond), sent,
+                  predecessors > 0 ? engine_.core().status(engine_.now()).last : LogIndex());
 }
 
 bool QueueBatcher::hasTickToSend()
@@ -225,6 +237,8 @@ void QueueBatcher::propose(const std::shared_ptr<Batch>& batch)
             if (sent[k].duplicate) // the request is a repeat, and only its take is new
                 continue;
             settle->send[k].msgId = sent[k].msgId;
+            if (std::optional<messaging::JobOptions>& job = settle->send[k].job; job && settle->linking)
+                job->links = std::move(settle->linking->links[k]);
             add(settle->send[k]);
         }
     }
@@ -326,8 +340,8 @@ void QueueBatcher::wakeIfDue()
 
 void QueueBatcher::applied(const StateReport& report)
 {
-    hasQueues_ = report.hasQueues || report.hasLeaversToHandle;
-    if (report.hasLeaversToHandle && leadership_.leads()) {
+    hasQueues_ = report.hasQueues || report.hasQueueUpkeep;
+    if (report.hasQueueUpkeep && leadership_.leads()) {
         isBatchDue_ = true;
         wakeIfDue();
     }
@@ -338,6 +352,7 @@ void QueueBatcher::applied(const StateReport& report)
             wakeIfDue();
         }
     }
+    requests_.applied(report.state.index);
     for (const std::string& queue : report.queueNews)
         wakeTakers(queue);
     if (!report.expiredIn.empty() && leadership_.leads() && engine_.now() >= quietUntil_) {

@@ -22,18 +22,33 @@ std::optional<Error> UnansweredRequests::noRoomFor(const messaging::TokenPtr& pr
 }
 
 void UnansweredRequests::add(queues::QueueRequest request, PendingRequest::Respond respond,
-                             std::size_t sentBytes)
+                             std::size_t sentBytes, LogIndex after)
 {
     const messaging::TokenPtr principal = principalOf(request);
     const Instant now = engine_.now();
     const auto* take = std::get_if<queues::TakeJobs>(&request);
     const Instant waitEnd = now + (take != nullptr ? take->wait : Milliseconds::zero());
-    ready_.push_back({std::move(request), std::move(respond), waitEnd, waitEnd + settings_.writeTimeout,
-                      sentBytes, principal});
+    std::deque<PendingRequest>& list = after > engine_.applied().index ? early_ : ready_;
+    list.push_back({std::move(request),
+                    std::move(respond),
+                    waitEnd,
+                    waitEnd + settings_.writeTimeout,
+                    sentBytes,
+                    principal,
+                    {},
+                    after});
     ++count_;
     if (principal)
         ++countByToken_[principal->name];
     engine_.wake();
+}
+
+void UnansweredRequests::applied(LogIndex index)
+{
+    for (; !early_.empty() && early_.front().after <= index; early_.pop_front()) {
+        ready_.push_back(std::move(early_.front()));
+        engine_.wake();
+    }
 }
 
 void UnansweredRequests::answer(const PendingRequest& pending, queues::QueueAnswer&& result)
@@ -48,6 +63,7 @@ void UnansweredRequests::answer(const PendingRequest& pending, queues::QueueAnsw
 
 std::vector<PendingRequest> UnansweredRequests::takeAll()
 {
+    applied(LogIndex(UINT64_MAX));
     std::vector<PendingRequest> all;
     std::ranges::move(std::exchange(ready_, {}), std::back_inserter(all));
     for (auto& [queue, waiting] : std::exchange(waitingTakers_, {}))
@@ -94,6 +110,8 @@ void UnansweredRequests::refuseOutputs(const Error& why)
 
 void UnansweredRequests::expireReady(Instant now)
 {
+    for (; !early_.empty() && early_.front().deadline <= now; early_.pop_front())
+        ready_.push_front(std::move(early_.front()));
     while (!ready_.empty() && ready_.front().deadline <= now)
         answer(takeReady(),
                Error{Error::Kind::Busy, "the leader is overloaded, or has no quorum; ask again"});

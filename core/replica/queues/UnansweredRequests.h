@@ -26,6 +26,7 @@ struct PendingRequest
     std::size_t sentBytes;         ///< of the messages that it sends
     messaging::TokenPtr principal; ///< as in `request`, which is moved out during a batch
     queues::Standby standby{};     ///< of a waiting take
+    LogIndex after{};              ///< it is early until this entry is applied
 
     bool isCancelled() const
     {
@@ -46,9 +47,12 @@ public:
     std::size_t count() const { return count_; }
     /// Why this principal can add no request now; none: it can.
     std::optional<Error> noRoomFor(const messaging::TokenPtr& principal) const;
-    void add(queues::QueueRequest request, PendingRequest::Respond respond, std::size_t sentBytes);
+    /// The request is ready once the entry `after` is applied.
+    void add(queues::QueueRequest request, PendingRequest::Respond respond, std::size_t sentBytes,
+             LogIndex after);
+    void applied(LogIndex index);
     void answer(const PendingRequest& pending, queues::QueueAnswer&& result);
-    /// Takes out the ready and the waiting requests.
+    /// Takes out the early, the ready and the waiting requests.
     std::vector<PendingRequest> takeAll();
 
     const std::deque<PendingRequest>& ready() const { return ready_; }
@@ -60,7 +64,7 @@ public:
     void continueWith(PendingRequest pending, queues::QueueRequest rest);
     /// Fails the ready requests that send messages or store the result of a job.
     void refuseOutputs(const Error& why);
-    /// Fails the ready requests whose deadline has passed.
+    /// Fails the early and the ready requests whose deadline has passed.
     void expireReady(Instant now);
 
     using Takers = std::map<std::string, std::deque<PendingRequest>>;
@@ -75,6 +79,8 @@ public:
 private:
     Engine& engine_;
     const Settings& settings_;
+    /// The requests that wait for an entry, ascending by it.
+    std::deque<PendingRequest> early_;
     /// The requests for the next batches, in the order in which they will be served.
     std::deque<PendingRequest> ready_;
     /// By queue, the takes that the dispatcher had no job for, the oldest first. No list is empty.

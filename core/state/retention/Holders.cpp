@@ -64,6 +64,8 @@ Hold Holders::of(const StoredMessage& stored, const Respect& respect)
     const Claim jobs = ofQueues(stored, respect);
     if (jobs.hold || !respect.consumers)
         return jobs.hold;
+    if (Hold successor = successorOf(stored.seq))
+        return successor;
     if (message.idSpace == mqttIdSpace &&
         retainedOf(machine_.queues().rows(), message.recipient) == stored.seq)
         return {{Holder::Kind::Retained}};
@@ -99,8 +101,16 @@ Hold Holders::of(Seq seq, const std::string& recipient) const
     unread.seq = seq;
     unread.message.recipient = recipient;
     unread.message.idSpace = mqttIdSpace;
-    const Hold job = ofQueues(unread, {}).hold;
+    Hold job = ofQueues(unread, {}).hold;
+    if (!job)
+        job = successorOf(seq);
     return job ? job : bridgeOf(seq, recipient);
+}
+
+Hold Holders::successorOf(Seq seq) const
+{
+    std::string queue = machine_.queues().graph().neededBy(seq);
+    return queue.empty() ? Hold() : Hold{{Holder::Kind::Queue, std::move(queue)}};
 }
 
 Hold Holders::bridgeOf(Seq seq, std::string_view recipient) const

@@ -69,6 +69,8 @@ private:
     Hold ofOpenJob(const queues::QueueHead& queue, const StoredMessage& stored, const Respect& respect) const;
     Hold ofSettledJob(const queues::QueueHead& queue, const StoredMessage& stored,
                       const Respect& respect) const;
+    /// The queue of an open job that has this message as a predecessor.
+    Hold successorOf(Seq seq) const;
     Claim ofInboxes(const StoredMessage& stored);
     std::vector<InboxCursor> readCursorsOf(const std::string& recipient);
     bool isOrphan(const Thing& thing) const;

@@ -97,6 +97,12 @@ inline constexpr std::string_view jobChange = R"rules(
 A dead job that is run or rescheduled gets all its attempts again. A `cancel` can be repeated. 409: the job is
 leased, done or cancelled, or its `ttl` would end before it is due. `rerun` makes a done, cancelled or dead job
 due with all its attempts, and leaves any other as it is. A failed job can be rerun, or cancelled.
+`run` lets a held job go on without the predecessors that have not succeeded. It still waits for the open ones.
+)rules";
+
+inline constexpr std::string_view groupChange = R"rules(
+Changes the members that the body names. A group without limits of its own that is not paused is no longer listed.
+Lowering a limit ends no lease. 507: the queue has exceptions for 10 000 groups.
 )rules";
 
 inline constexpr std::string_view schedule = R"rules(

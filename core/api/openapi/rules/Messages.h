@@ -30,6 +30,16 @@ inline constexpr std::string_view batch = R"rules(
 Takes up to `--max-batch` messages. Some may be stored and others not; the answer is 200 if at least one is
 acknowledged. A malformed body stores nothing. A malformed line of NDJSON affects only itself.
 A message without room has the `reason_code` `no_room`; if all have it, the answer is 507.
+If a message has `job.after`, the batch is a graph, as for `/send/graph`.
+)rules";
+
+inline constexpr std::string_view graph = R"rules(
+As `/send/batch`, but one entry of the log stores all messages, or none. The answer comes when a majority has that
+entry, also in `async` mode; `ack=all` is refused. After a refusal, every result has the same reason.
+
+- 400: a cycle, or an id in `job.after` that is unknown or no longer kept, or more than 200 000 of them.
+- 403: the token may not see the result of a predecessor.
+- A node of release 1.1 answers 404 here. On `/send` it would ignore `job.after`, so programs should use this route.
 )rules";
 
 inline constexpr std::string_view read = R"rules(

@@ -27,7 +27,12 @@ Take = exactly{max?: int "number of jobs, up to 1000; default: 1", lease?: num "
     ahead?: int "how many of max are taken in advance: these are never on their last attempt, and lose none if the worker dies before it extends them",
     wait?: num "seconds to wait for the first job, up to 60; a settle does not wait"}
 Expiry = {expires: num "when the lease ends", expires_in: num}
-Job = {...Content, recipient?: text "absent only after Prefer: return=minimal, unless it has an endpoint",
+Relative = {id queue: text, seq: int, state: 'open'|'done'|'dead'|'failed'|'cancelled'|'purged'|'removed',
+    result?: any "of a predecessor that is done", reason?: text "of one that has not succeeded"}
+Predecessors = {predecessors?: Relative[] "the first ones, in the order of job.after",
+    more_predecessors?: bool "GET /queue/{name}/job with list=predecessors has the rest"}
+RelativePage = {...Ok, jobs: Relative[], more: bool, next_after: int|null}
+Job = {...Content, ...Predecessors, recipient?: text "absent only after Prefer: return=minimal, unless it has an endpoint",
     ...Envelope~, lease: text "names the job in a settle", attempt: int, ...Expiry,
     time_left?: num "seconds until its max_time is over", endpoint?: Destination "from the queue $endpoints"}
 Release = {release?: text "with jobs: the oldest release among the nodes, from 1.1 on"}
@@ -52,8 +57,10 @@ LeaseLost = {status: 'lost', code reason message queue: text, results: SettledJo
 
 QueueSummary = {queue: text, paused: bool, ...QueueCounts, endpoint?: EndpointState}
 QueueCounts = {ready leased delayed dead blocked: int,
+    awaiting: int "the blocked and delayed jobs that wait for their predecessors",
+    held: int "of those, the ones with a predecessor that has ended without success",
     ready_counted: bool "false: the leader still reads a backlog, and the numbers are too low",
-    oldest_age: num|null "seconds since the oldest ready, blocked or leased job became due",
+    oldest_age: num|null "seconds since the oldest ready, blocked or leased job became due; an awaiting one does not count",
     totals: {sent done retried dead: int, dropped: int "cancelled, purged or removed",
         expired: int "of those, the open jobs that their ttl or a removal has ended",
         failed: int "ended by their workers with fail; these are not among the done"},
@@ -86,18 +93,26 @@ JobsChange = exactly{do: 'cancel'|'rerun', ...JobLabels, reason?: text "only tho
 Revival = exactly{seqs?: int[], ...JobLabels, reason?: text "only those whose reason contains it",
     which?: 'dead'|'retrying' "default: dead. Jobs that await a retry become due, and keep the count of their attempts"}
 JobName = {id?: text "its msg_id, or else the ref of the newest job that has it", ...IdSpace, seq?: int}
-JobQuery = {...JobName, wait?: num "seconds to wait until it is done, dead or cancelled, up to 60; then it is shown as it is. A wait follows a job that has given way to one of the same unique name, and shows a purged job as cancelled"}
+GroupsQuery = {limit?: int "size of the page, up to 1000, which is the default", after?: text "next_after of the page before"}
+Groups = {...Ok, groups: ShownGroup[], more: bool, next_after: text|null}
+JobQuery = {...JobName, list?: 'predecessors'|'successors' "only a page of these; fastest by seq",
+    after?: int "next_after of the page before, or the number of predecessors that you have",
+    wait?: num "seconds to wait until it is done, dead or cancelled, up to 60; then it is shown as it is. A wait follows a job that has given way to one of the same unique name, and shows a purged job as cancelled"}
 JobChange = exactly{...JobName, do: 'cancel'|'run'|'rerun'|'reschedule', delay?: num "seconds from now", at?: num,
     running?: bool "with cancel: a leased job is cancelled, too"}
 JobState = 'ready'|'delayed'|'blocked'|'leased'|'dead'
 JobFacts = {state: JobState|'cancelled'|'done', attempts: int "of a done job, 0 means that it was purged, or done under release 1.0",
     failed?: bool "it is done, and has failed",
-    reason: text|null "why its last attempt failed", due: num|null,
+    reason: text|null "why its last attempt failed, or why it is held", due: num|null,
+    awaits?: {total open unsuccessful: int, held: bool} "its predecessors",
     worker?: text, since? expires?: num "of its lease", died?: num,
     retrying?: bool "of a delayed job: it has had an attempt, and was not rescheduled since",
     cancelling?: bool "it is leased, and its worker is to stop"}
 Attempt = {...AttemptFacts, answer?: ShownAnswer}
-ShownJob = {...Message, ...JobFacts, progress? result?: any "as its worker has reported it",
+ShownJob = {...Message, ...JobFacts, ...Predecessors,
+    successors?: Relative[] "the first jobs that wait for it, in the queues that the token may follow", more_successors?: bool,
+    group_limit?: 'paused'|'put_off'|'concurrency'|'rate' "why takes pass over this ready job",
+    progress? result?: any "as its worker has reported it",
     history: Attempt[] "the first attempt that has ended, and the last 19; empty if the first one succeeded and reported nothing"}
 BriefJob = {seq: int, ...JobFacts}
 AnyJob = ShownJob|BriefJob

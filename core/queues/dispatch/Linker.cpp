@@ -1,0 +1,238 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/queues/dispatch/Linker.h"
+
+#include <algorithm>
+
+#include "core/queues/QueueRights.h"
+
+namespace dsmsg::queues {
+
+namespace {
+
+std::string inQuotes(const std::string& name)
+{
+    return '"' + name + '"';
+}
+
+} // namespace
+
+void Linker::refuse(Error::Kind kind, const std::string& why)
+{
+    if (!refusal_)
+        refusal_ = Error{kind, why + ". Nothing was stored"};
+}
+
+Result<void> Linker::findNew()
+{
+    std::vector<messaging::IdHash> ids;
+    for (std::size_t i = 0; i < sent_.size(); ++i)
+        ids.push_back(messaging::hashMessageId(sent_[i].msgId, request_.send[i].idSpace));
+    const auto known = batch_.machine().findIds(ids);
+    if (!known)
+        return known.error();
+    for (std::size_t i = 0; i < sent_.size(); ++i) {
+        if (!(*known)[i])
+            new_.try_emplace({request_.send[i].idSpace, request_.send[i].msgId}, i);
+    }
+    return {};
+}
+
+std::optional<std::size_t> Linker::positionOf(const std::string& id, const messaging::Draft& successor) const
+{
+    const auto found = new_.find({successor.idSpace, id});
+    return found != new_.end() ? std::optional(found->second) : std::nullopt;
+}
+
+std::string Linker::queueOf(const std::string& recipient, const std::string& id)
+{
+    std::vector<std::string> names;
+    batch_.ledger().forEachQueueOf(recipient, [&](const QueueHead& queue) { names.push_back(queue.name); });
+    if (recipient == messaging::everybody || (names.empty() && batch_.ledger().find(recipient) != nullptr))
+        refuse(Error::Kind::Invalid,
+               "the message " + inQuotes(id) + " is in no queue, so it cannot be in a graph");
+    if (names.size() > 1 && names.front() != recipient)
+        refuse(
+            Error::Kind::Invalid,
+            "the message " + inQuotes(id) +
+                " is a job of several queues with filters, so it is unclear which counts; send it to the name of one queue");
+    return *linking_.queues.insert(names.empty() ? recipient : names.front()).first;
+}
+
+std::string Linker::followedQueueOf(const std::string& recipient, const std::string& id)
+{
+    std::string queue = queueOf(recipient, id);
+    const QueueHead* head = batch_.ledger().find(queue);
+    if (const messaging::TokenPtr& token = batch_.principal();
+        token && !(head != nullptr ? mayFollowJobs(*token, *head) : mayFollowJobs(*token, {queue})))
+        refuse(
+            Error::Kind::Forbidden,
+            "the token " + inQuotes(token->name) + " may not see the result of " + inQuotes(id) +
+                ", so its jobs cannot wait for that one. It needs the right consume, or send and read, for " +
+                (token->may(messaging::Act::Send, queue) ? "the queue " + inQuotes(queue)
+                                                         : "that job's queue"));
+    return queue;
+}
+
+/// A job also waits for the one before it with the same key. Earlier requests cannot wait for this one, so a
+/// cycle lies within it.
+void Linker::checkCycles()
+{
+    const std::vector<messaging::Draft>& drafts = request_.send;
+    std::vector<std::vector<std::size_t>> awaited(drafts.size());
+    std::map<std::string, std::size_t> lastOfKey;
+    for (std::size_t i = 0; i < drafts.size(); ++i) {
+        const messaging::Draft& draft = drafts[i];
+        if (positionOf(draft.msgId, draft) != i)
+            continue;
+        for (std::size_t k = 0; draft.job && k < draft.job->after.size(); ++k) {
+            if (const auto other = positionOf(draft.job->after[k], draft))
+                awaited[i].push_back(*other);
+        }
+        const std::string key = keyOf(draft);
+        const auto addKey = [&](const std::string& queue) {
+            if (const auto [last, isFirst] = lastOfKey.try_emplace(queue + '\xff' + key, i); !isFirst)
+                awaited[i].push_back(std::exchange(last->second, i));
+        };
+        if (key.empty())
+            continue;
+        addKey(draft.recipient);
+        batch_.ledger().forEachFiltered(draft.recipient, [&](const QueueHead& queue) {
+            if (queue.name != draft.recipient)
+                addKey(queue.name);
+        });
+    }
+    // A search in depth, which uses up `awaited`.
+    std::vector<bool> isOnPath(drafts.size());
+    for (std::size_t first = 0; first < drafts.size(); ++first) {
+        for (std::vector<std::size_t> path{first}; !path.empty();) {
+            const std::size_t job = path.back();
+            isOnPath[job] = !awaited[job].empty();
+            if (awaited[job].empty()) {
+                path.pop_back();
+                continue;
+            }
+            const std::size_t next = path.emplace_back(awaited[job].back());
+            awaited[job].pop_back();
+            if (isOnPath[next])
+                return refuse(
+                    Error::Kind::Invalid,
+                    "the jobs wait in a cycle: " + inQuotes(drafts[job].msgId) + " waits for " +
+                        (next == job ? "itself"
+                                     : inQuotes(drafts[next].msgId) + ", and that leads back to it") +
+                        (lastOfKey.empty()
+                             ? ""
+                             : ". A job also waits for the earlier ones of its key, so send predecessors first"));
+        }
+    }
+}
+
+/// Predecessors are usually neighbours, so one page has many of them.
+Result<std::map<Seq, std::string>> Linker::recipientsOf(std::vector<Seq> seqs)
+{
+    constexpr std::uint64_t gapMax = 8;
+    constexpr std::size_t bytesPerStep = 2048;
+    std::ranges::sort(seqs);
+    std::map<Seq, std::string> recipients;
+    messaging::PageQuery query;
+    query.bytesMax = std::size_t{1} << 20;
+    for (auto first = seqs.begin(); first != seqs.end();) {
+        auto last = first;
+        while (last + 1 != seqs.end() && last[1] - *last <= gapMax &&
+               last[1] - *first < messaging::pageMessagesMax)
+            ++last;
+        query.after = first->previous();
+        query.limit = static_cast<std::uint32_t>(*last - *first + 1);
+        auto page = batch_.reader().page(query);
+        if (!page)
+            return page.error();
+        batch_.used().work += gapMax;
+        for (messaging::StoredMessage& stored : page->messages) {
+            batch_.used().work += 1 + stored.message.payload.size() / bytesPerStep;
+            recipients.try_emplace(stored.seq, std::move(stored.message.recipient));
+        }
+        first = std::upper_bound(first, seqs.end(), std::max(page->scannedThrough, *first));
+    }
+    return recipients;
+}
+
+Result<void> Linker::linkSome(std::size_t position)
+{
+    constexpr std::size_t idsPerStep = 500;
+    const messaging::Draft& draft = request_.send[position];
+    const auto rest = std::span(draft.job->after).subspan(linking_.written);
+    const auto ids = rest.first(std::min(rest.size(), idsPerStep));
+    std::vector<messaging::IdHash> hashes;
+    for (const std::string& id : ids) {
+        if (!positionOf(id, draft))
+            hashes.push_back(messaging::hashMessageId(id, draft.idSpace));
+    }
+    auto known = hashes.empty() ? std::vector<std::optional<Seq>>() : batch_.machine().findIds(hashes);
+    if (!known)
+        return known.error();
+    std::vector<Seq> seqs;
+    for (const std::optional<Seq>& seq : *known) {
+        if (seq)
+            seqs.push_back(*seq);
+    }
+    const auto recipients = recipientsOf(std::move(seqs));
+    if (!recipients)
+        return recipients.error();
+
+    auto next = known->begin();
+    for (const std::string& id : ids) {
+        if (const auto other = positionOf(id, draft)) {
+            linking_.writer->add({{},
+                                  std::int64_t(*other) - std::int64_t(position),
+                                  followedQueueOf(request_.send[*other].recipient, id)});
+            continue;
+        }
+        const Seq seq = (next++)->value_or(Seq());
+        const auto kept = recipients->find(seq);
+        if (kept == recipients->end() || batch_.guard().isBeingRemoved(seq)) {
+            refuse(
+                Error::Kind::Invalid,
+                "the job " + inQuotes(draft.msgId) + " waits for " + inQuotes(id) +
+                    (seq ? ", which is no longer kept, so its outcome is unknown. Send a job together with its predecessors, or keep them longer"
+                         : ", and no message has that id. Send a job after its predecessors, or together with them"));
+            break;
+        }
+        linking_.stored.insert(seq);
+        linking_.writer->add({seq, 0, followedQueueOf(kept->second, id)});
+    }
+    linking_.written += ids.size();
+    return {};
+}
+
+Result<std::optional<Reply>> Linker::link()
+{
+    if (auto found = findNew(); !found)
+        return found.error();
+    if (linking_.links.empty() && !linking_.writer) {
+        checkCycles();
+        batch_.spare(request_.linking);
+    }
+    // Only reading counts as work, so a graph that is complete in itself needs one batch.
+    const std::size_t workEnd = batch_.used().work + batch_.state().limits().slice;
+    while (!refusal_ && linking_.links.size() < request_.send.size()) {
+        const std::size_t position = linking_.links.size();
+        const messaging::Draft& draft = request_.send[position];
+        const bool isNewSuccessor = draft.hasPredecessors() && positionOf(draft.msgId, draft) == position;
+        if (isNewSuccessor && !linking_.writer)
+            linking_.writer.emplace(queueOf(draft.recipient, draft.msgId));
+        if (!isNewSuccessor || linking_.written == draft.job->after.size()) {
+            linking_.links.push_back(isNewSuccessor ? linking_.writer->take() : std::string());
+            linking_.writer.reset();
+            linking_.written = 0;
+        } else if (batch_.used().work >= workEnd) {
+            return std::optional(Reply{When::NextBatch, {}, request_});
+        } else if (auto linked = linkSome(position); !linked) {
+            return linked.error();
+        }
+    }
+    // A queue that exists shows its jobs in dsmsg status, and retention keeps them however long they wait.
+    for (auto queue = linking_.queues.begin(); !refusal_ && queue != linking_.queues.end(); ++queue)
+        refusal_ = batch_.create(*queue);
+    return refusal_ ? std::optional(Reply{When::Now, std::move(*refusal_)}) : std::nullopt;
+}
+
+} // namespace dsmsg::queues
