@@ -147,7 +147,7 @@ Response BatchWrites::answerTo(const Group& group)
     const std::size_t unavailable = group.refused + group.undecided;
     // Nothing is in any log, and somebody else would take it: the whole request may go there as it is.
     if (group.accepted == 0 && group.undecided == 0 && !group.leaderUrl.empty())
-        return redirectResponse({group.leaderUrl}, "/send/batch", group.query);
+        return redirectResponse({group.leaderUrl}, group.path, group.query);
 
     Response response{.minimal = group.detail == Detail::Minimal};
     response.body.reserve(group.text.size() + group.slices.size() + resultBytesUsual);

@@ -32,6 +32,6 @@ dsmsg_layer(api HEADERS dsmsg_precompiled_gateway
        routes/EndpointEvents.cpp routes/Endpoints.cpp routes/MqttSessions.cpp routes/MqttUsers.cpp routes/Paging.h routes/Retaining.cpp
        routes/Queues.cpp routes/RaftJson.cpp routes/Removal.cpp routes/Retention.cpp routes/Room.cpp routes/Schedules.cpp routes/State.cpp
        metrics/QueueMetrics.cpp metrics/QueueMetrics.h routes/JobSweeps.cpp routes/QueueFigures.cpp
-       routes/Find.cpp routes/Sync.cpp routes/Time.cpp routes/Tokens.cpp routes/Trace.cpp
+       routes/Groups.cpp routes/Find.cpp routes/Sync.cpp routes/Time.cpp routes/Tokens.cpp routes/Trace.cpp
        streams/ObserveStream.cpp streams/ObserveStream.h streams/Observers.cpp streams/Observers.h
   DEPENDS dsmsg_mqtt dsmsg_front dsmsg_http dsmsg_signing)

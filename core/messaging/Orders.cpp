@@ -387,6 +387,8 @@ Need needOf(const Order& order)
     if (const auto* change = std::get_if<JobChange>(&order)) {
         if (std::ranges::any_of(change->jobs, &Job::hasOutcomeFlags))
             return {Release::V1_2, "fail"};
+        if (!change->groups.empty())
+            return {Release::V1_2, "group"};
         return change->hasLaterFields() ? Need{Release::V1_1, "history"} : Need();
     }
     if (std::holds_alternative<JobOffer>(order))

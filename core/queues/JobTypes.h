@@ -12,6 +12,7 @@
 namespace dsmsg::queues {
 
 using messaging::Attempt;
+using messaging::Group;
 using messaging::Job;
 using messaging::JobChange;
 using messaging::JobNote;

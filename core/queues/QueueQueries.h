@@ -107,6 +107,7 @@ struct QueueReport
     std::uint64_t withDead = 0; ///< the number of queues with dead jobs
     bool ownOnly = false;       ///< the client's rights do not cover all names
     std::vector<WorkerSummary> workers{};
+    std::vector<Group> groups{};
 };
 
 /// Asks for the summary of one queue, or for a page of all.
@@ -139,9 +140,13 @@ struct ShowQueues
     std::string namesAfter{};
     /// Asks for up to `limit` summaries of the queues' workers, instead of those of the queues.
     bool listsWorkers = false;
+    /// Asks for up to `limit` exceptions of the queue's groups after this Group::key, instead of its summary.
+    std::optional<std::string> groupsAfter{};
 
     Need need() const
     {
+        if (groupsAfter)
+            return {Release::V1_2, "groups"};
         return listsWorkers || (queue && names > 0) ? Need{Release::V1_2, listsWorkers ? "workers" : "names"}
                                                     : Need();
     }

@@ -103,6 +103,7 @@ struct JobResult
     std::optional<messaging::HttpAnswer> answer{};
     std::optional<Duration> ran{}; ///< how long the attempt has run; none: since its lease began
     bool once = false;             ///< of Extend: see Job::once
+    bool putsOffGroup = false;     ///< of Return or Retry: no job of its group is handed out for `after`
 
     std::size_t reportedBytes() const { return result.size() + progress.size(); }
 };
@@ -127,7 +128,9 @@ struct SettleJobs
     bool isTest() const { return results.empty() && !take && queue.starts_with(messaging::endpointPrefix); }
     Need need() const
     {
-        const auto isNew = [](const JobResult& one) { return one.action > SettleAction::Check || one.once; };
+        const auto isNew = [](const JobResult& one) {
+            return one.action > SettleAction::Check || one.once || one.putsOffGroup;
+        };
         return std::ranges::any_of(results, isNew) ? Need{Release::V1_2, "this action"} : Need();
     }
 };
@@ -187,9 +190,11 @@ struct ChangeQueue
     std::optional<EndpointChange> endpoint{};
     Sweep sweep{};
     bool applied = false; ///< the rule is set; only the retries of its endpoint are still to be made due
+    /// Changes the exception of this group instead of the rule.
+    std::optional<messaging::Patch<Group>> group{};
 
     bool setsFilter() const { return rule.gives(rule.values.filter); }
-    Need need() const { return rule.need(); }
+    Need need() const { return group ? group->need() : rule.need(); }
 };
 
 /// Settles all messages of a queue, or only the dead ones, or forgets the queue itself.

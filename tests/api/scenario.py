@@ -540,7 +540,7 @@ def alone(s: Session) -> None:
 
 PARTS = (
     sending, reading, streams, inboxes, queues, queue_settings, single_jobs, named_jobs,
-    schedules, bridges,
+    graphs, groups, schedules, bridges,
     hooks, endpoints, retention, the_node, members, broken_bodies, tokens, narrow_rights,
     missing_rights, handover,
 )

@@ -23,7 +23,8 @@ _STRIKES = 4
 _VALIDATED_MAX = 10
 # These need no administrator, and still change what later requests get.
 _LASTING = ("PUT /bridges/{name}", "PUT /queue/{name}", SCHEDULE)
-_NO_LIMITS = {"paused": False, "concurrency": 0, "rate": 0, "max_time": 0, "keep_done": None}
+_NO_LIMITS = {"paused": False, "concurrency": 0, "rate": 0, "max_time": 0, "keep_done": None,
+              "group_concurrency": 0, "group_rate": 0}
 
 
 class Run:

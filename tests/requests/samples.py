@@ -174,6 +174,7 @@ class Samples:
             "POST /queue/{name}/revive": lambda: {"body": {"seqs": [self._dead(name)]}},
             "GET /queue/{name}/jobs": lambda: {"query": self._jobs(name, rich)},
             "POST /queue/{name}/jobs": lambda: {"body": {"do": "cancel", "name": "scratch"}},
+            "POST /queue/{name}/groups": lambda: {"body": {"group": "scratch", "concurrency": 0}},
             "GET /queue/{name}/job": lambda: {
                 "query": self._waiting(name, "id" if rich else "seq")},
             "POST /queue/{name}/job": lambda: {"body": self._job_change(name, rich)},

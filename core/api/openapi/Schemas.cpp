@@ -103,6 +103,8 @@ void addRecords(Definitions& definitions)
         {"QueueSettings", See, QueueRule::table},
         {"GivenQueueSettings", Give, QueueRule::table},
         {"JobOptions", Give, JobOptions::table},
+        {"ShownGroup", See, Group::table},
+        {"GivenGroup", Give, Group::table, {"group"}},
         {"AttemptFacts", See, Attempt::table},
         {"QueueOptions", Give, requests::queueChange},
         {"ShownRule", See, RetentionRule::table},

@@ -60,6 +60,8 @@ void listQueues(const Request& request, const Caller& caller);
 void changeQueue(const Request& request, const Caller& caller);
 
 // QueueFigures.cpp
+void listGroups(const Request& request, const Caller& caller);
+void changeGroup(const Request& request, const Caller& caller);
 void listJobNames(const Request& request, const Caller& caller);
 void listWorkers(const Request& request, const Caller& caller);
 

@@ -115,8 +115,8 @@ std::optional<Refusal> readReported(std::string_view name, const JsonValue& valu
 
 std::optional<Refusal> readResult(const JsonValue& value, const HttpLimits& limits, queues::JobResult& result)
 {
-    constexpr std::array<std::string_view, 9> names{"lease",    "do",     "after", "reason", "result",
-                                                    "progress", "answer", "ran",   "once"};
+    constexpr std::array<std::string_view, 10> names{"lease",    "do",     "after", "reason", "result",
+                                                     "progress", "answer", "ran",   "once",   "group"};
     std::array<JsonValue, names.size()> values;
     if (value.kind != JsonKind::Object)
         return Refusal{400, "each of results must be an object: {\"lease\": ..., \"do\": \"done\"}"};
@@ -163,6 +163,13 @@ std::optional<Refusal> readResult(const JsonValue& value, const HttpLimits& limi
     if (!values[8].missing() &&
         (values[8].kind != JsonKind::Boolean || result.action != SettleAction::Extend))
         return Refusal{400, R"(once is true or false, and belongs to "do": "extend")"};
+    result.putsOffGroup = values[9].raw == "true";
+    const bool comesBack = result.action == SettleAction::Return || result.action == SettleAction::Retry;
+    if (!values[9].missing() &&
+        (values[9].kind != JsonKind::Boolean || !comesBack || result.after <= Duration::zero()))
+        return Refusal{
+            400,
+            R"(group is true or false, and belongs to "do": "return" or "retry" with the seconds in after)"};
     if (!values[4].missing() && result.action != SettleAction::Done && result.action != SettleAction::Fail)
         return Refusal{400, R"(result belongs to "do": "done" or "fail"; a failed attempt has a reason)"};
     if (!values[5].missing() && result.action == SettleAction::Check)

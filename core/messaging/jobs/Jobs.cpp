@@ -2,8 +2,8 @@
 //
 // A job is [seq, state, attempts, lease, key, take, time, at, note], and goes on with [suspicion, due] and
 // [flags] if it needs them. A change is [queue, through, anew, [settled ...], [job ...], [key, from, ...]],
-// and likewise goes on with [[dropped ...], sent], and then with [[note ...], [reopening ...]]. A note is
-// [seq, attempt or null, progress, result].
+// and likewise goes on with [[dropped ...], sent], then with [[note ...], [reopening ...]], and then with
+// [group ...]. A note is [seq, attempt or null, progress, result].
 #include "core/messaging/jobs/Jobs.h"
 
 #include <algorithm>
@@ -23,7 +23,8 @@ enum Length : std::uint8_t
 {
     Legacy,
     First,
-    Later
+    Later,
+    Grouped
 };
 
 /// The lengths of a record's array, by Length.
@@ -100,6 +101,8 @@ Length lengthOf(const Job& job)
 
 Length lengthOf(const JobChange& change)
 {
+    if (!change.groups.empty())
+        return Grouped;
     if (!change.notes.empty() || !change.reopened.empty())
         return Later;
     return change.dropped.empty() && change.sent == 0 ? Legacy : First;
@@ -260,6 +263,10 @@ void writeJobChange(CborWriter& writer, const JobChange& change)
     writer.array(change.reopened.size());
     for (const Reopening& reopening : change.reopened)
         writeRecord(writer, reopening);
+    if (!change.groups.empty())
+        writer.array(change.groups.size());
+    for (const Group& group : change.groups)
+        writeRecord(writer, group);
 }
 
 JobChange readJobChange(CborReader& reader)
@@ -286,6 +293,8 @@ JobChange readJobChange(CborReader& reader)
         change.notes.push_back(readNote(reader));
     for (std::uint64_t n = reader.array(); n > 0 && reader.ok(); --n)
         change.reopened.push_back(readRecord<Reopening>(reader));
+    for (std::uint64_t n = length == Grouped ? reader.array() : 0; n > 0 && reader.ok(); --n)
+        readRecord(reader, change.groups.emplace_back());
     return change;
 }
 

@@ -19,6 +19,7 @@
 #include "core/base/Ids.h"
 #include "core/messaging/Message.h"
 #include "core/messaging/jobs/Endpoint.h"
+#include "core/messaging/jobs/Group.h"
 #include "core/messaging/jobs/JobStatus.h"
 #include "core/messaging/records/Record.h"
 #include "core/messaging/topics/TopicFilter.h"
@@ -62,6 +63,12 @@ struct QueueRule
         endpoint{}; ///< Endpoint::encoded(), because a rule is written far more often than this is read
     std::string disabled{}; ///< why the cluster has paused it; empty: it has not
 
+    // As `concurrency` and `rate`, for each group by itself.
+    std::uint32_t groupConcurrency = 0;
+    std::uint32_t groupRate = 0;
+    Duration groupRatePeriod = std::chrono::seconds(1);
+
+    bool limitsGroups() const { return groupConcurrency != 0 || groupRate != 0; }
     bool isEndpoint() const { return !endpoint.empty(); }
     /// Whether the endpoint is resumed or has other settings, so that its failures say nothing about its next
     /// attempt.
@@ -173,10 +180,12 @@ struct JobChange
 
     std::vector<JobNote> notes{};      ///< each on a job that this changes
     std::vector<Reopening> reopened{}; ///< each is among `jobs`, too
+    std::vector<Group> groups{};       ///< as they are from now on
 
     bool empty() const
     {
-        return !anew && settled.empty() && jobs.empty() && lines.empty() && dropped.empty() && !through;
+        return !anew && settled.empty() && jobs.empty() && lines.empty() && dropped.empty() && !through &&
+               groups.empty();
     }
     bool operator==(const JobChange&) const = default;
     /// Whether it has a field that release 1.0 cannot read.

@@ -32,6 +32,22 @@ constexpr Field queueRule[]{
     {12, "filters", member<&QueueRule::filters>, plain, Nothing, V1_1},
     {13, "endpoint", member<&QueueRule::endpoint>, binary, Nothing, V1_1},
     {14, "disabled", member<&QueueRule::disabled>, plain, Nothing, V1_1},
+    {15, "group_concurrency", member<&QueueRule::groupConcurrency>, countLimit, Both, V1_2, "the most jobs of one group that are leased at once; 0: no limit"},
+    {16, "group_rate", member<&QueueRule::groupRate>, countLimit, Both, V1_2, "the most jobs of one group that are handed out in any group_rate_period; 0: no limit"},
+    {17, "group_rate_period", member<&QueueRule::groupRatePeriod>, lease, Both, V1_2, "seconds; default: 1"},
+};
+
+constexpr Field group[]{
+    {1, "key", member<&Group::key>, binary, Nothing, V1_2},
+    {2, "group", member<&Group::name>, name, Both, V1_2},
+    {3, "concurrency", member<&Group::concurrency>, countLimit, Both, V1_2, "instead of the queue's group_concurrency; null: as that; 0: no limit"},
+    {4, "rate", member<&Group::rate>, countLimit, Both, V1_2, "likewise, for group_rate"},
+    {5, "rate_period", member<&Group::ratePeriod>, lease, Both, V1_2, "likewise, for group_rate_period"},
+    {6, "paused", member<&Group::paused>, plain, Both, V1_2, "none of its jobs is handed out; false also ends a wait that a worker has asked for"},
+    {7, "put_off_at", member<&Group::putOffAt>, plain, Nothing, V1_2},
+    {8, "put_off_for", member<&Group::putOffFor>, plain, Nothing, V1_2},
+    {9, "starts", member<&Group::starts>, binary, Nothing, V1_2},
+    {10, "used_until", member<&Group::usedUntil>, plain, Nothing, V1_2},
 };
 
 constexpr Field endpoint[]{
@@ -221,6 +237,7 @@ bool isSoundHook(const void* record)
 } // namespace tables
 
 const Table QueueRule::table{tables::queueRule, defaultsOf<QueueRule>, &arrays::queueRule};
+const Table Group::table{tables::group, defaultsOf<Group>};
 const Table Endpoint::table{tables::endpoint, defaultsOf<Endpoint>};
 const Table EndpointHealth::table{tables::endpointHealth, defaultsOf<EndpointHealth>};
 const Table HttpAnswer::table{tables::httpAnswer, defaultsOf<HttpAnswer>};

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/queues/dispatch/Changes.h"
 
+#include "core/queues/dispatch/GroupLimits.h"
+
 namespace dsmsg::queues {
 
 namespace {
@@ -30,6 +32,13 @@ Result<Reply> Changes::serve(const ChangeQueue& request, QueueKind& kind)
     if (!decision.isUndisturbed() || !batch_.hasRoom())
         return Reply{When::NextBatch};
     const QueueRule rule = request.rule.appliedTo(decision.rule());
+    if (traitsOf(request.queue).isPooled() && (request.group || rule.limitsGroups()))
+        return Reply{When::Now,
+                     Error{Error::Kind::Invalid, "only the groups of a queue can have limits; give this " +
+                                                     std::string(traitsOf(request.queue).noun) +
+                                                     " a concurrency or a rate"}};
+    if (request.group)
+        return GroupLimits(batch_).change(decision, *request.group);
     if (rule.keepDone && rule.allFilters() != decision.rule().allFilters() && batch_.principal() &&
         !batch_.principal()->administers())
         return Reply{

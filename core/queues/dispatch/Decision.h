@@ -39,6 +39,11 @@ struct Decision
     /// the applied counts.
     std::size_t handedOut = 0;
     std::size_t released = 0;
+    /// By Group::key: the groups that this batch changes, and by how much their leases grow.
+    std::map<std::string, Group> groups;
+    std::map<std::string, std::int64_t> groupLeases;
+    /// The lanes that its takes have found at a limit. They stop at QueueLimits::slice.
+    std::size_t skippedLanes = 0;
     /// An attempt has failed that may throttle or disable the queue. Its pool skips it until that is applied.
     bool hasFailure = false;
     /// `change` goes into the log even if it is empty, so that the ledger has the queue.

@@ -48,6 +48,8 @@ public:
     /// The next job, until pop() is called.
     std::optional<Pick> peek();
     void pop();
+    /// Leaves out the rest of that job's lane.
+    void skipLane() { next_.reset(); }
 
 private:
     struct Cursor

@@ -271,6 +271,8 @@ void OpenBatch::finish(DecidedBatch& decided)
     for (auto& [name, decision] : decisions_) {
         decided.isExclusive = decided.isExclusive || decision.isExclusive;
         decided.handedOut += decision.handedOut;
+        for (const auto& [key, group] : decision.groups)
+            decision.change.groups.push_back(group);
         const bool exists = decision.head != nullptr || decision.creates || !decision.operations.empty() ||
                             !decision.change.empty();
         if (!decision.claimant.empty() && exists)

@@ -215,6 +215,7 @@ std::optional<QueueTime> QueueDispatcher::time() const
 void QueueDispatcher::close()
 {
     guard_ = {};
+    queues_.index().dropGates();
     forgetBatches();
 }
 

@@ -63,6 +63,18 @@ bool QueueInspector::addWorkers(const std::string& queue, std::vector<WorkerSumm
     return unseen == 0;
 }
 
+QueueReport QueueInspector::groups(const ShowQueues& request) const
+{
+    QueueReport report;
+    const std::string queue = request.queue.value_or("");
+    auto group = queues_.groups().exceptionAfter(queue, request.groupsAfter.value_or(""));
+    for (; group && report.groups.size() < request.limit;
+         group = queues_.groups().exceptionAfter(queue, group->key))
+        report.groups.push_back(*group);
+    report.more = group.has_value();
+    return report;
+}
+
 QueueReport QueueInspector::workers(const ShowQueues& request)
 {
     QueueReport report{{}, 0, 0, false, time_.stamp, machine_.applied().index};

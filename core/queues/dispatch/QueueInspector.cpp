@@ -155,8 +155,10 @@ Result<QueueInspector::Shown<ShowQueues>> QueueInspector::answer(const ShowQueue
     if (isPool(*request.queue))
         return Shown<ShowQueues>{sumOfPool(*request.queue)};
     const auto denial = filterDenial(queues_, *request.queue, request.principal);
-    if (denial && (denial->kind == Error::Kind::NotFound || request.names > 0))
+    if (denial && (denial->kind == Error::Kind::NotFound || request.names > 0 || request.groupsAfter))
         return Shown<ShowQueues>{*denial};
+    if (request.groupsAfter)
+        return Shown<ShowQueues>{groups(request)};
     const bool shows = !denial; // its details name the keys of messages
     return withQueue<ShowQueues>(*request.queue, [&](const TrackedQueue& queue) -> Result<Shown<ShowQueues>> {
         auto one = summary(queue, shows ? request.detail : 0);

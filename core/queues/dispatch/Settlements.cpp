@@ -116,11 +116,20 @@ void Settlements::addToHistory(Decision& decision, const Job& job, std::string_v
     batch_.used().noteBytes += attempt.worker.size() + attempt.reason.size() + attempt.answer.body.size();
 }
 
+void Settlements::countRelease(Decision& decision, const Job& job)
+{
+    if (job.state != JobState::Leased)
+        return;
+    ++decision.released;
+    if (decision.rule().groupConcurrency != 0 || batch_.state().groups().wasUsed())
+        groups_.released(decision, job.seq);
+}
+
 SettledJob Settlements::release(Decision& decision, const Job& job, Job next, std::string_view outcome,
                                 const JobResult& result)
 {
     const bool isLeased = job.state == JobState::Leased;
-    decision.released += isLeased ? 1U : 0U;
+    countRelease(decision, job);
     if (job.stopping) {
         next = released(job, JobState::Cancelled, batch_.time().stamp, "it was cancelled while it ran");
         outcome = outcomes::cancelled;
@@ -142,7 +151,7 @@ SettledJob Settlements::settle(QueueKind& kind, Decision& decision, const Job& j
         if (!isLeased || job.attempts != 1 || result.reportedBytes() > 0 || result.answer || result.ran ||
             batch_.ledger().histories().has(decision.queue(), job.seq))
             addToHistory(decision, job, outcomes::done, {}, result);
-        decision.released += isLeased ? 1U : 0U;
+        countRelease(decision, job);
         decision.touched.insert(job.seq);
         decision.change.settled.push_back(job.seq);
         ++batch_.used().changes;
@@ -295,17 +304,32 @@ Result<Reply> Settlements::serve(const SettleJobs& request, QueueKind& kind)
     const std::size_t bytesPerReason = noteBytes > OpenBatch::noteBytesMax
                                            ? (OpenBatch::noteBytesMax - reported) * 2 / 3 / jobs.size()
                                            : reasonBytes;
+    if (auto done = settleAll(request, kind, jobs, objections, bytesPerReason, settled); !done)
+        return done.error();
+    const bool changes = batch_.used().changes != before || !request.send.empty();
+    return takeAlong(request, kind, changes ? When::Applied : When::Now, std::move(settled));
+}
+
+Result<void> Settlements::settleAll(const SettleJobs& request, QueueKind& kind,
+                                    std::span<const std::optional<Job>> jobs,
+                                    std::span<const std::string> objections, std::size_t reasonBytes,
+                                    SettledJobs& settled)
+{
     for (std::size_t i = 0; i < jobs.size(); ++i) {
         const std::optional<Job>& job = jobs[i];
-        settled.results.push_back(
-            job && objections[i].empty()
-                ? settle(kind, decisionOf(request, request.results[i]), *job, request.results[i],
-                         bytesPerReason)
-                : SettledJob{std::nullopt,
-                             objections[i],
-                             {},
-                             {},
-                             job && (job->stopping || (job->state == JobState::Cancelled && !job->failed))});
+        if (!job || !objections[i].empty()) {
+            const bool isCancelled =
+                job && (job->stopping || (job->state == JobState::Cancelled && !job->failed));
+            settled.results.push_back({std::nullopt, objections[i], {}, {}, isCancelled});
+            continue;
+        }
+        const JobResult& result = request.results[i];
+        Decision& decision = decisionOf(request, result);
+        settled.results.push_back(settle(kind, decision, *job, result, reasonBytes));
+        if (!result.putsOffGroup || changesNothing(*job, result))
+            continue;
+        if (auto done = groups_.putOff(decision, job->seq, result.after.value_or(Duration())); !done)
+            return done;
     }
     return {};
 }

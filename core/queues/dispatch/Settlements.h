@@ -5,6 +5,7 @@
 
 #include "core/queues/dispatch/Attendance.h"
 #include "core/queues/dispatch/FollowUps.h"
+#include "core/queues/dispatch/GroupLimits.h"
 #include "core/queues/dispatch/QueueKind.h"
 
 namespace dsmsg::queues {
@@ -34,12 +35,18 @@ private:
                                   const JobResult& result, bool sends);
     SettledJob settle(QueueKind& kind, Decision& decision, const Job& job, const JobResult& result,
                       std::size_t reasonBytes);
+    /// Frees the job's place in the concurrency of its queue and its group, if it is leased.
+    void countRelease(Decision& decision, const Job& job);
     /// Records `next`, which follows a lease that has not succeeded, and how the attempt has ended.
     SettledJob release(Decision& decision, const Job& job, Job next, std::string_view outcome,
                        const JobResult& result);
     /// Adds the reported progress and the ended attempt to the job's history. Empty `outcome`: none ends.
     void addToHistory(Decision& decision, const Job& job, std::string_view outcome, std::string_view reason,
                       const JobResult& result);
+    /// Settles the jobs of a request that has passed all checks. Both spans have one item for each result.
+    Result<void> settleAll(const SettleJobs& request, QueueKind& kind,
+                           std::span<const std::optional<Job>> jobs, std::span<const std::string> objections,
+                           std::size_t reasonBytes, SettledJobs& settled);
     /// Answers a request with `send` that has a lost lease. It may be the repeat of a request that succeeded.
     Result<Reply> refuseOrRepeat(const SettleJobs& request, QueueKind& kind,
                                  const std::vector<std::string>& objections);
@@ -49,6 +56,7 @@ private:
     OpenBatch& batch_;
     Attendance& attendance_;
     FollowUps followUps_{batch_};
+    GroupLimits groups_{batch_};
 };
 
 } // namespace dsmsg::queues

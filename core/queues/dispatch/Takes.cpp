@@ -80,13 +80,18 @@ Result<Reply> Takes::serve(const TakeJobs& request, std::uint64_t parts)
     if (parts != 0)
         allowed =
             std::min(allowed, (std::max<std::size_t>(queue.count(JobStatus::Ready), 1) + parts - 1) / parts);
+    if (queue.gates)
+        queue.gates->openDue(batch_.time().stamp);
     const std::size_t changes = batch_.used().changes;
     if (TakenJobs taken = handOut(decision, request, allowed, take); !taken.messages.empty())
         return Reply{When::Applied, std::move(taken)};
     if (batch_.used().changes != changes) // it has found only expired or outdated jobs
         return Reply{When::Applied, {}, request};
-    if (decision.head == nullptr || (allowed > 0 && !queue.isExact()))
+    if (decision.head == nullptr || (allowed > 0 && !queue.isExact()) ||
+        decision.skippedLanes >= batch_.state().limits().slice)
         return Reply{When::NextBatch};
+    if (queue.gates)
+        wake = std::min(wake, queue.gates->openDue(batch_.time().stamp));
     if (request.wait > Milliseconds::zero())
         wakeups_.await(request.queue, std::max(wake, batch_.time().stamp + Duration(1)));
     attendance_.note(request.queue, request.worker, batch_.time().now, request.wait);
@@ -145,15 +150,9 @@ std::size_t Takes::allowance(const Decision& decision, std::uint32_t concurrency
     }
     if (rule.rate == 0)
         return allowed;
-    std::uint64_t started = unapplied;
-    for (const Starts& starts : decision.head->starts) {
-        if (starts.at + rule.ratePeriod <= batch_.time().stamp ||
-            isFromWrongClock(starts.at, batch_.time().stamp))
-            continue;
-        started += starts.count;
-        wake = std::min(wake, starts.at + rule.ratePeriod);
-    }
-    return std::min(allowed, rest(rule.rate, started));
+    const std::uint64_t started =
+        startedWithin(decision.head->starts, rule.ratePeriod, batch_.time().stamp, wake);
+    return std::min(allowed, rest(rule.rate, started + unapplied));
 }
 
 /// The picker whose job comes next; null: there is none for this worker. `alone`: it has no job in this take
@@ -203,13 +202,18 @@ TakenJobs Takes::handOut(Decision& decision, const TakeJobs& request, std::size_
     const std::size_t bytesMax = takenBytesMax(budget_->free() - std::min(budget_->free(), bytesBefore));
     TakenJobs taken;
     while (taken.messages.size() < most && batch_.used().messageBytes - bytesBefore < bytesMax &&
-           batch_.hasRoom()) {
+           batch_.hasRoom() && decision.skippedLanes < batch_.state().limits().slice) {
         const bool isAhead = taken.messages.size() + request.ahead >= request.max;
         JobPicker* picker = choose(decision, request, taken.messages.empty() && !isAhead);
         const auto pick = picker != nullptr ? picker->peek() : std::nullopt;
         const auto next = pick ? batch_.index().job(*decision.tracked, pick->seq) : std::nullopt;
         if (!next)
             break;
+        if (!next->group.empty() && !groups_.admits(decision, *next)) {
+            picker->skipLane();
+            ++decision.skippedLanes;
+            continue;
+        }
         const auto before = next->recorded ? batch_.jobOf(decision, next->seq) : std::nullopt;
         const std::uint32_t attempt = (before ? before->attempts : 0) + 1;
         if (next->expires && *next->expires <= batch_.time().certain) {
@@ -236,6 +240,8 @@ TakenJobs Takes::handOut(Decision& decision, const TakeJobs& request, std::size_
                       {next->seq, JobState::Leased, attempt, ++decision.leases, 0, take, lease,
                        batch_.time().stamp, request.worker, next->suspicion, next->due, false, isAhead});
         ++decision.handedOut;
+        if (!next->group.empty())
+            groups_.leased(decision, *next);
         batch_.used().messageBytes += next->bytes;
         taken.messages.push_back({nullptr,
                                   {next->seq, decision.leases},

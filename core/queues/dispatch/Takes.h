@@ -4,7 +4,7 @@
 #pragma once
 
 #include "core/queues/dispatch/Attendance.h"
-#include "core/queues/dispatch/OpenBatch.h"
+#include "core/queues/dispatch/GroupLimits.h"
 #include "core/queues/dispatch/Wakeups.h"
 
 namespace dsmsg::queues {
@@ -42,6 +42,7 @@ private:
     bool cancelOutdated(Decision& decision, Seq seq);
 
     OpenBatch& batch_;
+    GroupLimits groups_{batch_};
     Wakeups& wakeups_;
     Attendance& attendance_;
     const std::shared_ptr<AnswerBudget>& budget_;

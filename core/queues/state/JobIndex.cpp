@@ -267,6 +267,7 @@ void JobIndex::advance(TrackedQueue& queue, UnixTime now, std::size_t& budget)
 /// Delays the jobs that are no longer due. The time goes back when a leader with a slower clock takes over.
 void JobIndex::rewind(TrackedQueue& queue)
 {
+    queue.gates.reset();
     std::string from = timeKey(queue, JobsByAge, queue.now + Duration(1), Seq());
     while (const auto row = rows_.first(from, QueueRows::listBytes)) {
         from = std::string(row->key) + '\0';

@@ -14,7 +14,7 @@
 #include <set>
 
 #include "core/queues/JobTypes.h"
-#include "core/queues/state/QueueRows.h"
+#include "core/queues/state/GroupGates.h"
 
 namespace dsmsg::queues {
 
@@ -110,6 +110,9 @@ public:
     std::vector<std::string> takeNews();
     /// Puts the changed heads into the rows.
     void putHeads();
+    /// Makes the gates of the queue, if it has none. The index keeps them true until its time goes back.
+    GroupGates& gatesOf(TrackedQueue& queue) const;
+    void dropGates();
 
     // --- changes of jobs (JobIndex.cpp) ---
     void add(TrackedQueue& queue, IndexedJob job);
@@ -150,6 +153,8 @@ public:
     /// The lane of the next group with the same suspicion and priority.
     std::optional<Lane> laneAfter(const TrackedQueue& queue, const Lane& lane) const;
     std::optional<Seq> next(const TrackedQueue& queue, const Lane& lane, Seq after) const;
+    /// Has firstLane() and laneAfter() pass over the lane of this job; see GroupGates::close().
+    void closeLane(TrackedQueue& queue, const IndexedJob& job, UnixTime until) const;
     struct BusyKey
     {
         std::uint64_t blocked = 0;
@@ -194,7 +199,8 @@ private:
     std::string timeKey(const TrackedQueue& queue, List list, UnixTime time, Seq seq) const;
     static UnixTime timeIn(std::string_view key);
     std::string laneKey(const TrackedQueue& queue, const Lane& lane) const;
-    std::optional<Lane> laneAt(std::string_view from, std::size_t prefixBytes) const;
+    std::optional<Lane> laneAt(const TrackedQueue& queue, const std::string& from,
+                               std::size_t prefixBytes) const;
     std::string lineKey(const TrackedQueue& queue, std::string_view key, Rank rank) const;
     Front frontOf(const TrackedQueue& queue, std::string_view key) const;
     std::optional<IndexedJob> decode(Seq seq, std::string_view value) const;

@@ -188,9 +188,11 @@ std::string JobIndex::nameAfter(const TrackedQueue& queue, std::string_view afte
     return std::string(row ? row->key.substr(QueueRows::listBytes) : "");
 }
 
-std::optional<JobIndex::Lane> JobIndex::laneAt(std::string_view from, std::size_t prefixBytes) const
+std::optional<JobIndex::Lane> JobIndex::laneAt(const TrackedQueue& queue, const std::string& from,
+                                               std::size_t prefixBytes) const
 {
-    const auto row = rows_.first(from, prefixBytes);
+    const auto row =
+        queue.gates ? queue.gates->first(rows_, from, prefixBytes) : rows_.first(from, prefixBytes);
     if (!row)
         return std::nullopt;
     const std::string_view key = row->key;
@@ -202,17 +204,22 @@ std::optional<JobIndex::Lane> JobIndex::laneAt(std::string_view from, std::size_
 std::optional<JobIndex::Lane> JobIndex::firstLane(const TrackedQueue& queue, Suspicion suspicion,
                                                   int priority) const
 {
-    return laneAt(laneKey(queue, {suspicion, static_cast<std::int8_t>(priority), {}}), laneBytes - 1);
+    return laneAt(queue, laneKey(queue, {suspicion, static_cast<std::int8_t>(priority), {}}), laneBytes - 1);
 }
 
 std::optional<JobIndex::Lane> JobIndex::laneAfter(const TrackedQueue& queue, const Lane& lane) const
 {
-    return laneAt(laneKey(queue, lane) + placeOf(Seq(UINT64_MAX)), laneBytes);
+    return laneAt(queue, laneKey(queue, lane) + placeOf(Seq(UINT64_MAX)), laneBytes);
 }
 
 std::optional<Seq> JobIndex::next(const TrackedQueue& queue, const Lane& lane, Seq after) const
 {
     return rows_.seqAfter(laneKey(queue, lane), after);
+}
+
+void JobIndex::closeLane(TrackedQueue& queue, const IndexedJob& job, UnixTime until) const
+{
+    gatesOf(queue).close(listKey(queue, job).substr(0, laneBytes), job.group, until);
 }
 
 std::vector<JobIndex::BusyKey> JobIndex::busyKeys(const TrackedQueue& queue, std::size_t limit) const

@@ -187,4 +187,22 @@ void JobIndex::putHeads()
     }
 }
 
+GroupGates& JobIndex::gatesOf(TrackedQueue& queue) const
+{
+    if (queue.gates)
+        return *queue.gates;
+    queue.gates = std::make_shared<GroupGates>();
+    for (Place place; const auto seq = next(queue, JobStatus::Leased, place);) {
+        if (const auto leased = job(queue, *seq); leased && !leased->group.empty())
+            queue.gates->leaseBegan(leased->group);
+    }
+    return *queue.gates;
+}
+
+void JobIndex::dropGates()
+{
+    for (auto& [name, queue] : queues_)
+        queue.gates.reset();
+}
+
 } // namespace dsmsg::queues

@@ -15,24 +15,6 @@ constexpr char markList = 'm';
 constexpr char attemptList = 'a';
 constexpr std::uint64_t marksPerRow = 64;
 
-/// Records the start of a lease for the rate limit. Starts within a 32nd of the period share one item, with
-/// the time of the last. So the rate is never exceeded, and at most a 32nd of it is lost.
-void noteStart(QueueHead& queue, UnixTime at)
-{
-    constexpr int itemsPerPeriod = 32;
-    std::vector<Starts>& starts = queue.starts;
-    if (queue.rule.rate == 0)
-        return starts.clear();
-    std::erase_if(starts, [&](const Starts& old) { return isFromWrongClock(old.at, at); });
-    const Duration grain = queue.rule.ratePeriod / itemsPerPeriod + Duration(1);
-    if (!starts.empty() && starts.back().at.time_since_epoch() / grain >= at.time_since_epoch() / grain) {
-        starts.back() = {std::max(starts.back().at, at), starts.back().count + 1};
-        return;
-    }
-    std::erase_if(starts, [&](const Starts& old) { return old.at + queue.rule.ratePeriod <= at; });
-    starts.push_back({at, 1});
-}
-
 } // namespace
 
 Result<void> JobLedger::load(const std::vector<messaging::StatePart>& parts)
@@ -310,7 +292,8 @@ std::vector<Seq> JobLedger::changeRows(QueueHead& queue, const JobChange& change
         if (next.lease > queue.leases) {
             queue.leases = next.lease;
             if (next.state == JobState::Leased)
-                noteStart(queue, next.at);
+                queue.rule.rate == 0 ? queue.starts.clear()
+                                     : noteStart(queue.starts, queue.rule.ratePeriod, next.at);
         }
         if (const auto record = job(queue, next.seq); isOpen(queue, next.seq, record, before)) {
             noteTransition(queue, next.seq, record, &next, stamp);

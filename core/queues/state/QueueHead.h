@@ -6,6 +6,7 @@
 
 #include "core/messaging/Store.h"
 #include "core/queues/QueueTraits.h"
+#include "core/queues/state/Starts.h"
 
 namespace dsmsg::queues {
 
@@ -31,13 +32,6 @@ struct FailureStreak
     std::string name{};     ///< empty: they have none, or one that is not tallied
     std::uint64_t jobs = 0; ///< 0: there is no streak
     UnixTime last{};
-};
-
-/// Leases that began at about the same time, the last of them at `at`.
-struct Starts
-{
-    UnixTime at;
-    std::uint64_t count = 0;
 };
 
 struct QueueHead

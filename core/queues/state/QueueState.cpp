@@ -107,7 +107,9 @@ bool QueueState::carryOut(const messaging::SetQueue& operation)
     if (head->rule.filter != operation.rule->filter || head->rule.filters != operation.rule->filters)
         index_.drop(operation.queue);
     ledger_.setRule(*head, *operation.rule);
-    index_.setDeadHold(track(operation.queue), operation.rule->deadHold);
+    TrackedQueue& queue = track(operation.queue);
+    index_.setDeadHold(queue, operation.rule->deadHold);
+    queue.gates.reset();
     return true;
 }
 

@@ -9,6 +9,8 @@
 
 #include "core/messaging/AppliedEntry.h"
 #include "core/messaging/Command.h"
+#include "core/queues/state/GroupTable.h"
+#include "core/queues/state/JobGraph.h"
 #include "core/queues/state/JobIndex.h"
 #include "core/queues/state/JobLedger.h"
 #include "core/queues/state/JobOptionTable.h"

@@ -134,6 +134,11 @@ void parts(auto& io, A<queues::EndpointChange> auto& v)
     record(io, later(v.settings.values, &v.settings.given), v.firstSecret, v.overlap, v.dropsUnmatched);
 }
 
+void parts(auto& io, A<messaging::Patch<messaging::Group>> auto& v)
+{
+    record(io, later(v.values, &v.given));
+}
+
 void parts(auto& io, A<queues::ChangeQueue> auto& v)
 {
     auto& rule = v.rule.values;
@@ -141,7 +146,7 @@ void parts(auto& io, A<queues::ChangeQueue> auto& v)
     record(io, v.queue, of(rule.lease), of(rule.attempts), of(rule.backoff), of(rule.deadHold),
            of(rule.paused), of(rule.concurrency), of(rule.rate), of(rule.ratePeriod), of(rule.maxTime),
            isGiven(v.rule, rule.keepDone), rule.keepDone, isGiven(v.rule, rule.filter), rule.filter,
-           v.fromFirst, later(rule, &v.rule.given), v.endpoint);
+           v.fromFirst, later(rule, &v.rule.given), v.endpoint, v.group);
 }
 
 void parts(auto& io, A<queues::NewSchedule> auto& v)

@@ -33,12 +33,12 @@ void parts(auto& io, A<Draft> auto& v)
 void parts(auto& io, A<queues::JobLabels> auto& v) { record(io, v.name, v.ref); }
 void parts(auto& io, A<queues::TakeJobs> auto& v) { record(io, v.queue, v.max, v.lease, v.takeId, v.worker, v.wait, v.ahead); }
 void parts(auto& io, A<messaging::HttpAnswer> auto& v) { record(io, later(v)); }
-void parts(auto& io, A<queues::JobResult> auto& v) { record(io, v.lease.seq, v.lease.number, v.action, v.after, v.reason, v.result, v.progress, v.lease.endpoint, v.answer, v.ran, v.once); }
+void parts(auto& io, A<queues::JobResult> auto& v) { record(io, v.lease.seq, v.lease.number, v.action, v.after, v.reason, v.result, v.progress, v.lease.endpoint, v.answer, v.ran, v.once, v.putsOffGroup); }
 void parts(auto& io, A<queues::SettleJobs> auto& v) { record(io, v.queue, v.results, v.send, v.take); }
 void parts(auto& io, A<queues::PurgeQueue> auto& v) { record(io, v.queue, v.what, v.reason, v.labels); }
 void parts(auto& io, A<queues::ReviveJobs> auto& v) { record(io, v.queue, v.seqs, v.reason, v.which, v.since, v.until, v.labels); }
 void parts(auto& io, A<queues::ChangeJobs> auto& v) { record(io, v.queue, v.cancels, v.status, v.labels, v.reason); }
-void parts(auto& io, A<queues::ShowQueues> auto& v) { record(io, v.queue, v.after, v.limit, v.detail, v.search, v.sort, v.offset, v.idle, v.onlyEndpoints, v.onlyBusy, v.names, v.namesAfter, v.listsWorkers); }
+void parts(auto& io, A<queues::ShowQueues> auto& v) { record(io, v.queue, v.after, v.limit, v.detail, v.search, v.sort, v.offset, v.idle, v.onlyEndpoints, v.onlyBusy, v.names, v.namesAfter, v.listsWorkers, v.groupsAfter); }
 void parts(auto& io, A<queues::ShowJobs> auto& v) { record(io, v.queue, v.status, v.after, v.limit, v.reason, v.backwards, v.brief, v.attempts, v.retrying, v.labels, v.hasAnyStatus); }
 void parts(auto& io, A<queues::ShowJob> auto& v) { record(io, v.queue, v.job.seq, v.job.msgId, v.job.idSpace, v.wait, v.list, v.after); }
 void parts(auto& io, A<queues::ChangeJob> auto& v) { record(io, v.queue, v.job.seq, v.job.msgId, v.action, v.at, v.delay, v.job.idSpace); }
@@ -125,7 +125,7 @@ void parts(auto& io, A<queues::QueueSummary> auto& v)
 void parts(auto& io, A<queues::QueueReport> auto& v)
 {
     record(io, v.queues, v.matching, v.dead, v.more, v.at, v.applied, v.ready, v.delayed, v.blocked, v.leased,
-           v.done, v.withDead, v.ownOnly, v.workers);
+           v.done, v.withDead, v.ownOnly, v.workers, v.groups);
 }
 
 void parts(auto& io, A<messaging::Attempt> auto& v) { record(io, later(v)); }

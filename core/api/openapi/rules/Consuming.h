@@ -55,7 +55,7 @@ inline constexpr std::string_view settle = R"rules(
 - For a worker with its own rules of retrying, three more actions settle a job, each with a `reason`. `fail`: it
   has failed for good. `cancel`: it is not to run. `resent`: the attempt has failed, and the worker has sent
   another job for the next one; this job is cancelled, and counts as retried, too. These actions, `once` and
-  `ran` need the `release` 1.2.
+  `ran` need the `release` 1.2, and so do `group`, and `job.after` in `send`.
 - A job that was cancelled while it runs cannot be extended: the result is `lost`, with the `reason_code`
   `job_cancelled`. `done` still counts, and any other action makes the job `cancelled`.
 - A late result counts unless another worker has the job now. Then its `status` is `lost`. The other results

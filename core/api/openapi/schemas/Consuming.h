@@ -41,6 +41,7 @@ Verdict = exactly{lease: text "as it came with the message", do: 'done'|'extend'
     after?: num "seconds until the message comes back, or until the lease ends",
     reason?: text "why the attempt failed; of more than 4096 bytes, the first 1024 and the end are kept",
     ran?: num "seconds that the attempt has run, if it began later than its lease",
+    group?: bool "with return or retry, and after: no job of its group is handed out for so long",
     once?: bool "with extend: the job has begun, and is dead if its lease ends",
     result?: any "with done or fail: up to 64 KiB of JSON, kept as long as the message", progress?: any "up to 4 KiB of JSON",
     answer?: exactly{...GivenAnswer} "of the receiver to which the worker has posted the job"}
