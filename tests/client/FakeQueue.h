@@ -38,6 +38,7 @@ struct FakeQueue
     QString unwanted;         ///< a recipient to whom nothing may be sent
     int answersLost = 0;      ///< of requests that are carried out
     QList<QByteArray> bodies; ///< of /settle
+    QString release;          ///< that its answers name; empty: none
 
     explicit FakeQueue(int messages)
         : count(messages)
@@ -66,6 +67,8 @@ struct FakeQueue
     FakeReply reply(int status, QJsonObject body)
     {
         body.insert(QStringLiteral("queue"), QStringLiteral("q"));
+        if (!release.isEmpty())
+            body.insert(QStringLiteral("release"), release);
         if (answersLost > 0 && answersLost-- > 0)
             return {{}, FakeReply::Then::Close};
         return answer(status, QJsonDocument(body).toJson(QJsonDocument::Compact));

@@ -157,6 +157,58 @@ private Q_SLOTS:
         QCOMPARE(poster.results.size(), 1);
     }
 
+    /// A graph is stored as a whole, so a wrong one must not take other sends with it.
+    void aSuccessorGoesAloneAndAfterAllEarlierSends()
+    {
+        FakeNode node([](const FakeRequest& request) { return storing(request); });
+        Poster poster(node);
+        poster.post("a b c");
+        poster.post("d e", Ack::Quorum);
+        Draft join;
+        join.msgId = QStringLiteral("join");
+        join.job.after = {QStringLiteral("c"), QStringLiteral("e")};
+        qsizetype resultsBefore = -1;
+        poster.client->send(join, [&](const SendResult&) { resultsBefore = poster.results.size(); });
+        poster.post("f g");
+        QTRY_COMPARE(poster.results.size(), 7);
+        QCOMPARE(resultsBefore, 5);
+        QCOMPARE(node.requests.size(), 6);
+        QCOMPARE(node.requests[4].target, "/send/graph");
+        QVERIFY(requestsAt(node).endsWith("|join|f g"));
+    }
+
+    /// Such a node would ignore `after` on any other route, and run the job at once.
+    void aNodeWithoutGraphsGetsNoSuccessor()
+    {
+        FakeNode node([](const FakeRequest&) {
+            return answer(404, json("{'status':'error','reason':'there is nothing at /send/graph'}"));
+        });
+        Poster poster(node);
+        QList<SendResult> results;
+        poster.client->sendBatch(parallelThen({{}, {}}, {}), [&](const auto& all) { results = all; });
+        QTRY_COMPARE(results.size(), 3);
+        QCOMPARE(node.requests.size(), 1);
+        for (const SendResult& result : std::as_const(results)) {
+            QCOMPARE(result.outcome, SendOutcome::Refused);
+            QCOMPARE(result.code, Code::NeedsUpgrade);
+            QVERIFY(result.reason.contains(QLatin1String("need release 1.2")));
+        }
+    }
+
+    void noPartOfAMalformedGraphIsSent()
+    {
+        FakeNode node([](const FakeRequest& request) { return storing(request); });
+        Poster poster(node);
+        Draft malformed;
+        malformed.payload = "{";
+        QList<SendResult> results;
+        poster.client->sendGraph({{}, malformed}, [&](const auto& all) { results = all; });
+        QTRY_COMPARE(results.size(), 2);
+        QCOMPARE(results[0].outcome, SendOutcome::Refused);
+        QVERIFY(results[0].reason.startsWith(QLatin1String("message 2 of the graph")));
+        QVERIFY(node.requests.isEmpty());
+    }
+
     void closingDrainsAndBeginsNothingNew()
     {
         FakeNode node([](const FakeRequest& request) { return storing(request); });

@@ -90,6 +90,27 @@ private Q_SLOTS:
         QCOMPARE(heard.join(u' '), QStringLiteral("resized other other"));
     }
 
+    /// Release 1.1 would run a successor at once.
+    void graphsAndGroupsWaitForTheirRelease()
+    {
+        for (const bool isUpgraded : {false, true}) {
+            FakeQueue queue(2);
+            queue.release = isUpgraded ? "1.2"_L1 : "1.1"_L1;
+            const Program program(queue, 1, [](const QueueJob& job, QueueWorker& worker) {
+                if (job.message.seq == 1)
+                    return worker.settle(job.lease, {.send = parallelThen({draftTo("a")}, draftTo("b"))});
+                worker.settle(
+                    job.lease,
+                    {.what = QueueResult::Do::Return, .after = Milliseconds(1000), .wholeGroup = true});
+            });
+            QTRY_COMPARE_WITH_TIMEOUT(queue.told.size(), 2, patienceMs);
+            QCOMPARE(queue.told, QStringList({isUpgraded ? "1 done"_L1 : "1 retry"_L1, "2 return"_L1}));
+            QCOMPARE(queue.sent.size(), isUpgraded ? 2 : 0);
+            QCOMPARE(queue.bodies.first().contains("needs release 1.2"), !isUpgraded);
+            QCOMPARE(queue.bodies.last().contains("\"group\":true"), isUpgraded);
+        }
+    }
+
     void lostAnswersLoseAndRepeatNothing()
     {
         FakeQueue queue(30);
