@@ -23,7 +23,7 @@ class TestManual(ClusterTest):
 
     def test_examples(self):
         examples = re.findall("```python\n(.*?)```", README.read_text(), re.DOTALL)
-        sending, reading, working, questions, tasks, queues, content = examples
+        sending, reading, working, graphs, questions, tasks, queues, content = examples
         self.assertEqual(self.start(sending).readline(), "1 False\n")
         output = self.start(sending, reading)
         self.assertEqual(output.readline(), "2 False\n")
@@ -31,6 +31,7 @@ class TestManual(ClusterTest):
         self.start(sending, working)
         parcels = await_that(lambda: self.stored("parcels"))
         self.assertEqual(parcels[0]["payload"], {"parcel": {"order": 12}})
+        self.assertIn("\n5\n", self.start(sending, graphs).read())
         self.assertIn("\n{'euro': 3}\n", self.start(sending, questions).read())
         self.assertEqual(self.start(tasks).read(), "100\n")
         self.assertIn("\n1 cancelled\n", self.start(sending, queues).read())

@@ -5,13 +5,16 @@ from ._async_client import AsyncClient, AsyncEndpoint, AsyncJobQueue
 from ._client import BatchHandler, Client, Handler
 from ._endpoints import Endpoint, EndpointAttempt, EndpointStatus
 from ._errors import Dead, Error, JobFailed, Postpone, Refused, Retry, Unavailable, logger
+from ._graphs import Graph, parallel
+from ._links import Link, Links
 from ._messages import Draft, Headers, JobOptions, Message, Receipt, Result
-from ._queues import Job, JobQueue, NameNumbers, QueueNumbers, Schedule
+from ._queues import GroupLimits, Job, JobQueue, NameNumbers, QueueNumbers, Schedule
 from ._wire import Body
 
 __all__ = [
     "AsyncClient", "AsyncEndpoint", "AsyncJobQueue", "BatchHandler", "Body", "Client", "Dead",
-    "Draft", "Endpoint", "EndpointAttempt", "EndpointStatus", "Error", "Handler", "Headers", "Job",
-    "JobFailed", "JobOptions", "JobQueue", "Message", "NameNumbers", "Postpone", "QueueNumbers",
-    "Receipt", "Refused", "Result", "Retry", "Schedule", "Unavailable", "logger",
+    "Draft", "Endpoint", "EndpointAttempt", "EndpointStatus", "Error", "Graph", "GroupLimits",
+    "Handler", "Headers", "Job", "JobFailed", "JobOptions", "JobQueue", "Link", "Links", "Message",
+    "NameNumbers", "Postpone", "QueueNumbers", "Receipt", "Refused", "Result", "Retry", "Schedule",
+    "Unavailable", "logger", "parallel",
 ]

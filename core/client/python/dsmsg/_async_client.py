@@ -12,9 +12,12 @@ from ._async_reader import Reader
 from ._background import Operation, in_thread
 from ._client import BaseClient, BatchHandler, Handler
 from ._endpoints import Endpoint, EndpointAttempt, EndpointStatus, list_endpoints
+from ._graphs import Graph
+from ._links import Link, Links
 from ._messages import Draft, Headers, JobOptions, Message, Receipt
 from ._questions import DAY, answering, ask
-from ._queues import Job, JobQueue, NameNumbers, QueueNumbers, Selected, Which, list_queues
+from ._queues import (GroupLimits, Job, JobQueue, NameNumbers, QueueNumbers, Selected, Which,
+                      list_queues)
 from ._reading import Subscription
 from ._runners import work_in_tasks
 from ._values import Id, Moment, Seconds
@@ -54,6 +57,11 @@ class AsyncClient(BaseClient):
         self, drafts: Iterable[Draft], ack: str = "", timeout: Seconds = 30
     ) -> Coroutine[Any, Any, list[Receipt]]:
         return self._session.send(drafts, ack, timeout).result()
+
+    def send_graph(
+        self, graph: Graph | Iterable[Draft], ack: str = "", timeout: Seconds = 30
+    ) -> Coroutine[Any, Any, list[Receipt]]:
+        return self._session.send_graph(graph, ack, timeout).result()
 
     def subscribe(
         self, name: str = "", after: int = 0, cluster_id: str = "", *, filter: str = ""
@@ -167,6 +175,15 @@ class AsyncJobQueue:
     def names(self) -> AsyncIterator[NameNumbers]:
         return read_in_thread(self._blocking.names())
 
+    def groups(self) -> AsyncIterator[GroupLimits]:
+        return read_in_thread(self._blocking.groups())
+
+    def predecessors(self, msg_id: Which) -> Links[Link]:
+        return self._blocking.predecessors(msg_id)
+
+    def successors(self, msg_id: Which) -> Links[Link]:
+        return self._blocking.successors(msg_id)
+
     async def wait(self, msg_id: Which, timeout: Seconds = 30) -> Job:
         return await self._blocking._waiting(msg_id, timeout).result()
 
@@ -174,6 +191,9 @@ class AsyncJobQueue:
     configure = awaited(JobQueue.configure)
     pause = awaited(JobQueue.pause)
     resume = awaited(JobQueue.resume)
+    configure_group = awaited(JobQueue.configure_group)
+    pause_group = awaited(JobQueue.pause_group)
+    resume_group = awaited(JobQueue.resume_group)
     job = awaited(JobQueue.job)
     cancel = awaited(JobQueue.cancel)
     run_now = awaited(JobQueue.run_now)

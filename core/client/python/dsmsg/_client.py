@@ -10,6 +10,7 @@ from ._access import Access
 from ._background import background
 from ._cluster import read_nodes
 from ._endpoints import Endpoint, EndpointStatus, list_endpoints
+from ._graphs import Graph
 from ._json import encoder_with
 from ._messages import Draft, Headers, JobOptions, Message, Receipt
 from ._questions import DAY, answering, ask
@@ -67,8 +68,17 @@ class Client(BaseClient):
     def send_many(
         self, drafts: Iterable[Draft], ack: str = "", timeout: Seconds = 30
     ) -> list[Receipt]:
-        """Stores messages in their order, up to 1000 in a request; `timeout` is for a request."""
+        """Stores messages in their order, up to 1000 in a request; `timeout` is for a request.
+        If one has `after`, this is send_graph()."""
         return self._session.send(drafts, ack, timeout).wait()
+
+    def send_graph(
+        self, graph: Graph | Iterable[Draft], ack: str = "", timeout: Seconds = 30
+    ) -> list[Receipt]:
+        """Stores all messages or none, after those of earlier calls. Beyond 10 000 messages or
+        8 MiB that holds for each part, and the parts go in their order: list predecessors first.
+        The `drafts` of an error complete the graph. `ack` cannot be "all"."""
+        return self._session.send_graph(graph, ack, timeout).wait()
 
     def subscribe(
         self, name: str = "", after: int = 0, cluster_id: str = "", *, filter: str = ""

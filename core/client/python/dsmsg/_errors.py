@@ -68,11 +68,15 @@ class Retry(Exception):
 
 
 class Postpone(Exception):
-    """Raised by a handler: run this job after `after` seconds. The attempt does not count."""
+    """Raised by a handler: run this job after `after` seconds. The attempt does not count. With
+    `group`, no job of its group is handed out for so long; those that run already go on."""
 
-    def __init__(self, reason: str, after: float | timedelta | datetime):
+    group = False
+
+    def __init__(self, reason: str, after: float | timedelta | datetime, *, group: bool = False):
         super().__init__(reason)
         self.after = after
+        self.group = group
 
 
 class Dead(Exception):

@@ -5,11 +5,13 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 from types import SimpleNamespace
-from typing import Any, TypeAlias, TypedDict
+from typing import Any, Literal, TypeAlias, TypedDict, TypeVar
 
+from ._links import Link, Links, ReadPage
 from ._values import Id, Moment, Seconds
 from ._wire import BYTES, Body, body_of, is_content_type
 
+T = TypeVar("T")
 Headers: TypeAlias = Mapping[str, str | Sequence[str] | None] | Iterable[tuple[str, str]]
 
 
@@ -24,6 +26,9 @@ class JobOptions(TypedDict, total=False):
     attempts: int
     backoff: Sequence[Seconds]
     max_time: Seconds
+    after: Sequence[Id]  #: the ids of the jobs that it waits for, in any queues
+    #: what becomes of it if one of those ends without success; by default it is held
+    after_failure: Literal["hold", "cancel", "run"]
 
 
 @dataclass(frozen=True)
@@ -57,6 +62,10 @@ class Draft:
     def has_id(self) -> bool:
         return self.msg_id not in (None, "")  # nodes take numbers as ids, also 0
 
+    @property
+    def has_predecessors(self) -> bool:
+        return bool(self.job and self.job.get("after"))
+
     def __post_init__(self) -> None:
         if not self.recipient:
             raise ValueError('a message needs a recipient; "all" is everybody')
@@ -65,6 +74,8 @@ class Draft:
         if self.job and (unknown := self.job.keys() - JobOptions.__annotations__.keys()):
             known = ", ".join(JobOptions.__annotations__)
             raise TypeError(f"unknown option {min(unknown)!r} in job; known here: {known}")
+        if self.job and not isinstance(self.job.get("after") or (), (list, tuple)):
+            raise TypeError('after must be a list of ids, such as ["resize-1", receipt.msg_id]')
         if isinstance(self.headers, Iterator):  # a draft may be sent more than once
             object.__setattr__(self, "headers", list(self.headers))
         if self.content_type is not None:
@@ -102,8 +113,9 @@ class Receipt(SimpleNamespace):
 class Message(SimpleNamespace):
     """A stored message."""
 
-    __slots__ = ("_report",)  # so vars(), copies and pickles have only the fields
+    __slots__ = ("_report", "_read")  # so vars(), copies and pickles have only the fields
     _report: Callable[[Any], None]
+    _read: ReadPage
 
     msg_id: str
     recipient: str
@@ -119,6 +131,8 @@ class Message(SimpleNamespace):
     job: JobOptions | None = None
     attempt: int  #: how often the message was delivered to a worker, from 1
     lost = False  #: becomes true when the handler should stop, because its result may not count
+    predecessors: Sequence[Link] = ()  #: the first ones; all_predecessors() has all
+    more_predecessors = False
 
     @cached_property
     def headers(self) -> dict[str, str | list[str]]:
@@ -137,6 +151,23 @@ class Message(SimpleNamespace):
             raise RuntimeError("only the message that a handler was called with has a progress")
         self._report(value)
 
+    def results(self) -> Links[Any]:
+        """The results of the job's predecessors, in the order of `after`. None stands for one that
+        has no result. In a coroutine use `async for`, because a long list needs requests."""
+        return self._links(lambda link: link.get("result"))
+
+    def all_predecessors(self) -> Links[Link]:
+        """As results(), with the id, seq, queue, state and reason of each."""
+        return self._links(dict)
+
     def body(self) -> Body:
         """The payload as bytes, with their content type."""
         return body_of(self.payload)
+
+    def _links(self, pick: Callable[[Link], T]) -> Links[T]:
+        known = self.predecessors
+        more = self.more_predecessors or bool(not known and (self.job or {}).get("after"))
+        if more and not hasattr(self, "_read"):
+            raise RuntimeError("this message lacks predecessors; use queue.predecessors(message)")
+        first = {"jobs": known, "more": more, "next_after": len(known)}
+        return Links(first, lambda after: self._read(after), pick)

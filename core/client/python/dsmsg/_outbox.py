@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 """Sends the messages of all calls in batches. One request is in flight for each value of `ack`,
-which keeps the order of the calls. Calls that come meanwhile form the next request."""
+which keeps the order of the calls. Calls that come meanwhile form the next request. A graph has
+requests of its own, and waits for all earlier calls, because they may have its predecessors."""
 
 import asyncio
 import os
@@ -23,7 +24,10 @@ from ._wire import message_json
 
 BATCH_COUNT = 1000
 BATCH_BYTES = 1 << 20  #: nodes take 8 MiB
+GRAPH_COUNT = 10_000
+GRAPH_BYTES = (8 << 20) - 2 * GRAPH_COUNT  #: leaves room for the commas and the brackets
 RESUME_SECONDS = 0.005  #: the longest wait for the callers of a batch to resume
+NEEDS_GRAPHS = "jobs that wait for others need release 1.2 on every node; upgrade the cluster"
 
 _ids: list[str] = []
 if hasattr(os, "register_at_fork"):
@@ -48,6 +52,12 @@ def fields_of(draft: Draft, id: Any) -> dict[str, Any]:
     return vars(draft) | {"msg_id": id, "from_job": from_job or None}
 
 
+def graph_refusal(refusal: Refused) -> Refused:
+    if refusal.status not in (404, 405):
+        return refusal
+    return Refused(f"{NEEDS_GRAPHS} (HTTP {refusal.status})", refusal.status, code=refusal.code)
+
+
 class Parcel(Operation[list[Receipt]]):
     """The messages of one call. The calling thread encodes them."""
 
@@ -65,6 +75,8 @@ class Parcel(Operation[list[Receipt]]):
         ]
         self._timer: asyncio.Handle | None = None
         self.path = "/send/batch" + (f"?ack={quote(ack)}" if ack else "")
+        #: A node of release 1.1 would ignore `after` in a batch, but does not know /send/graph.
+        self.is_graph = any(one.has_predecessors for one in self._drafts)
         self.keys = {(one.recipient, str(one.key)) for one in self._drafts if one.key is not None}
         self.timeout = float(timeout)  #: for each request, not for all messages
         self.end = monotonic() + timeout
@@ -109,6 +121,10 @@ class Parcel(Operation[list[Receipt]]):
             texts.append(text)
         return texts
 
+    def next_part(self) -> list[bytes]:
+        """The next messages of a graph that one request can store."""
+        return self.next_texts(GRAPH_COUNT, GRAPH_BYTES)
+
     def take_results(self, results: list[Any]) -> None:
         before = len(self._receipts)
         for result in results:
@@ -141,7 +157,8 @@ class Parcel(Operation[list[Receipt]]):
         self.cancel()
         if isinstance(error, Error):
             left = list(zip(self._drafts, self._ids))[len(self._receipts):]
-            error = type(error)(f"message {left[0][1]}: {error}", error.status, code=error.code)
+            about = "graph that begins with message" if self.is_graph else "message"
+            error = type(error)(f"{about} {left[0][1]}: {error}", error.status, code=error.code)
             error.drafts = [replace(draft, msg_id=id) for draft, id in left]
         self._reply((None, error))
 
@@ -223,6 +240,9 @@ class Outbox:
             for parcel, place in other.parcels.items() if other is not lane else ():
                 barriers |= {key: min(place, barriers.get(key, place)) for key in parcel.keys}
         for parcel, place in lane.parcels.items():
+            if parcel.is_graph:
+                is_due = parcel.rests_until <= now and self._is_first(place)
+                return {parcel: parcel.next_part()} if is_due else batch
             is_held = any(barriers.get(key, place) < place for key in parcel.keys)
             if is_held or parcel.rests_until:
                 barriers |= {key: min(place, barriers.get(key, place)) for key in parcel.keys}
@@ -236,11 +256,18 @@ class Outbox:
                 break
         return batch
 
+    def _is_first(self, place: int) -> bool:
+        firsts = (next(iter(lane.parcels.values()), place) for lane in self._lanes.values())
+        return place == min(firsts)
+
     async def _send(self, path: str, lane: Lane, batch: dict[Parcel, list[bytes]]) -> None:
         attempts = Attempts(min(parcel.timeout for parcel in batch))
         attempts.end = max(parcel.end for parcel in batch)
-        if earlier := next(iter(batch)).attempts:
-            attempts.continue_from(earlier)
+        first = next(iter(batch))
+        if first.attempts:
+            attempts.continue_from(first.attempts)
+        if first.is_graph:
+            path = path.replace("/batch", "/graph", 1)
         lane.attempts = attempts
         for parcel in batch:
             parcel.attempts = attempts
@@ -248,6 +275,8 @@ class Outbox:
         try:
             answer = await self._cluster.ask_each("POST", path, body, attempts)
         except Refused as refusal:
+            if first.is_graph:
+                return first.fail(graph_refusal(refusal)) if first in lane.parcels else None
             answer = refusal.answer
             if "results" not in answer:
                 # One message can be the cause, for example by its size.

@@ -2,7 +2,7 @@
 """Shows and changes a queue: its numbers, settings, jobs and schedules."""
 
 import asyncio
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from datetime import timedelta, tzinfo
 from types import SimpleNamespace
 from typing import Any, Literal, TypeAlias
@@ -11,6 +11,7 @@ from urllib.parse import quote, urlencode
 from ._background import Call
 from ._clock import monotonic
 from ._errors import JobFailed, Unavailable
+from ._links import Link, Links
 from ._messages import Draft, Message, Receipt
 from ._session import Session, poll_among
 from ._values import Id, Moment, Seconds, plain, seconds_in
@@ -30,9 +31,11 @@ class QueueNumbers(SimpleNamespace):
     queue: str
     ready: int
     delayed: int  #: not due yet
-    blocked: int  #: due, but behind an earlier job of the same key
+    blocked: int  #: due, but behind an earlier job of the same key, or waiting for predecessors
     leased: int
     dead: int
+    awaiting = 0  #: the blocked and delayed jobs that wait for predecessors
+    held = 0  #: those of them with a predecessor that has ended without success
     oldest_age: float | None  #: seconds since the oldest ready, blocked or leased job became due
     paused: bool
     totals: dict[str, int]  #: sent, done, failed, retried, dead, dropped and expired
@@ -72,6 +75,22 @@ class Job(Message):
     progress: Any = None
     #: the attempts that have ended, each with attempt, worker, began, ended, outcome and reason
     history: list[dict[str, Any]]
+    #: of a job with predecessors: their total, how many are open or unsuccessful, and held
+    awaits: dict[str, Any] | None = None
+    successors: Sequence[Link] = ()  #: the first 100, like `predecessors`; not in lists of jobs
+    more_successors = False
+    #: why the group of a ready job holds it back
+    group_limit: Literal["paused", "put_off", "rate", "concurrency"] | None = None
+
+
+class GroupLimits(SimpleNamespace):
+    """The exception for one group. None stands for the queue's setting, and 0 for no limit."""
+
+    group: str
+    concurrency: int | None
+    rate: int | None
+    rate_period: float | None
+    paused: bool
 
 
 class Schedule(SimpleNamespace):
@@ -110,6 +129,25 @@ class JobQueue:
     def resume(self) -> None:
         self.configure(paused=False)
 
+    def configure_group(self, group: Id, /, **limits: Any) -> None:
+        """Changes the members of GroupLimits that are named. They replace group_concurrency,
+        group_rate and group_rate_period of the queue for this group; None goes back to those."""
+        self._ask("POST", "/groups", plain(limits) | {"group": str(group)})
+
+    def pause_group(self, group: Id) -> None:
+        self.configure_group(group, paused=True)
+
+    def resume_group(self, group: Id) -> None:
+        """Also ends the time for which a handler has put the group off."""
+        self.configure_group(group, paused=False)
+
+    def groups(self) -> Iterator[GroupLimits]:
+        """The groups that have an exception or are paused, unsorted. Reads a page at a time."""
+        page: Any = {"more": True, "next_after": None}
+        while page["more"]:
+            page = self._ask("GET", "/groups" + query(after=page["next_after"]))
+            yield from (GroupLimits(**one) for one in page["groups"])
+
     def names(self) -> Iterator[NameNumbers]:
         """The numbers of each name that jobs have. Reads a page at a time."""
         page: Any = {"more": True, "names": [{"name": ""}]}
@@ -138,6 +176,14 @@ class JobQueue:
         """Raises Refused with the status 404 if the queue has no such message."""
         return Job(**self._ask("GET", "/job" + query(**self._naming(msg_id, seq)))["job"])
 
+    def predecessors(self, msg_id: Which) -> Links[Link]:
+        """The jobs that a job waits for, in the order of its `after`, with their results."""
+        return self._links(msg_id, "predecessors")
+
+    def successors(self, msg_id: Which) -> Links[Link]:
+        """The jobs that wait for a job, except those in queues that the token may not follow."""
+        return self._links(msg_id, "successors")
+
     def wait(self, msg_id: Which, timeout: Seconds = 30) -> Job:
         """Returns the job when it is done. Raises JobFailed if it is dead, failed or cancelled,
         and Unavailable after the timeout."""
@@ -149,7 +195,8 @@ class JobQueue:
         return self._change(msg_id, do="cancel", running=running or None)
 
     def run_now(self, msg_id: Which) -> Job:
-        """Makes a job due. A dead one gets all its attempts again."""
+        """Makes a job due. A dead one gets all its attempts again. A held one goes on without
+        its unsuccessful predecessors."""
         return self._change(msg_id, do="run")
 
     def rerun(self, msg_id: Which) -> Job:
@@ -217,6 +264,13 @@ class JobQueue:
         id = None if which is None else str(which)
         return given(id=id, seq=seq, id_space=self._id_space if seq is None else None)
 
+    def _links(self, which: Which, kind: str) -> Links[Link]:
+        def read(after: Any) -> Call[Any]:
+            return self._request("GET", "/job" + query(**naming, list=kind, after=after))
+
+        naming = self._naming(which)
+        return Links({"jobs": (), "more": True, "next_after": None}, read, dict)
+
     def _change(self, which: Which, **change: Any) -> Job:
         return Job(**self._ask("POST", "/job", self._naming(which) | given(**change))["job"])
 
@@ -253,8 +307,10 @@ class JobQueue:
         return Call(wait)
 
     def _ask(self, method: str, rest: str = "", body: Any = None) -> Any:
-        path = "/queue/" + quote(self.name, safe="") + rest
-        return self._session.request(method, path, body).wait()
+        return self._request(method, rest, body).wait()
+
+    def _request(self, method: str, rest: str, body: Any = None) -> Call[Any]:
+        return self._session.request(method, "/queue/" + quote(self.name, safe="") + rest, body)
 
 
 def list_queues(session: Session, search: str, sort: str) -> Iterator[QueueNumbers]:

@@ -13,33 +13,37 @@ from contextvars import copy_context
 from functools import partial
 from traceback import print_exception
 from typing import Any, NoReturn
+from urllib.parse import quote
 
 from . import _tracing
-from ._background import in_thread, own_mailbox, value_of, waiting
+from ._background import Call, in_thread, own_mailbox, value_of, waiting
 from ._children import handlers_of_worker, present_handlers
 from ._clock import monotonic
-from ._errors import logger
+from ._errors import Error, logger
 from ._json import Encoder
 from ._origin import is_in_work
+from ._outbox import Parcel
 from ._session import Session
-from ._settlements import (PROGRESS_BYTES, RETURN, Job, Running, by_name, check_handler,
-                           ends_the_work, of_batch, of_raised, of_returned)
+from ._settlements import (PROGRESS_BYTES, RETURN, Job, Running, Settlement, by_name,
+                           check_handler, ends_the_work, of_batch, of_raised, of_returned)
 from ._threads import new_queue
 from ._wire import value_json
 from ._worker import Plan, Worker
 
 BEGIN_TIMEOUT = 0.5  #: seconds in which an event loop that is not blocked begins a job
+EARLY_TIMEOUT = 30  #: seconds for each request with the early part of a handler's graph
 
 
 class Run(Running):
     """One call of a handler. As a context, it turns an exception into the settlement."""
 
     def __init__(
-        self, worker: Worker, jobs: list[Job], encoder: Encoder, abandon: Callable[[], None]
+        self, worker: Worker, jobs: list[Job], session: Session, abandon: Callable[[], None]
     ):
         super().__init__(jobs, abandon)
         self._worker = worker
-        self._encoder = encoder
+        self._session = session
+        self._encoder = session.encoder
         self._settlements = [RETURN] * len(jobs)
         self._begin = monotonic()
         self._pid = os.getpid()
@@ -47,10 +51,12 @@ class Run(Running):
         self._span: Any = None
 
     def __enter__(self) -> "Run":
+        plan = self._worker.plan
         for job in self.jobs:
             job.run, job.message._report = self, partial(report_progress, job, self._encoder)
+            job.message._read = partial(read_predecessors, self._session, plan.queue, job.seq)
         if _tracing.api():
-            plan, messages = self._worker.plan, [job.message for job in self.jobs]
+            messages = [job.message for job in self.jobs]
             self._tracing = _tracing.handler_span(plan.queue, messages, bool(plan.size))
             self._span, traces = self._tracing.__enter__()
             for job, trace in zip(self.jobs, traces):
@@ -90,11 +96,31 @@ class Run(Running):
         finally:
             self.interrupt = None
 
-    def returned(self, value: Any) -> None:
+    def returned(self, value: Any) -> Call[None] | None:
+        """Gives a call if a large graph must be sent first. The leases are extended meanwhile."""
         if self._worker.plan.size:
-            self._settlements = of_batch(self.jobs, value, self._encoder)
+            settlements = of_batch(self.jobs, value, self._encoder)
         else:
-            self._settlements = [of_returned(self.jobs[0], value, self._encoder)]
+            settlements = [of_returned(self.jobs[0], value, self._encoder)]
+        self._settlements = [RETURN if one.early else one for one in settlements]
+        parcels = {
+            number: self._session.send_graph(one.early, "", EARLY_TIMEOUT)
+            for number, one in enumerate(settlements) if one.early
+        }
+        return Call(self._send_early, parcels, settlements) if parcels else None
+
+    async def _send_early(self, parcels: dict[int, Parcel], settlements: list[Settlement]) -> None:
+        for number, parcel in parcels.items():
+            try:
+                await parcel.result()
+                self._settlements[number] = settlements[number]
+            except Error as error:
+                self._settlements[number] = of_raised(self.jobs[number], error)
+
+
+def read_predecessors(session: Session, queue: str, seq: int, after: int) -> Call[Any]:
+    path = f"/queue/{quote(queue, safe='')}/job?seq={seq}&list=predecessors&after={after}"
+    return session.request("GET", path)
 
 
 def report_progress(job: Job, encoder: Encoder, value: Any) -> None:
@@ -208,11 +234,12 @@ def work_in_threads(session: Session, plan: Plan, given: Any) -> None:
                 if not (jobs := worker.begin()):
                     wakes.get()
                     continue
-                with Run(worker, jobs, session.encoder, abandon) as run:
+                with Run(worker, jobs, session, abandon) as run:
                     value = handler(run.argument())
                     if inspect.isawaitable(value):
                         value = loops.run(jobs, run.interruptibly(value))
-                    run.returned(value)
+                    if sending := run.returned(value):
+                        sending.wait()
         finally:
             slots.discard(slot)
             ends.put(None)
@@ -294,8 +321,9 @@ async def work_in_tasks(session: Session, plan: Plan, given: Any) -> None:
             raise
 
     async def run_next(jobs: list[Job], abandon: Callable[[], None]) -> None:
-        with Run(worker, jobs, session.encoder, abandon) as run:
-            run.returned(await call(run))
+        with Run(worker, jobs, session, abandon) as run:
+            if sending := run.returned(await call(run)):
+                await sending.result()
 
     async def serve() -> None:
         is_in_work.set(True)

@@ -11,10 +11,11 @@ from ._access import Access
 from ._background import GRACE, Call, background, spawn
 from ._clock import monotonic
 from ._cluster import Cluster
+from ._graphs import Graph, drafts_in
 from ._json import Encoder
 from ._messages import Draft, Message
 from ._origin import is_in_work
-from ._outbox import Outbox, Parcel
+from ._outbox import Outbox, Parcel, new_id
 from ._reading import Inboxes, Subscription
 from ._threads import Runtime, runtime
 from ._values import Seconds, seconds_in
@@ -66,6 +67,12 @@ class Session:
     def send(self, drafts: Iterable[Draft], ack: str, timeout: Seconds) -> Parcel:
         seconds = seconds_in("timeout", timeout)
         return Parcel(self.open_state().outbox, drafts, ack, seconds, self.encoder)
+
+    def send_graph(self, graph: Graph | Iterable[Draft], ack: str, timeout: Seconds) -> Parcel:
+        drafts = drafts_in(graph, lambda _: new_id()) if isinstance(graph, Graph) else graph
+        parcel = self.send(drafts, ack, timeout)
+        parcel.is_graph = True
+        return parcel
 
     def next_page(self, source: Subscription | str) -> Call[list[Message]]:
         """The next page of a subscription, or of the named inbox. Empty after stop()."""

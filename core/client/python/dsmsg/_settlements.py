@@ -7,20 +7,23 @@ import signal
 import time
 from collections.abc import Callable, Collection, Coroutine, Generator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import fields
+from dataclasses import fields, replace
 from datetime import datetime, timedelta
 from hashlib import sha256
 from traceback import format_exception, walk_tb
 from typing import Any, NamedTuple
 
 from ._errors import Dead, Postpone, Retry, logger
+from ._graphs import Graph, drafts_in
 from ._json import Encoder
 from ._messages import Draft, Failure, JobOptions, Message, Result
+from ._outbox import BATCH_COUNT, NEEDS_GRAPHS
 from ._values import plain
 from ._wire import message_json, value_json
 
 PAUSE_MIN, PAUSE_MAX = 0.1, 365 * 86400  #: the seconds that nodes take, besides 0
 RESULT_BYTES, PROGRESS_BYTES = 65536, 4096
+SEND_BYTES = 4 << 20  #: of the graph in a settlement; the request has other parts, too
 FAILURES = (Retry, Postpone, Dead)
 DRAFT_FIELDS = [field.name for field in fields(Draft)]
 
@@ -33,7 +36,9 @@ class Job:
         self.message = Message(**taken)
         self.lease: str = taken["lease"]
         self.msg_id: str = taken["msg_id"]
+        self.seq: int = taken["seq"]
         self.attempt: int = taken["attempt"]
+        self.knows_graphs = False  #: all nodes know `after`, and can put off a group
         # Several queues with filters may have the same message, and each sends its own follow-ups.
         place = "" if self.message.recipient == queue else f"{queue}:"
         self.cause = place + self.message.unique_id
@@ -62,6 +67,7 @@ class Settlement(NamedTuple):
     result: dict[str, Any]  #: for /settle, without the lease
     send: Sequence[bytes] = ()
     value: str = ""  #: the JSON of a Result
+    early: Sequence[Draft] = ()  #: of a graph that is too large for `send`; they are stored first
 
 
 DONE = Settlement({"do": "done"})
@@ -106,19 +112,32 @@ def check_awaited(results: Sequence[Any]) -> None:
 def of_returned(job: Job, returned: Any, encoder: Encoder) -> Settlement:
     if returned is None:
         return DONE
-    send, value, action = [], "", DONE.result
+    drafts: list[tuple[Draft, Any]] = []  # each with its id
+    value, action = "", DONE.result
     for number, one in enumerate(values_in(returned), 1):
         if isinstance(one, FAILURES):
             return of_raised(job, one)
         if is_draft(one):
             draft = one if isinstance(one, Draft) else draft_of(job, one)
-            send.append(message_json(named(draft, job.cause, number), encoder, job.trace).encode())
+            drafts.append((draft, id_of(draft, job.cause, number)))
+        elif isinstance(one, Graph):
+            drafts += [(draft, draft.msg_id) for draft in drafts_in(one, ids_of(job.cause, number))]
         elif isinstance(one, Result):
             value = value_json("result", one.value, RESULT_BYTES, encoder)
             if isinstance(one, Failure):
                 action = {"do": "fail", "reason": sendable(one.reason)}
         else:
             warn_if_dropped(job, one)
+    send = [
+        message_json(vars(draft) | {"msg_id": id}, encoder, job.trace).encode()
+        for draft, id in drafts
+    ]
+    if any(draft.has_predecessors for draft, _ in drafts):
+        if not job.knows_graphs:
+            raise RuntimeError(NEEDS_GRAPHS)
+        if len(send) > BATCH_COUNT or sum(map(len, send)) > SEND_BYTES:
+            early = [replace(draft, msg_id=id) for draft, id in drafts[:-1]]
+            return Settlement(action, send[-1:], value, early)
     return Settlement(action, send, value)
 
 
@@ -128,7 +147,7 @@ def of_batch(jobs: list[Job], returned: Any, encoder: Encoder) -> list[Settlemen
     results = list(returned) if is_list else [returned]
     check_awaited(results)
     if not is_list or len(results) != len(jobs):
-        if any(isinstance(result, (Result, *FAILURES)) or is_draft(result) for result in results):
+        if any(isinstance(one, (Result, Graph, *FAILURES)) or is_draft(one) for one in results):
             raise TypeError(f"return None, or a list with a result for each of {len(jobs)} jobs")
         warn_if_dropped(jobs[0], returned)
         return [DONE] * len(jobs)
@@ -165,18 +184,22 @@ def of_raised(job: Job, error: BaseException) -> Settlement:
         return Settlement({"do": "dead", "reason": reason_of(error, str)})
     if isinstance(error, (Retry, Postpone)):
         after = seconds_of(getattr(error, "after", None))
-        action = "retry"
+        action: dict[str, Any] = {"do": "retry"}
         if isinstance(error, Postpone):
             if after is None:  # the job would be redelivered in an endless loop
                 wrong = f"Postpone needs seconds, a timedelta or a datetime, not {error.after!r}"
                 return of_raised(job, TypeError(wrong))
-            action, after = "return", after or PAUSE_MIN
+            action, after = {"do": "return"}, after or PAUSE_MIN
+            if error.group and job.knows_graphs:
+                action["group"] = True
+            elif error.group:
+                job.warn_once("only the job is put off; its group needs release 1.2 on every node")
         elif after is None and seems_to_name_a_pause(error):
             job.warn_once(
                 "Retry takes a reason, and then seconds, a timedelta or a datetime; "
                 "the backoff is used instead"
             )
-        return Settlement({"do": action, "reason": reason_of(error, str), "after": after})
+        return Settlement(action | {"reason": reason_of(error, str), "after": after})
     with suppress(Exception):  # the log prints the exception, whose methods may fail
         logger.error("message %s failed, attempt %d", job.msg_id, job.attempt, exc_info=error)
     # Lists show the beginning of a reason, and a traceback names its exception last.
@@ -234,13 +257,19 @@ def draft_of(job: Job, returned: dict[str, Any]) -> Draft:
     return Draft(**draft)
 
 
-def named(draft: Draft, cause: str, number: int) -> dict[str, Any]:
+def id_of(draft: Draft, cause: str, number: int) -> Any:
     """Gives a handler's draft an id that is derived from `cause`, the id of the job. Every attempt
     and every client derives the same id, so the draft is stored once."""
     id = f"out{number if number > 1 else ''}:{draft.recipient}:{cause}"
     if len(id.encode()) > 256:
         id = "out:" + sha256(id.encode()).hexdigest()
-    return vars(draft) | {"msg_id": draft.msg_id if draft.has_id else id}
+    return draft.msg_id if draft.has_id else id
+
+
+def ids_of(cause: str, number: int) -> Callable[[int], str]:
+    """As id_of(), for the places in a graph. They are short, so that 100 000 fit into `after`."""
+    digest = sha256(cause.encode()).hexdigest()[:24]
+    return lambda place: f"out{number if number > 1 else ''}:{place}:{digest}"
 
 
 def reason_of(error: BaseException, describe: Any) -> str:

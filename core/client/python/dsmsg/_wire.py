@@ -37,6 +37,8 @@ def message_json(
     for name in ("unique", "ref") if "job" in fields else ():
         if isinstance(fields["job"].get(name), int):
             fields["job"][name] = str(fields["job"][name])
+    if "job" in fields and (after := fields["job"].get("after")):
+        fields["job"]["after"] = [str(id) if isinstance(id, int) else id for id in after]
     content_type = fields.pop("content_type", None)
     if headers := fields.pop("headers", None):
         fields["headers"] = header_pairs(headers)

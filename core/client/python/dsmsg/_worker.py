@@ -155,6 +155,8 @@ class Worker:
             self._held += len(late)
             self._settlements += late
         self._conclude(jobs, settlements)
+        if any("group" in settlement.result for settlement in settlements):
+            self._return_ready(math.inf)  # they may be of the group that is put off
 
     def _conclude(self, jobs: list[Job], settlements: list[Settlement]) -> None:
         for job, settlement in zip(jobs, settlements):
@@ -234,6 +236,7 @@ class Worker:
             self._leases.add(jobs[-1], fields, self._lease)
             self._leases.accepts_reports = "release" in answer
             self.knows_outcomes = answer.get("release", "1.1") != "1.1"
+            jobs[-1].knows_graphs = self.knows_outcomes
         self._held += len(jobs)
         if self.is_stopping:
             self._return(jobs)
