@@ -13,9 +13,10 @@ export const draftFields = `payload recipient sender msg_id id_space ttl key del
 /** A draft that was copied from a stored message has these fields, too. The nodes ignore them. */
 const storedFields = `seq cluster_id original_ts corrected_ts receive_ts correction_metadata delivery_seq late clamped
     term index lease attempt attempts expires expires_in died dead_reason state reason due worker since
-    time_left cancelling failed history progress result`.split(/\s+/);
+    time_left cancelling failed history progress result awaits predecessors more_predecessors successors
+    more_successors group_limit`.split(/\s+/);
 const knownFields = new Set(draftFields);
-const jobFields = ["name", "ref", "summary", "unique", "replace", "attempts", "backoff", "max_time"];
+const jobFields = ["name", "ref", "summary", "unique", "replace", "attempts", "backoff", "max_time", "after", "after_failure"];
 
 /** A Date, or a Temporal value, as seconds. Any other value stays as it is. */
 export function secondsOf(value) {
@@ -39,8 +40,14 @@ export function normalize(draft, cluster) {
     if (kindOf(draft.job) !== "Object") return cluster.reportOnce('"job" has no effect unless it is an object of options');
     checkOptions(draft.job, jobFields, cluster);
     draft.job = withSeconds(draft.job);
-    for (const name of ["unique", "ref"])
-        if (["number", "bigint"].includes(typeof draft.job[name])) draft.job[name] = String(draft.job[name]);
+    for (const name of ["unique", "ref"]) if (name in draft.job) draft.job[name] = textOf(draft.job[name]);
+    if (draft.job.after === undefined || draft.job.after === null) return;
+    if (!Array.isArray(draft.job.after)) throw new TypeError('after must be a list of ids, such as ["resize-1", receipt.msg_id]');
+    draft.job.after = draft.job.after.map(textOf);
+}
+
+function textOf(id) {
+    return typeof id === "number" || typeof id === "bigint" ? String(id) : id;
 }
 
 /** A draft needs a recipient, or a misspelt "recipient" would make it a broadcast. @param {any} value */
@@ -71,6 +78,7 @@ export class Encoded {
         /** If the program gave none, the client sets it before the message is sent. */
         this.msg_id = typeof msg_id === "bigint" ? String(msg_id) : msg_id;
         this.key = draft.key;
+        this.hasPredecessors = draft.job?.after?.length > 0;
         this.#draft = draft;
         const sent = trace ? { ...draft, headers: withTrace(draft.headers, trace) } : draft;
         this.#json = messageJson(isInJob() ? { ...sent, from_job: sent.from_job ?? true } : sent, cluster.encode);

@@ -35,10 +35,11 @@ export class Retry extends Error {
 }
 
 export class Postpone extends Error {
-    /** @param {string} reason @param {number} after */
-    constructor(reason, after) {
+    /** @param {string} reason @param {number} after @param {{group?: boolean}} [options] */
+    constructor(reason, after, options) {
         super(reason);
         this.after = after;
+        this.group = Boolean(options?.group);
     }
 }
 

@@ -14,6 +14,11 @@ export function loadCrypto() {
     })());
 }
 
+/** Whether ids can be made without awaiting loadCrypto(). In Node 18 that is false at first. */
+export function hasCrypto() {
+    return (webCrypto ??= globalThis.crypto) !== undefined;
+}
+
 /** 128 random bits. Pages that are served over plain http have no randomUUID(). */
 export function newId() {
     if (used === pool.length) {
@@ -40,9 +45,15 @@ export async function successorId(cause, recipient, number) {
     return byteLength(id) <= 256 ? id : `out:${await sha256(id)}`;
 }
 
+/** As successorId(), for the places in a graph. The ids are short, so that 100 000 fit into `after`. */
+export async function graphIds(cause, number) {
+    const digest = (await sha256(cause)).slice(0, 24);
+    return (place) => `out${number > 1 ? number : ""}:${place}:${digest}`;
+}
+
 /** @param {string} text */
 export function byteLength(text) {
-    return new TextEncoder().encode(text).length;
+    return /[^ -~]/.test(text) ? new TextEncoder().encode(text).length : text.length;
 }
 
 /** @param {string} text */

@@ -23,6 +23,37 @@ export interface JobOptions {
     attempts?: number;
     backoff?: number[];
     max_time?: number;
+    /** The ids of the jobs that it waits for, in any queues. */
+    after?: readonly (string | number)[];
+    /** What becomes of it if one of those ends without success. By default it is held. */
+    after_failure?: "hold" | "cancel" | "run";
+}
+
+/** Made by parallel(). Send it with sendGraph(), or return it from a handler. */
+export interface Graph {
+    /**
+     * A new graph with one more stage. Each of its jobs waits for all jobs of the last stage that has any, and then for
+     * those that its own `after` names.
+     */
+    andThen(drafts: Draft | Iterable<Draft>): Graph;
+}
+
+/** Jobs that may run at the same time: `parallel(parts).andThen(join)`. */
+export function parallel(drafts: Draft | Iterable<Draft>): Graph;
+
+/** A job that waits for another one. */
+export interface Successor {
+    id: string;
+    seq: number;
+    queue: string;
+    state: string;
+}
+
+/** A job that another one waits for. */
+export interface Predecessor<R = any> extends Successor {
+    state: "open" | "done" | "dead" | "failed" | "cancelled" | "purged" | "removed";
+    result?: R;
+    reason?: string;
 }
 
 /** A msg_id or a reference, or anything with a seq, such as a receipt or a job. */
@@ -107,6 +138,9 @@ export interface Message<T = any> {
     attempt?: number;
     /** For a worker: aborts if the handler should stop, because its result may not count. */
     signal?: AbortSignal;
+    /** The first ones, in the order of `after`. Absent if it has none, and in lists of jobs. */
+    predecessors?: Predecessor[];
+    more_predecessors?: boolean;
 }
 
 /** An id that also tells id spaces apart: "@SPACE/ID", or the msg_id in the common space. */
@@ -121,9 +155,13 @@ export interface LeasedMessage<T = any> extends Message<T> {
     signal: AbortSignal;
     /** Sets the job's progress, up to 4 KiB of JSON. Does not wait for the cluster. */
     reportProgress(value: unknown): void;
+    /** The results of all its predecessors, in the order of `after`. Undefined stands for one that has no result. */
+    results<R = any>(): Promise<R[]>;
+    /** All its predecessors, in that order. Reads a page at a time. */
+    allPredecessors<R = any>(): AsyncGenerator<Predecessor<R>, void, void>;
 }
 
-/** A Draft, or a list of them, that a handler returns is sent atomically with the result of its job. */
+/** A Draft, a Graph, or a list of them, that a handler returns is sent atomically with the result of its job. */
 export type Handler<T = any> = (message: Message<T>) => unknown;
 
 /** May return a list with one result for each message: whatever a handler of one job may return. */
@@ -176,6 +214,22 @@ export interface Job extends Omit<Message, "cluster_id" | "attempt" | "signal"> 
     progress?: any;
     /** The attempts that have ended. Empty if the first one succeeded and reported nothing. */
     history: Attempt[];
+    /** Set for a job with predecessors. */
+    awaits?: { total: number; open: number; unsuccessful: number; held: boolean };
+    /** The first 100, like `predecessors`. */
+    successors?: Successor[];
+    more_successors?: boolean;
+    /** Why the group of a ready job holds it back. */
+    group_limit?: "paused" | "put_off" | "rate" | "concurrency";
+}
+
+/** The exception for one group. Null stands for the queue's setting, and 0 for no limit. */
+export interface GroupLimits {
+    group: string;
+    concurrency: number | null;
+    rate: number | null;
+    rate_period: number | null;
+    paused: boolean;
 }
 
 export interface Attempt {
@@ -201,6 +255,10 @@ export interface QueueSettings {
     /** Jobs that are handed out in any `rate_period`. */
     rate: number;
     rate_period: number;
+    /** As `concurrency`, `rate` and `rate_period`, for each group by itself. Nodes up to 1.1 have none. */
+    group_concurrency?: number;
+    group_rate?: number;
+    group_rate_period?: number;
     /** How long one attempt may last, however often it is extended. */
     max_time: number;
     /** How long the messages of done jobs are kept. Null: as long as other messages. */
@@ -217,10 +275,14 @@ export interface QueueNumbers {
     ready: number;
     /** Not due yet. */
     delayed: number;
-    /** Due, but behind an earlier job of the same key. */
+    /** Due, but behind an earlier job of the same key, or waiting for predecessors. */
     blocked: number;
     leased: number;
     dead: number;
+    /** The blocked and delayed jobs that wait for predecessors. */
+    awaiting?: number;
+    /** Those of them with a predecessor that has ended without success. */
+    held?: number;
     /** Seconds since the oldest ready, blocked or leased job became due. */
     oldest_age: number | null;
     paused: boolean;
@@ -285,17 +347,28 @@ export interface JobQueue {
     /** Workers get no further jobs until resume(). Sending goes on. */
     pause(): Promise<void>;
     resume(): Promise<void>;
+    /** Changes the limits that are named. They replace the queue's `group_` settings for this group. */
+    configureGroup(group: string, limits: Partial<Omit<GroupLimits, "group">>): Promise<void>;
+    pauseGroup(group: string): Promise<void>;
+    /** Also ends the time for which a handler has put the group off. */
+    resumeGroup(group: string): Promise<void>;
+    /** The groups that have an exception or are paused, unsorted. Reads a page at a time. */
+    groups(): AsyncGenerator<GroupLimits, void, void>;
     /** The numbers of each name that jobs have. Reads a page at a time. */
     names(): AsyncGenerator<NameNumbers, void, void>;
     /** The jobs in a state. With a name or a reference the state may be null. Reads a page at a time. */
     jobs(state: JobSelection["state"] | null, options?: Omit<JobSelection, "state">): AsyncGenerator<Job, void, void>;
     /** Throws Refused with the status 404 if the queue has no such message. */
     job(which: WhichJob): Promise<Job>;
+    /** The jobs that a job waits for, in the order of its `after`, with their results. Reads a page at a time. */
+    predecessors(which: WhichJob): AsyncGenerator<Predecessor, void, void>;
+    /** The jobs that wait for a job, except those in queues that the token may not follow. */
+    successors(which: WhichJob): AsyncGenerator<Successor, void, void>;
     /** Gives the job when it is done. Throws JobFailed if it is dead, failed or cancelled, and Unavailable after `timeout`. */
     wait(which: WhichJob, options?: Pick<SendOptions, "timeout" | "signal">): Promise<Job>;
     /** Throws Refused with the status 409 if the job is done, or if it is leased and `running` is not set. */
     cancel(which: WhichJob, options?: { running?: boolean }): Promise<Job>;
-    /** Makes a job due. A dead one gets all its attempts again. */
+    /** Makes a job due. A dead one gets all its attempts again. A held one goes on without its unsuccessful predecessors. */
     runNow(which: WhichJob): Promise<Job>;
     /** Makes a done, cancelled or dead job due, with all its attempts. */
     rerun(which: WhichJob): Promise<Job>;
@@ -325,7 +398,7 @@ export interface JobQueue {
 }
 
 /** Durations are seconds. */
-export interface EndpointSettings extends Omit<QueueSettings, "lease" | "max_time" | "filter" | "from"> {
+export interface EndpointSettings extends Omit<QueueSettings, "lease" | "max_time" | "filter" | "from" | `group_${string}`> {
     url: string;
     /** Its events are the messages whose recipients match one of them. */
     filters: string[];
@@ -415,8 +488,14 @@ export class Client {
         recipient: string,
         options?: Omit<Draft, "payload" | "recipient"> & SendOptions,
     ): Promise<Receipt>;
-    /** Stores messages in their order, up to 1000 in a request. */
+    /** Stores messages in their order, up to 1000 in a request. If one has `after`, this is sendGraph(). */
     sendMany(messages: Draft[], options?: SendOptions): Promise<Receipt[]>;
+    /**
+     * Stores all messages or none, after those of earlier calls. Beyond 10 000 messages or 8 MiB that holds for each part,
+     * and the parts go in their order: list predecessors first. The `drafts` of an error complete the graph. `ack` cannot
+     * be "all".
+     */
+    sendGraph(graph: Graph | Draft[], options?: SendOptions): Promise<Receipt[]>;
     /** Messages to `name`, or all, from the first or after a seq, without end. */
     subscribe<T = any>(
         name?: string,
@@ -502,8 +581,10 @@ export class Dead extends Error {}
 
 /** Thrown by a handler: run this job after `after` seconds. The attempt does not count. */
 export class Postpone extends Error {
-    constructor(reason: string, after: number | Date);
+    /** With `group`, no job of its group is handed out for so long; those that run already go on. */
+    constructor(reason: string, after: number | Date, options?: { group?: boolean });
     after: number;
+    group: boolean;
 }
 
 /** Returned by a handler: the job is done, and stores this value, up to 64 KiB, as its result. */

@@ -5,7 +5,8 @@ import { Cluster } from "./cluster.js";
 import { Encoded, secondsOf } from "./drafts.js";
 import { Endpoint, listEndpoints } from "./endpoints.js";
 import { checkOptions, Dead, JobFailed, Postpone, Refused, Result, Retry, Unavailable } from "./errors.js";
-import { loadCrypto, newId, uniqueId } from "./ids.js";
+import { draftsIn, isGraph, parallel } from "./graphs.js";
+import { hasCrypto, loadCrypto, newId, uniqueId } from "./ids.js";
 import { kindOf } from "./json.js";
 import { asJob } from "./origin.js";
 import { Outbox } from "./outbox.js";
@@ -18,7 +19,7 @@ import { traced } from "./tracing.js";
 import { bodyOf } from "./wire.js";
 import { Worker } from "./worker.js";
 
-export { bodyOf, Dead, JobFailed, Postpone, Refused, Result, Retry, Unavailable, uniqueId };
+export { bodyOf, Dead, JobFailed, parallel, Postpone, Refused, Result, Retry, Unavailable, uniqueId };
 
 const questionTtlSeconds = 86_400;
 
@@ -42,15 +43,12 @@ export class Client {
         return (await this.sendMany([{ payload, recipient, ...more }], { ack, timeout, signal }))[0];
     }
 
-    async sendMany(drafts, options = {}) {
-        this.#checkOpen();
-        checkOptions(options, ["ack", "timeout", "signal"], this.#cluster);
-        checkTimeout(options.timeout);
-        const sending = { ...options };
-        const messages = drafts.map((draft) => new Encoded(draft, this.#cluster));
-        await loadCrypto();
-        for (const message of messages) message.msg_id ??= newId();
-        return messages.length > 0 ? this.#outbox.send(messages, sending) : [];
+    sendMany(drafts, options = {}) {
+        return this.#send(drafts, options, { isGraph: false });
+    }
+
+    sendGraph(graph, options = {}) {
+        return this.#send(graph, options, { isGraph: true });
     }
 
     subscribe(name = "", options = {}) {
@@ -65,7 +63,7 @@ export class Client {
         const handler = byName(handlers);
         checkHandler(handler);
         checkOptions(options, ["jobs", "lease", "worker", "signal", "drain"], this.#cluster);
-        const handle = async ([message], [job]) => [await success(this.#cluster, job, await handler(message))];
+        const handle = async ([message], [job]) => [await success(this.#cluster, this.#outbox, job, await handler(message))];
         return this.#track(this.#work(queue, traced(queue, false, handle), { ...options, size: 1 }));
     }
 
@@ -74,7 +72,7 @@ export class Client {
         checkOptions(options, ["size", "jobs", "lease", "worker", "signal", "drain"], this.#cluster);
         if (!Number.isInteger(size) || size < 1 || size > 1000)
             throw new TypeError("size must be a whole number from 1 to 1000");
-        const handle = async (messages, jobs) => batchSuccess(this.#cluster, jobs, await handler(messages));
+        const handle = async (messages, jobs) => batchSuccess(this.#cluster, this.#outbox, jobs, await handler(messages));
         return this.#track(this.#work(queue, traced(queue, true, handle), { ...options, size }));
     }
 
@@ -133,6 +131,19 @@ export class Client {
         await loadCrypto(); // sends that wait for it reach the outbox first
         await this.#outbox.drain();
         await this.#cluster.close();
+    }
+
+    async #send(given, options, kind) {
+        this.#checkOpen();
+        checkOptions(options, ["ack", "timeout", "signal"], this.#cluster);
+        checkTimeout(options.timeout);
+        const sending = { ...options, ...kind };
+        const encode = () => (isGraph(given) ? draftsIn(given, newId) : given).map((draft) => new Encoded(draft, this.#cluster));
+        const encoded = isGraph(given) && !hasCrypto() ? undefined : encode(); // the text of a graph has its ids
+        await loadCrypto();
+        const messages = encoded ?? encode();
+        for (const message of messages) message.msg_id ??= newId();
+        return messages.length > 0 ? this.#outbox.send(messages, sending) : [];
     }
 
     async #work(queue, handle, { jobs = 1, size, lease, worker = "", signal, drain = false }) {

@@ -1,26 +1,37 @@
 // SPDX-License-Identifier: MIT
 //
 // Concurrent sends share one request. A lane has one request in flight, which keeps the order of the calls; calls that
-// come meanwhile form the next request. Each `ack` has a lane, because "all" may wait for long.
+// come meanwhile form the next request. Each `ack` has a lane, because "all" may wait for long. A graph has requests
+// of its own, and waits for all earlier calls, because they may have its predecessors.
 import { Serialized, Trouble } from "./cluster.js";
 import { noRoom, Refused, Unavailable } from "./errors.js";
+import { needsGraphs } from "./graphs.js";
+import { byteLength } from "./ids.js";
 import { endOfTurn, graceMs, onAbort, pause, startTimer, stopTimer } from "./time.js";
 
 const messagesMax = 1000;
 const charactersMax = 1 << 20; // nodes take 8 MiB
+const graphMessagesMax = 10_000;
+const graphBytesMax = (8 << 20) - 2 * graphMessagesMax; // leaves room for the commas and the brackets
 
 /** @typedef {import("./drafts.js").Encoded} Encoded */
 
-/** One call of send() or sendMany(). */
+/** @typedef {import("./index.js").SendOptions & {isGraph?: boolean}} Sending */
+
+/** One call of send(), sendMany() or sendGraph(). */
 class Call {
     /** @type {import("./index.js").Receipt[]} */
     receipts = [];
     /** The next message of this call has failed and must be resent, although the cluster has taken others. */
     isPutOff = false;
+    /** For a graph: settles when the earlier calls of other lanes have ended. @type {Promise<unknown> | undefined} */
+    turn;
 
-    /** @param {Encoded[]} messages @param {import("./index.js").SendOptions} options */
-    constructor(messages, { ack, timeout = 30, signal }) {
+    /** @param {Encoded[]} messages @param {Sending} options */
+    constructor(messages, { ack, timeout = 30, signal, isGraph }) {
         this.messages = messages;
+        // A node of release 1.1 would ignore `after` in a batch, but does not know /send/graph.
+        this.isGraph = isGraph || messages.some(({ hasPredecessors }) => hasPredecessors);
         this.keys = messages.map(({ key }) => key).filter(Boolean);
         this.ack = ack;
         this.timeout = timeout;
@@ -28,12 +39,24 @@ class Call {
         this.ended = new Promise((resolve, reject) => Object.assign(this, { resolve, reject }));
     }
 
+    /** The next messages of a graph that one request can store, and at least one. */
+    nextPart() {
+        const texts = [];
+        let bytes = 0;
+        for (const { json } of this.messages.slice(this.receipts.length, this.receipts.length + graphMessagesMax)) {
+            bytes += byteLength(json);
+            if (texts.length > 0 && bytes > graphBytesMax) break;
+            texts.push(json);
+        }
+        return texts;
+    }
+
     /** The error for this call, with the messages that have no receipt. */
     explain(error) {
         if (!(error instanceof Refused || error instanceof Unavailable)) return error;
         const drafts = this.messages.slice(this.receipts.length).map((message) => message.toDraft());
         const Kind = error instanceof Refused ? Refused : Unavailable;
-        const reason = `message ${drafts[0].msg_id}: ${error.message}`;
+        const reason = `${this.isGraph ? "graph that begins with " : ""}message ${drafts[0].msg_id}: ${error.message}`;
         return Object.assign(new Kind(reason, error.status, error.code), { drafts });
     }
 }
@@ -49,13 +72,15 @@ export class Outbox {
         this.#cluster = cluster;
     }
 
-    /** @param {Encoded[]} messages at least one @param {import("./index.js").SendOptions} options */
+    /** @param {Encoded[]} messages at least one @param {Sending} options */
     send(messages, options) {
         const call = new Call(messages, options);
         if (!this.#lanes.has(call.ack)) this.#lanes.set(call.ack, new Lane(this.#cluster));
         // A message follows the earlier ones of its key, whatever their `ack`.
         const ahead = call.keys.length > 0 && [...this.#lanes.values()].find((lane) => lane.hasKeyOf(call));
         const lane = ahead || this.#lanes.get(call.ack);
+        if (call.isGraph)
+            call.turn = Promise.allSettled([...this.#lanes.values()].flatMap((other) => (other === lane ? [] : other.ends())));
         if (this.#isClosing) lane?.hurry();
         lane?.add(call);
         return call.ended;
@@ -96,6 +121,10 @@ class Lane {
         return call.keys.some((key) => this.#keys.has(key));
     }
 
+    ends() {
+        return Array.from(this.#calls, (call) => call.ended);
+    }
+
     add(call) {
         this.#calls.add(call);
         for (const key of call.keys) this.#keys.set(key, (this.#keys.get(key) ?? 0) + 1);
@@ -126,7 +155,10 @@ class Lane {
 
     async #run() {
         this.#startGrace();
-        for (await endOfTurn(); this.#calls.size > 0; await endOfTurn()) await this.#sendBatch();
+        for (await endOfTurn(); this.#calls.size > 0; await endOfTurn()) {
+            const [first] = this.#calls;
+            await (first.isGraph ? this.#sendGraph(first) : this.#sendBatch());
+        }
         stopTimer(this.#grace);
         this.#trouble = new Trouble();
         this.running = undefined;
@@ -159,6 +191,29 @@ class Lane {
         }
     }
 
+    async #sendGraph(call) {
+        await Promise.race([call.turn, call.ended.catch(() => {})]);
+        if (!this.#calls.has(call)) return;
+        const texts = call.nextPart();
+        const flight = { parts: new Map([[call, texts.length]]), cancel: new AbortController() };
+        this.#flight = flight;
+        try {
+            const answer = await this.#cluster.request("POST", call.ack ? `/send/graph?ack=${call.ack}` : "/send/graph", {
+                body: new Serialized(`{"messages":[${texts.join()}]}`),
+                timeout: Infinity,
+                urgency: call.timeout,
+                cancel: flight.cancel.signal,
+                trouble: this.#trouble,
+            });
+            this.#flight = undefined;
+            if (answer) await this.#distribute(flight.parts, answer.results);
+        } catch (error) {
+            this.#flight = undefined;
+            const isUnknown = error instanceof Refused && (error.status === 404 || error.status === 405);
+            this.#fail(call, isUnknown ? new Refused(`${needsGraphs} (HTTP ${error.status})`, error.status, error.code) : error);
+        }
+    }
+
     /** The first messages that fit into one request, and at least one. */
     #pick(ack) {
         const parts = new Map();
@@ -166,7 +221,7 @@ class Lane {
         const heldKeys = new Set();
         let characters = 0;
         for (const call of this.#calls) {
-            if (call.ack !== ack) break;
+            if (call.ack !== ack || call.isGraph) break;
             const isHeld = call.keys.some((key) => heldKeys.has(key));
             if (isHeld || call.isPutOff) for (const key of call.keys) heldKeys.add(key);
             if (isHeld) continue;

@@ -4,6 +4,7 @@
 import { Serialized } from "./cluster.js";
 import { draftFields, normalize, secondsOf, withSeconds } from "./drafts.js";
 import { checkNames, checkOptions, JobFailed, Unavailable } from "./errors.js";
+import { linksOf } from "./graphs.js";
 import { checkTimeout, now, onAbort, pause } from "./time.js";
 import { checkBytes, messageJson, withMember } from "./wire.js";
 
@@ -41,6 +42,26 @@ export class JobQueue {
         await this.configure({ paused: false });
     }
 
+    async configureGroup(group, limits) {
+        await this.#ask("POST", "/groups", { ...withSeconds(limits), group });
+    }
+
+    pauseGroup(group) {
+        return this.configureGroup(group, { paused: true });
+    }
+
+    resumeGroup(group) {
+        return this.configureGroup(group, { paused: false });
+    }
+
+    async *groups() {
+        let page;
+        do {
+            page = await this.#ask("GET", `/groups${query({ after: page?.next_after })}`);
+            yield* page.groups;
+        } while (page.more);
+    }
+
     async *names() {
         let page;
         do {
@@ -62,6 +83,14 @@ export class JobQueue {
 
     async job(which) {
         return (await this.#ask("GET", `/job?${this.#query(which)}`)).job;
+    }
+
+    predecessors(which) {
+        return this.#links(which, "predecessors");
+    }
+
+    successors(which) {
+        return this.#links(which, "successors");
     }
 
     /** @param {any} which @param {any} options */
@@ -158,6 +187,10 @@ export class JobQueue {
     #query(which) {
         const { id_space, ...name } = this.#naming(which);
         return query(name).slice(1) + (id_space === undefined ? "" : `&id_space=${encodeURIComponent(id_space)}`);
+    }
+
+    #links(which, list) {
+        return linksOf(this.#cluster, `/queue/${encodeURIComponent(this.name)}/job?${this.#query(which)}&list=${list}`);
     }
 
     async #change(which, change) {

@@ -4,18 +4,22 @@
 // every reason and pause that it gives.
 import { Encoded, isDraft, secondsOf } from "./drafts.js";
 import { Dead, Postpone, Result, Retry } from "./errors.js";
-import { successorId, uniqueId } from "./ids.js";
+import { draftsIn, isGraph, needsGraphs } from "./graphs.js";
+import { byteLength, graphIds, successorId, uniqueId } from "./ids.js";
 import { kindOf } from "./json.js";
 import { isBytes, valueJson } from "./wire.js";
 
 const pauseSecondsMin = 0.1; // nodes refuse a shorter one, except 0
 const pauseSecondsMax = 365 * 86_400;
 const resultBytesMax = 65_536;
+const sendMessagesMax = 1000;
+const sendBytesMax = 4 << 20; // of the graph in a settlement; the request has other parts, too
 
 /**
  * @typedef {import("./cluster.js").Cluster} Cluster
- * @typedef {{do: string, reason?: string, after?: number, send?: string[], result?: string, progress?: string}} Settlement
- *     the last three are JSON texts
+ * @typedef {import("./outbox.js").Outbox} Outbox
+ * @typedef {{do: string, reason?: string, after?: number, group?: boolean, send?: string[], result?: string, progress?: string}}
+ *     Settlement the last three are JSON texts
  */
 
 /** Rejects an invalid handler before it costs the jobs their attempts. */
@@ -48,24 +52,35 @@ async function valuesOf(returned) {
     return Promise.all(promises);
 }
 
-/** @param {Cluster} cluster @param {any} job @param {any} returned @returns {Promise<Settlement>} */
-export async function success(cluster, job, returned) {
+/** @param {Cluster} cluster @param {Outbox} outbox @param {any} job @param {any} returned @returns {Promise<Settlement>} */
+export async function success(cluster, outbox, job, returned) {
     try {
+        // Several queues with filters may have the same message, and each sends its own follow-up messages.
+        const cause = (job.queue === job.recipient ? "" : `${job.queue}:`) + uniqueId(job);
         const found = [];
         let result;
         for (const [index, value] of (await valuesOf(returned)).entries()) {
             if (value?.seq === job.seq && value.recipient === job.recipient) continue; // the job itself
             if (isSettlement(value)) return failure(cluster, job, value);
-            if (isDraft(value)) found.push({ index, to: value.recipient, message: new Encoded(value, cluster, job.trace) });
+            const add = (draft) => found.push({ index, to: draft.recipient, message: new Encoded(draft, cluster, job.trace) });
+            if (isDraft(value)) add(value);
+            else if (isGraph(value)) draftsIn(value, await graphIds(cause, index + 1)).forEach(add);
             else if (value instanceof Result) result = valueJson("result", value.value, resultBytesMax, cluster.encode);
             else if (value?.payload !== undefined || value?.recipient !== undefined)
                 cluster.report(`message ${job.msg_id} is done, and nothing is sent: return a payload with a recipient`);
             else warnIfDropped(cluster, job, value);
         }
-        // Several queues with filters may have the same message, and each sends its own follow-up messages.
-        const cause = (job.queue === job.recipient ? "" : `${job.queue}:`) + uniqueId(job);
         for (const { index, to, message } of found) message.msg_id ??= await successorId(cause, to, index + 1);
-        return { do: "done", send: found.map(({ message }) => message.json), result };
+        const send = found.map(({ message }) => message.json);
+        if (found.some(({ message }) => message.hasPredecessors)) {
+            if (!job.knowsGraphs) throw new Error(needsGraphs);
+            // Of a graph that is too large for a settlement, all but the last message is stored first.
+            if (send.length > 1 && (send.length > sendMessagesMax || byteLength(send.join()) > sendBytesMax)) {
+                await outbox.send(found.slice(0, -1).map(({ message }) => message), { isGraph: true });
+                return { do: "done", send: send.slice(-1), result };
+            }
+        }
+        return { do: "done", send, result };
     } catch (error) {
         return failure(cluster, job, error);
     }
@@ -112,6 +127,9 @@ export function failure(cluster, job, error) {
             // Without a delay the job would be redelivered in an endless loop.
             if (after === undefined) return failure(cluster, job, new TypeError("Postpone takes a reason, and seconds or a Date"));
             Object.assign(settlement, { do: "return", after: after || pauseSecondsMin });
+            if (error.group && job.knowsGraphs) Object.assign(settlement, { group: true });
+            else if (error.group)
+                cluster.reportOnce(`queue ${job.queue}: only the job is put off; its group needs release 1.2 on every node`);
         }
         settlement.reason = sendable(isSettlement(error) ? String(error.message) : traceOf(error));
     } catch {
@@ -122,15 +140,15 @@ export function failure(cluster, job, error) {
 }
 
 /** The settlements of a batch handler that has returned. @param {Cluster} cluster @param {any[]} jobs */
-export async function batchSuccess(cluster, jobs, returned) {
+export async function batchSuccess(cluster, outbox, jobs, returned) {
     if (Array.isArray(returned) && returned.length === jobs.length) {
-        const settlementOf = (job, result) => (isError(result) ? failure : success)(cluster, job, result);
+        const settlementOf = (job, result) => (isError(result) ? failure(cluster, job, result) : success(cluster, outbox, job, result));
         return Promise.all(jobs.map((job, index) => Promise.resolve(returned[index]).then(
             (result) => settlementOf(job, result),
             (error) => failure(cluster, job, error),
         )));
     }
-    const isForOneJob = (value) => isSettlement(value) || value instanceof Result || (isDraft(value) && !value.seq);
+    const isForOneJob = (value) => isSettlement(value) || value instanceof Result || isGraph(value) || (isDraft(value) && !value.seq);
     if ((await valuesOf(returned)).some(isForOneJob))
         throw new TypeError(`return a list with one result for each of the ${jobs.length} jobs, or nothing`);
     warnIfDropped(cluster, jobs[0], returned);

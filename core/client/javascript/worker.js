@@ -6,6 +6,7 @@ import { Advance } from "./advance.js";
 import { Batcher } from "./batcher.js";
 import { Serialized } from "./cluster.js";
 import { Refused } from "./errors.js";
+import { addPredecessors } from "./graphs.js";
 import { newId } from "./ids.js";
 import { Leases } from "./leases.js";
 import { now, onAbort, startTimer, stopTimer, withGrace } from "./time.js";
@@ -40,6 +41,8 @@ export class Worker {
     #settled = 0;
     #wake = () => {};
     #errors = [];
+    /** Whether all nodes know `after`, and can put off a group. */
+    #knowsGraphs = false;
     #clusterId = { text: "", failures: -1 };
 
     /**
@@ -114,7 +117,9 @@ export class Worker {
 
     #takenIn(answer) {
         const messages = answer?.messages ?? [];
-        if (messages.length > 0) this.#leases.acceptsReports = "release" in answer;
+        if (messages.length === 0) return messages;
+        this.#leases.acceptsReports = "release" in answer;
+        this.#knowsGraphs = (answer.release ?? "1.1") !== "1.1";
         return messages;
     }
 
@@ -153,6 +158,8 @@ export class Worker {
             const began = now();
             const results = await this.#work(messages);
             this.#advance.notePace(now() - began);
+            // Prefetched jobs may be of the group that is put off.
+            if (results.some(({ settlement }) => settlement.group)) this.#advance.clear();
             const next = this.#advance.next();
             messages = next ? [next] : [];
             for (const result of results)
@@ -163,9 +170,12 @@ export class Worker {
     }
 
     async #work(messages) {
-        for (const message of messages) message.cluster_id ??= this.#clusterId.text;
+        for (const message of messages) {
+            message.cluster_id ??= this.#clusterId.text;
+            addPredecessors(this.#cluster, this.#path, message);
+        }
         const jobs = messages.map(({ lease, seq, msg_id, id_space, recipient, attempt }) => (
-            { lease, seq, msg_id, id_space, recipient, attempt, queue: decodeURIComponent(this.#name) }
+            { lease, seq, msg_id, id_space, recipient, attempt, queue: decodeURIComponent(this.#name), knowsGraphs: this.#knowsGraphs }
         ));
         let helds;
         const settlements = await new Promise((resolve) => {

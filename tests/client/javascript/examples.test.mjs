@@ -62,13 +62,14 @@ test("the programs of the manual run as they stand", { skip: withoutNpm }, async
     const copy = await install("audit-trail");
     const manual = await readFile(join(sources, "core/client/javascript/README.md"), "utf8");
     const programs = [...manual.matchAll(/```js\n(.*?)```/gs)].map(([, program]) => program);
-    assert.equal(programs.length, 6);
+    assert.equal(programs.length, 7);
     const client = new Client(cluster.urls.join());
     await client.send({ order: 7 }, "orders", { sender: "shop" });
     const outputs = [
         /^\d+\n/,
         /^shop \{ order: 7 \}\n/,
         /^packed 7\n/,
+        /^\[ 2, 3 \]\n/,
         /^3\n/,
         /^1 cancelled\n/,
         /^\[ 'a', 'b' \] 4 image\/png\n/,
