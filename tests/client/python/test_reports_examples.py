@@ -4,12 +4,15 @@
 import importlib.util
 import os
 import shutil
+import signal
 import subprocess
 import sys
 import tempfile
+import time
 import unittest
 from pathlib import Path
 
+from cluster import await_that
 from own_cluster import ClusterTest
 from processes import spawn
 
@@ -39,17 +42,33 @@ class TestReports(ClusterTest):
         self.assertIn("3 passed", self.start("-m", "pytest").communicate()[0])
         self.assertEqual(self.stored("reports"), [])
 
-    def test_a_report_is_made_once_through_the_death_of_the_leader(self):
+    def test_a_report_is_made_once_through_the_death_of_the_leader_and_of_a_worker(self):
+        queue = self.client.queue("reports")
         first = self.start("reports.py", "show", "anna")
         self.assertEqual(first.stdout.readline(), "it is ordered\n")
         second = self.start("reports.py", "show", "anna")
         self.assertEqual(second.stdout.readline(), "it is being made already\n")
+        doomed = self.start("reports.py", "work")
+
+        def caught_in_a_week():
+            """The worker stays frozen if it has a week that it cannot have finished."""
+            doomed.send_signal(signal.SIGSTOP)
+            weeks = [queue.job(job) for job in queue.jobs("leased", name="week")]
+            if not (begun := [job for job in weeks if job.progress and job.progress["days"] < 4]):
+                doomed.send_signal(signal.SIGCONT)
+                time.sleep(0.1)
+            return begun
+
+        interrupted = await_that(caught_in_a_week)[0]
+        doomed.kill()
         worker = self.start("reports.py", "work")
-        self.assertIn("percent", first.stdout.readline())
+        self.assertIn("of 4 weeks are counted", first.stdout.readline())
         self.cluster.kill(self.cluster.leader())
         for asker in first, second:
-            self.assertIn("'total': 40", asker.stdout.readlines()[-1])
-        (job,) = self.client.queue("reports").jobs("done")
-        self.assertEqual((job.attempts, len(self.stored("reports"))), (1, 1))
+            self.assertIn("[56, 84, 112, 140], 'total': 392", asker.stdout.readlines()[-1])
+        jobs = list(queue.jobs("done"))
+        self.assertEqual([job.job["name"] for job in jobs], ["plan", *["week"] * 4, "sum"])
+        self.assertEqual(len(self.stored("reports")), 6)
+        self.assertEqual(queue.job(interrupted).history[0]["outcome"], "lease_ended")
         worker.terminate()
         self.assertEqual(worker.wait(), 0)
