@@ -16,10 +16,16 @@ namespace dsmsg::client {
 
 namespace {
 
-/// Makes a request whose answer `read` turns into a value.
+[[gnu::cold]] Error foreignAnswer(const QString& path)
+{
+    return Error{Error::Kind::Corrupt, "the answer to " + path.toStdString() + " is not a dsmsg node's"};
+}
+
+/// Makes a request whose answer `read` turns into a value. Cold code is compiled for size.
 template <class Value>
-void askLeader(Client& client, const Call::Request& request, std::optional<Value> (*read)(const JsonObject&),
-               QueueAdmin::Receiver<Value> receiver)
+[[gnu::cold]] void askLeader(Client& client, const Call::Request& request,
+                             std::optional<Value> (*read)(const JsonObject&),
+                             QueueAdmin::Receiver<Value> receiver)
 {
     client.request(
         request, Client::To::Leader,
@@ -30,8 +36,7 @@ void askLeader(Client& client, const Call::Request& request, std::optional<Value
             JsonObject answer;
             if (auto value = answer.scan(scanner) ? read(answer) : std::nullopt)
                 return receiver(std::move(*value));
-            receiver(Error{Error::Kind::Corrupt,
-                           "the answer to " + path.toStdString() + " is not a dsmsg node's"});
+            receiver(foreignAnswer(path));
         });
 }
 

@@ -19,7 +19,8 @@ std::optional<Value> scanWith(JsonScanner& scanner, std::optional<Value> (*read)
 }
 
 template <class Value>
-std::optional<QList<Value>> listWith(const JsonValue& list, std::optional<Value> (*read)(const JsonObject&))
+[[gnu::cold]] std::optional<QList<Value>> listWith(const JsonValue& list,
+                                                   std::optional<Value> (*read)(const JsonObject&))
 {
     QList<Value> values;
     JsonScanner scanner = scannerOf(list.raw);

@@ -9,7 +9,7 @@
 
 namespace dsmsg::cli {
 
-QList<NodeAnswer> askEachNode(client::Client& client, const client::Call::Request& request)
+std::vector<NodeAnswer> askEachNode(client::Client& client, const client::Call::Request& request)
 {
     NodePoller poller(client, request);
     poller.onChange = [&poller](const PolledNode&) {
@@ -18,13 +18,10 @@ QList<NodeAnswer> askEachNode(client::Client& client, const client::Call::Reques
     };
     poller.askAll();
     QCoreApplication::exec();
-    QList<NodeAnswer> answers;
-    for (const NodeAnswer& answer : poller.nodes())
-        answers.append(answer);
-    return answers;
+    return {poller.nodes().begin(), poller.nodes().end()};
 }
 
-ExitCode failureOf(const QList<NodeAnswer>& answers)
+ExitCode failureOf(const std::vector<NodeAnswer>& answers)
 {
     return std::ranges::all_of(answers, &NodeAnswer::refused) ? ExitCode::Refused : ExitCode::Unreachable;
 }
@@ -34,7 +31,7 @@ Table::Cell silence(bool refused)
     return {refused ? u"refuses"_s : u"no answer"_s, Style::Bad};
 }
 
-void printJson(const QList<NodeAnswer>& answers)
+void printJson(const std::vector<NodeAnswer>& answers)
 {
     for (const NodeAnswer& answer : answers) {
         QByteArray line = "{\"url\":" + client::jsonString(answer.url.toString());
@@ -48,7 +45,7 @@ void printJson(const QList<NodeAnswer>& answers)
     }
 }
 
-void printTable(const QList<NodeAnswer>& answers, const QList<Table::Column>& columns,
+void printTable(const std::vector<NodeAnswer>& answers, const QList<Table::Column>& columns,
                 const std::function<QList<Table::Cell>(const QJsonObject&)>& row)
 {
     Table table(QList<Table::Column>{{"address"}} + columns);

@@ -16,20 +16,20 @@ namespace dsmsg::cli {
 
 /// Runs the event loop for one attempt at each node. Returns the answers in the order of the client's
 /// endpoints.
-QList<NodeAnswer> askEachNode(client::Client& client, const client::Call::Request& request);
+std::vector<NodeAnswer> askEachNode(client::Client& client, const client::Call::Request& request);
 
 /// The exit code of a failure: Refused when every node refuses, else Unreachable.
-ExitCode failureOf(const QList<NodeAnswer>& answers);
+ExitCode failureOf(const std::vector<NodeAnswer>& answers);
 
 /// The cell that a table shows for a node without an answer.
 Table::Cell silence(bool refused);
 
 /// Prints one line of JSON a node: {url, answered, answer} or {url, answered, reason}.
-void printJson(const QList<NodeAnswer>& answers);
+void printJson(const std::vector<NodeAnswer>& answers);
 
 /// Prints the table, with a row that says so and the reason below it for each node that did not answer.
 /// `columns` come behind the address, and `row` gives their cells.
-void printTable(const QList<NodeAnswer>& answers, const QList<Table::Column>& columns,
+void printTable(const std::vector<NodeAnswer>& answers, const QList<Table::Column>& columns,
                 const std::function<QList<Table::Cell>(const QJsonObject&)>& row);
 
 /// Seconds as milliseconds with microseconds behind the point; "unknown" for what is no number.

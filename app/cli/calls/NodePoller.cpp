@@ -48,7 +48,7 @@ bool NodePoller::isStale(const PolledNode& node) const
 
 void NodePoller::askAll()
 {
-    for (qsizetype i = 0; i < nodes_.size(); ++i) {
+    for (std::size_t i = 0; i < nodes_.size(); ++i) {
         if (nodes_[i].asking)
             continue;
         nodes_[i].asking = true;

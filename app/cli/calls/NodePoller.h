@@ -5,6 +5,7 @@
 #pragma once
 
 #include <functional>
+#include <vector>
 
 #include <QElapsedTimer>
 #include <QJsonObject>
@@ -49,7 +50,7 @@ public:
     void stop();
     /// Asks each node once, unless a request to it is still in flight.
     void askAll();
-    const QList<PolledNode>& nodes() const { return nodes_; }
+    const std::vector<PolledNode>& nodes() const { return nodes_; }
     /// Milliseconds since this was made.
     qint64 now() const { return clock_.elapsed(); }
     /// Old enough that it must be said.
@@ -61,13 +62,9 @@ private:
     client::Client& client_;
     const client::Call::Request request_;
     const Milliseconds every_;
-    QList<PolledNode> nodes_;
+    std::vector<PolledNode> nodes_;
     QElapsedTimer clock_;
     QTimer timer_;
 };
 
 } // namespace dsmsg::cli
-
-// A QList may move these as bytes, so no member may point into itself, as a std::string does.
-Q_DECLARE_TYPEINFO(dsmsg::cli::NodeAnswer, Q_RELOCATABLE_TYPE);
-Q_DECLARE_TYPEINFO(dsmsg::cli::PolledNode, Q_RELOCATABLE_TYPE);

@@ -91,7 +91,7 @@ private:
         if (ended_)
             return;
         const double seconds = double(poller_.now()) / 1000;
-        const auto at = std::size_t(&node - poller_.nodes().constData());
+        const auto at = std::size_t(&node - poller_.nodes().data());
         addSilence(report_, at, seconds, node.problem);
         if (!node.problem.isEmpty())
             return;

@@ -95,12 +95,12 @@ bool ClusterProbe::anyAnswered() const
     return std::ranges::any_of(nodes_, [](const Node& node) { return !node.status.isEmpty(); });
 }
 
-QList<quint16> ClusterProbe::localPorts() const
+std::vector<quint16> ClusterProbe::localPorts() const
 {
-    QList<quint16> ports;
+    std::vector<quint16> ports;
     for (const Node& node : nodes_) {
         if (!node.status.isEmpty() && node.url.host() == "127.0.0.1"_L1)
-            ports.append(quint16(node.url.port(80)));
+            ports.push_back(quint16(node.url.port(80)));
     }
     return ports;
 }

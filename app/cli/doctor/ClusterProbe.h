@@ -23,7 +23,7 @@ public:
     std::optional<Duration> roundTrip() const;
     bool anyAnswered() const;
     /// Ports of 127.0.0.1 on which a node answered.
-    QList<quint16> localPorts() const;
+    std::vector<quint16> localPorts() const;
 
 private:
     struct Node

@@ -50,9 +50,9 @@ CommandLine commandLine()
     return CommandLine(page, {options});
 }
 
-std::optional<QList<quint16>> readPorts(const CommandLine& line)
+std::optional<std::vector<quint16>> readPorts(const CommandLine& line)
 {
-    QList<quint16> ports;
+    std::vector<quint16> ports;
     const QString text = line.isSet("ports") ? line.text("ports") : u"8000,8001,8002"_s;
     for (const QString& word : text.split(QLatin1Char(','))) {
         bool isNumber = false;
@@ -61,7 +61,7 @@ std::optional<QList<quint16>> readPorts(const CommandLine& line)
             line.wrongUsage(filled("--ports takes numbers from 1 to 65535, not '%1'", printable(word)));
             return std::nullopt;
         }
-        ports.append(port);
+        ports.push_back(port);
     }
     return ports;
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Limits and settings of the machine, from where Linux shows them: proc(5), cgroups(7), getrlimit(2).
+#include <algorithm>
+
 #include <netinet/in.h>
 #include <sys/resource.h>
 #include <sys/socket.h>
@@ -166,7 +168,7 @@ Findings examineMachine()
     return {processors, kernel, swap};
 }
 
-Findings examinePorts(const QList<quint16>& ports, const QList<quint16>& taken)
+Findings examinePorts(const std::vector<quint16>& ports, const std::vector<quint16>& taken)
 {
     Findings findings;
     for (const quint16 port : ports) {
@@ -175,7 +177,7 @@ Findings examinePorts(const QList<quint16>& ports, const QList<quint16>& taken)
                         .found = u"free"_s,
                         .figures = objectWith({{"port", port}})};
         const QString problem = cannotListen(port);
-        if (taken.contains(port)) {
+        if (std::ranges::count(taken, port) > 0) {
             finding.found = u"a dsmsg node has it"_s;
         } else if (!problem.isEmpty()) {
             finding.level = Level::Warn;

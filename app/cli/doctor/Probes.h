@@ -28,7 +28,7 @@ Findings examineLimits();
 /// Processors, kernel settings.
 Findings examineMachine();
 /// Whether a node could listen there. Ports in `taken` are known to be nodes.
-Findings examinePorts(const QList<quint16>& ports, const QList<quint16>& taken);
+Findings examinePorts(const std::vector<quint16>& ports, const std::vector<quint16>& taken);
 
 /// "1.25 ms"
 QString inMs(Duration duration);

@@ -25,7 +25,7 @@ void addHookCounts(QJsonObject& sum, const QJsonObject& hook)
 }
 
 /// Adds up the nodes' counts. `counted` gets their ids, so that a node with two addresses counts once.
-QJsonArray summedHooks(const QList<NodeAnswer>& answers, QStringList& counted)
+QJsonArray summedHooks(const std::vector<NodeAnswer>& answers, QStringList& counted)
 {
     QMap<QString, QJsonObject> byName;
     for (const NodeAnswer& answer : answers) {
@@ -108,7 +108,7 @@ int showHook(const QJsonObject& hook, const QStringList& counted, const CommandL
     return ExitCode::Ok;
 }
 
-int showHooks(const QList<NodeAnswer>& answers, const CommandLine& line)
+int showHooks(const std::vector<NodeAnswer>& answers, const CommandLine& line)
 {
     for (const NodeAnswer& answer : answers) {
         if (!answer.answered)

@@ -3,6 +3,7 @@
 // `dsmsg tail`: the last messages, and with -f what follows, through the loss of any node: each message once,
 // in order, flushed as it comes.
 #include <algorithm>
+#include <list>
 
 #include <QCoreApplication>
 
@@ -110,7 +111,7 @@ private:
                 return exitWith(page.error());
             query_.clusterId = page->clusterId;
             for (const client::Message& message : page->messages.mid(0, qsizetype(left_)))
-                newestFirst_.append(message);
+                newestFirst_.push_back(message);
             left_ -= std::min<quint64>(left_, quint64(page->messages.size()));
             const quint64 next = page->messages.isEmpty() ? page->nextBefore.value_or(0)
                                                           : page->messages.last().number(query_.order);
@@ -123,10 +124,10 @@ private:
 
     void showCollected()
     {
-        if (newestFirst_.isEmpty() && !(query_.sender + query_.recipient + query_.filter).isEmpty())
+        if (newestFirst_.empty() && !(query_.sender + query_.recipient + query_.filter).isEmpty())
             complain(u"there is no such message yet"_s);
         // Of an empty page nothing is known but that no such message exists yet: follow from the very first.
-        const quint64 newest = newestFirst_.isEmpty() ? 0 : newestFirst_.first().number(query_.order);
+        const quint64 newest = newestFirst_.empty() ? 0 : newestFirst_.front().number(query_.order);
         for (auto message = newestFirst_.crbegin(); message != newestFirst_.crend(); ++message)
             show(*message);
         newestFirst_.clear();
@@ -187,7 +188,7 @@ private:
     const Milliseconds patience_;
     quint64 left_ = 0;
     quint64 end_ = 0; ///< the messages to follow have greater numbers
-    QList<client::Message> newestFirst_;
+    std::list<client::Message> newestFirst_;
     GapReport gaps_;
     std::unique_ptr<Follow> follow_;
     std::unique_ptr<client::Subscription> subscription_;

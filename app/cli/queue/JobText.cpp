@@ -67,15 +67,15 @@ QString groupLimitInWords(const QString& limit)
 /// The options of a job as JSON, without its predecessors. Empty if it has only those that have own lines.
 QString otherOptions(const client::Message& message)
 {
-    QByteArrayList members;
+    QByteArray members;
     bool hasOthers = false;
     for (const auto& [name, value] : client::JsonObject(client::JsonObject(message.json)["job"].raw)) {
         if (name == "after" || (name == "after_failure" && value.raw == "\"hold\""))
             continue;
-        members += '"' + client::bytesOf(name) + "\":" + client::bytesOf(value.raw);
+        members.append('"').append(name).append("\":").append(value.raw).append(',');
         hasOthers |= name != "name" && name != "ref" && name != "summary";
     }
-    return hasOthers ? filled("{%1}", QString::fromUtf8(members.join(','))) : QString();
+    return hasOthers ? filled("{%1}", QString::fromUtf8(members.chopped(1))) : QString();
 }
 
 } // namespace

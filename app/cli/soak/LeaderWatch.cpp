@@ -39,7 +39,7 @@ void LeaderWatch::heard(const client::NodeStatus& status)
         leader_ = status.nodeId;
         term_ = status.term;
         if (!isFirst) {
-            changes_.append(change);
+            changes_.push_back(change);
             if (onChange)
                 onChange(change);
         }

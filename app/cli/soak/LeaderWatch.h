@@ -6,6 +6,7 @@
 #pragma once
 
 #include <functional>
+#include <vector>
 
 #include "app/cli/calls/NodePoller.h"
 
@@ -28,7 +29,7 @@ public:
     void start() { poller_.start(); }
     void stop() { poller_.stop(); }
 
-    const QList<Change>& changes() const { return changes_; }
+    const std::vector<Change>& changes() const { return changes_; }
     /// The slowest change; 0 when there was none.
     Milliseconds slowest() const;
 
@@ -42,7 +43,7 @@ private:
     QString leader_;     ///< node id of the last one seen leading
     quint64 term_ = 0;
     Milliseconds lastSeenLeading_{0}; ///< on NodePoller::now()
-    QList<Change> changes_;
+    std::vector<Change> changes_;
 };
 
 } // namespace dsmsg::cli

@@ -134,7 +134,7 @@ private:
                          load_.undecided(), printable(load_.lastReason())));
         QString summary = filled("%1 acknowledged, %2 lost, %3 duplicated", grouped(load_.acknowledged()),
                                  verdict.lost + verdict.lostBeforeMajority, verdict.duplicated);
-        if (!watch_.changes().isEmpty())
+        if (!watch_.changes().empty())
             summary += filled(", new leader after %1 ms", watch_.slowest().count()) +
                        (watch_.changes().size() > 1 ? u" at most"_s : QString());
         print(styled((clean ? u"Verdict: "_s : u"Verdict: NOT CLEAN: "_s) + summary,

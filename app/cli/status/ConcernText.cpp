@@ -51,9 +51,9 @@ QStringList linesOfConcern(const QJsonObject& concern, bool withAdvice)
 
 } // namespace
 
-QStringList concernsInWords(const QList<NodeAnswer>& answers, QStringList gaps)
+QStringList concernsInWords(const std::vector<NodeAnswer>& answers, QStringList gaps)
 {
-    if (answers.isEmpty())
+    if (answers.empty())
         return {};
     QList<QJsonObject> concerns;
     bool isLed = false;

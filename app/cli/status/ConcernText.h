@@ -9,6 +9,6 @@ namespace dsmsg::cli {
 
 /// Merges the nodes' answers to GET /concerns. It reports "no problems" only if the leader and all other
 /// nodes that were asked have checked everything. `gaps`: further reasons why the list may be incomplete.
-QStringList concernsInWords(const QList<NodeAnswer>& answers, QStringList gaps);
+QStringList concernsInWords(const std::vector<NodeAnswer>& answers, QStringList gaps);
 
 } // namespace dsmsg::cli

@@ -85,12 +85,15 @@ void addMembers(std::deque<Row>& rows)
 /// The most nodes that name one leader in one term.
 qsizetype greatestAgreement(const std::deque<Row>& rows)
 {
-    QMap<std::pair<quint64, QString>, qsizetype> votes;
+    QStringList votes;
+    qsizetype greatest = 0;
     for (const Row& row : rows) {
-        if (row.answered && !row.status.leaderId.isEmpty())
-            ++votes[{row.status.term, row.status.leaderId}];
+        if (!row.answered || row.status.leaderId.isEmpty())
+            continue;
+        votes.append(filled("%1 %2", row.status.term, row.status.leaderId));
+        greatest = std::max(greatest, votes.count(votes.constLast()));
     }
-    return votes.isEmpty() ? 0 : *std::max_element(votes.cbegin(), votes.cend());
+    return greatest;
 }
 
 QByteArray jsonOf(const Row& row)

@@ -204,10 +204,10 @@ QString statusTable(const std::deque<StatusRow>& rows)
     lines << roomOf(rows);
     if (const QStringList bridges = bridgesInWords(bridgesOf(rows)); !bridges.isEmpty())
         lines << QString() << bridges;
-    QList<NodeAnswer> work;
+    std::vector<NodeAnswer> work;
     for (const Row& row : rows) {
         if (row.hasConcerns())
-            work.append(row.work);
+            work.push_back(row.work);
     }
     // Nodes of different clusters may not know of each other, so none of them reports this.
     const QStringList gaps =

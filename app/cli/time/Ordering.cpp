@@ -51,7 +51,7 @@ QList<Table::Cell> orderingCells(const QJsonObject& answer)
             {count(status, "messages_late")}};
 }
 
-int showStatus(const QList<NodeAnswer>& answers, bool asJson)
+int showStatus(const std::vector<NodeAnswer>& answers, bool asJson)
 {
     if (asJson)
         printJson(answers);

@@ -66,7 +66,7 @@ QJsonObject timeSyncOf(const QJsonObject& clock)
     return objectAt(clock, "time_synchronization");
 }
 
-int showStatus(const QList<NodeAnswer>& answers, bool asJson)
+int showStatus(const std::vector<NodeAnswer>& answers, bool asJson)
 {
     const auto synchronized = std::ranges::count_if(answers, [](const NodeAnswer& answer) {
         return flagAt(timeSyncOf(answer.object()), "synchronized");
@@ -77,11 +77,11 @@ int showStatus(const QList<NodeAnswer>& answers, bool asJson)
         printTable(answers, clockColumns(), [](const QJsonObject& clock) {
             return clockCells(clock.value("node_id"_L1), timeSyncOf(clock));
         });
-    return synchronized * 2 > answers.size() ? ExitCode::Ok : failureOf(answers);
+    return synchronized * 2 > std::ssize(answers) ? ExitCode::Ok : failureOf(answers);
 }
 
 /// Each node's own words, and 0 when it is well with all of them.
-int showDone(const QList<NodeAnswer>& answers, bool asJson)
+int showDone(const std::vector<NodeAnswer>& answers, bool asJson)
 {
     bool allOk = true;
     if (asJson)

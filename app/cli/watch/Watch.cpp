@@ -158,14 +158,16 @@ private:
 
     bool majorityNamesOneLeader() const
     {
-        QMap<QString, qsizetype> votes;
+        QStringList votes;
         for (const PolledNode& node : poller_.nodes()) {
             const QString leader = textAt(objectAt(node.last, "consensus"), "leader_id");
-            if (!leader.isEmpty() && !poller_.isStale(node))
-                ++votes[leader];
+            if (leader.isEmpty() || poller_.isStale(node))
+                continue;
+            votes.append(leader);
+            if (votes.count(leader) * 2 > std::ssize(poller_.nodes()))
+                return true;
         }
-        return std::ranges::any_of(votes,
-                                   [this](qsizetype named) { return named * 2 > poller_.nodes().size(); });
+        return false;
     }
 
     QStringList lines() const
