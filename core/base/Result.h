@@ -39,6 +39,7 @@ struct Error
 };
 
 /// A union instead of a std::variant, which takes the compiler several times as long for each of the many T.
+/// An error is passed on in thousands of places, and rarely. So its constructors are not inlined.
 template <class T>
 class [[nodiscard]] Result
 {
@@ -48,7 +49,12 @@ public:
         , ok_(true)
     {
     }
-    Result(Error error) // NOLINT(google-explicit-constructor)
+    [[gnu::noinline]] Result(const Error& error) // NOLINT(google-explicit-constructor)
+        : error_(error)
+        , ok_(false)
+    {
+    }
+    [[gnu::noinline]] Result(Error&& error) // NOLINT(google-explicit-constructor)
         : error_(std::move(error))
         , ok_(false)
     {
@@ -118,10 +124,14 @@ class [[nodiscard]] Result<void>
 {
 public:
     Result() = default;
-    Result(Error error)
+    [[gnu::noinline]] Result(const Error& error) // NOLINT(google-explicit-constructor)
+        : error_(error)
+    {
+    }
+    [[gnu::noinline]] Result(Error&& error) // NOLINT(google-explicit-constructor)
         : error_(std::move(error))
     {
-    } // NOLINT(google-explicit-constructor)
+    }
 
     bool ok() const { return !error_.has_value(); }
     explicit operator bool() const { return ok(); }
