@@ -55,8 +55,12 @@ int catchSignals()
         return -1;
     writeEnd = ends[1];
     bool done = true;
+    sigset_t stops;
+    sigemptyset(&stops);
     for (const int signal : {SIGTERM, SIGINT, SIGQUIT, SIGXCPU})
-        done = act(signal, onStop) && done;
+        done = act(signal, onStop) && sigaddset(&stops, signal) == 0 && done;
+    // A program inherits the signals that its parent has blocked.
+    done = ::pthread_sigmask(SIG_UNBLOCK, &stops, nullptr) == 0 && done;
     // Closing a terminal stops the programs started in it. A service gets SIGHUP for other reasons.
     done = actUnlessSet(SIGHUP, ::isatty(STDIN_FILENO) == 1 ? onStop : SIG_IGN) && done;
     // SIGTTOU would stop a node in the background of a terminal (stty tostop) as soon as it logs.

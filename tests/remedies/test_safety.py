@@ -2,6 +2,7 @@
 """An operator's mistake, a shutdown or a user's text loses no message and misleads nobody."""
 
 import json
+import signal
 import socket
 import threading
 import unittest
@@ -114,6 +115,17 @@ class Safety(unittest.TestCase):
                 self.assertEqual(set().union(*statuses), {200})
             self.assertEqual([link.answer().status for link in waits], [503, 503])
             node.start_and_wait()
+
+    def test_a_node_stops_on_a_signal_that_its_parent_has_blocked(self):
+        before = signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGTERM})
+        try:
+            node = self.enterContext(Cluster(size=1)).nodes[0]
+        finally:
+            signal.pthread_sigmask(signal.SIG_SETMASK, before)
+        node.await_ready()
+        process = node.process
+        process.send_signal(signal.SIGTERM)
+        self.assertEqual(process.wait(30), 0)
 
     def test_a_stop_awaits_the_rest_of_a_request(self):
         node = self.enterContext(Cluster(size=1)).nodes[0]
