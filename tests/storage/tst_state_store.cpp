@@ -11,6 +11,7 @@
 #include "core/base/Random.h"
 #include "core/messaging/Command.h"
 #include "core/state/StateMachine.h"
+#include "core/storage/reading/BatchCache.h"
 #include "core/storage/sqlite/Database.h"
 #include "core/storage/state/StateStore.h"
 #include "tests/storage/SmallDisk.h"
@@ -337,6 +338,20 @@ private Q_SLOTS:
                  LogIndex(30)); // the reader's snapshot cannot be written over
         holder->rollback();
         QCOMPARE(state_->store().sync().value(), LogIndex(36));
+    }
+
+    /// Else each message of a large graph of jobs would read all the others, too.
+    void aLargeBatchOfManyMessagesIsReadOnce()
+    {
+        QVERIFY(state_->apply(0, 10'000, 10'000).ok());
+        const auto database =
+            Database::open(state_->place().file("state.db"), {.sharing = Database::Sharing::ReadOnly})
+                .value();
+        BatchTable table(*database);
+        BatchCache cache(table);
+        const auto batch = cache.containing(Seq(1)).value();
+        QVERIFY(batch->bytes.size() > 500'000);
+        QCOMPARE(cache.containing(Seq(10'000)).value(), batch);
     }
 
     /// Else a node could not start on a disk without a free byte, and nobody could read or remove anything.

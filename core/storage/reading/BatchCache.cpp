@@ -7,7 +7,11 @@ namespace dsmsg::storage {
 
 namespace {
 constexpr std::size_t batchesMax = 8;
-constexpr qsizetype batchBytesMax = 256 * 1024; // larger ones are not kept
+constexpr qsizetype usualBytesMax = 256 * 1024;
+/// A larger batch is kept only if it has many messages, as a graph of jobs has: each would read all of it
+/// again.
+constexpr std::uint64_t manyMessages = 16;
+constexpr qsizetype cacheBytesMax = 16 << 20; // besides the batch that was read last
 } // namespace
 
 void BatchCache::follow(std::uint64_t removed)
@@ -35,11 +39,14 @@ Result<std::shared_ptr<const UnpackedBatch>> BatchCache::containing(Seq seq)
         return unpacked.error();
     unpacked->anyKept = anyKept;
     auto batch = std::make_shared<const UnpackedBatch>(std::move(*unpacked));
-    if (batch->bytes.size() <= batchBytesMax) {
-        recent_.push_front(batch);
-        if (recent_.size() > batchesMax)
-            recent_.pop_back();
-    }
+    if (batch->bytes.size() > usualBytesMax && batch->count < manyMessages)
+        return batch;
+    qsizetype bytes = 0;
+    std::size_t count = 1;
+    recent_.remove_if([&](const auto& older) {
+        return ++count > batchesMax || (bytes += older->bytes.size()) > cacheBytesMax;
+    });
+    recent_.push_front(batch);
     return batch;
 }
 
