@@ -4034,10 +4034,6 @@
         <translation>Ein verzögerter Auftrag wurde für später gesendet oder wartet auf seinen nächsten Versuch.</translation>
     </message>
     <message>
-        <source>A blocked job waits for an earlier job with the same key.</source>
-        <translation>Ein blockierter Auftrag wartet auf einen früheren mit demselben Schlüssel.</translation>
-    </message>
-    <message>
         <source>A job is dead when all its attempts have failed, or a worker has given it up.</source>
         <translation>Ein Auftrag ist tot, wenn alle Versuche gescheitert sind oder ein Worker ihn aufgegeben hat.</translation>
     </message>
@@ -4072,6 +4068,10 @@
     <message>
         <source>A job is cancelled by a person, by its worker, by a newer job of its unique name, or by its time to live.</source>
         <translation>Ein Auftrag wird von Hand storniert, von seinem Worker, durch einen neueren mit demselben eindeutigen Namen oder durch seine Lebensdauer.</translation>
+    </message>
+    <message>
+        <source>A blocked job waits for an earlier job with the same key, or for its predecessors.</source>
+        <translation>Ein blockierter Auftrag wartet auf einen früheren mit demselben Schlüssel oder auf seine Vorgänger.</translation>
     </message>
 </context>
 <context>
@@ -11878,6 +11878,22 @@
     <message>
         <source>%1 MQTT users that reach too far</source>
         <translation>%1 MQTT-Benutzer, die zu weit reichen</translation>
+    </message>
+    <message>
+        <source>Held jobs in %1</source>
+        <translation>Zurückgehaltene Aufträge in %1</translation>
+    </message>
+    <message>
+        <source>Held: %1. They wait for a job that has not succeeded.</source>
+        <translation>Zurückgehalten: %1. Sie warten auf einen Auftrag, der nicht erfolgreich war.</translation>
+    </message>
+    <message>
+        <source>1 held job</source>
+        <translation>1 zurückgehaltener Auftrag</translation>
+    </message>
+    <message>
+        <source>%1 held jobs</source>
+        <translation>%1 zurückgehaltene Aufträge</translation>
     </message>
 </context>
 <context>

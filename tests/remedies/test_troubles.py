@@ -31,6 +31,7 @@ TROUBLES = [
         ("lost_messages", "DsmsgBridgeLoses", '"late" has missed 7', "late has missed messages"),
         ("refusing_hook", "DsmsgHookRefuses", '"builds" has refused 3', "The hook builds refuses"),
         ("dead_jobs", "DsmsgDeadMessages", '"mail" has 1 dead job', "Dead jobs in mail"),
+        ("held_jobs", OTHER, '"digest" holds 1 job', "Held jobs in digest"),
         ("failing_jobs", OTHER, '"thumbs" fail', "The jobs of thumbs fail"),
         ("no_worker", OTHER, 'the queue "left" has no worker', "left has no workers"),
         ("growing_backlog", OTHER, '"rising" grows', "The backlog of rising grows"),
@@ -108,6 +109,8 @@ class TroublesTest(ConcernsTest):
             )
         self.bridge_reports("late", lost=7, loss="retention was quicker")
         self.fail_jobs("mail", 1, "dead")
+        [dead] = self.root.ok("GET", "/queue/mail/dead")["messages"]
+        self.root.ok("POST", "/send", {"recipient": "digest", "job": {"after": [dead["msg_id"]]}})
         self.root.ok("PUT", "/queue/thumbs", {"backoff": [3600]})
         self.fail_jobs("thumbs", 5, "retry")
         for queue in "left", "rising":
@@ -147,7 +150,7 @@ class TroublesTest(ConcernsTest):
             self.root.ok("POST", "/queue/thumbs/job", {"seq": job["seq"], "do": "run"})
         for queue, jobs in self.held_jobs.items():
             self.root.settle(queue, jobs)
-        for queue in "builds", "mail", "thumbs", "left", "rising", "slow":
+        for queue in "builds", "mail", "digest", "thumbs", "left", "rising", "slow":
             self.finish_jobs(queue)
         self.root.ok("POST", "/inbox/eve/cursor", {"seq": "last"})
         self.assertEqual(self.device("stranger", self.sensor).code, 0)

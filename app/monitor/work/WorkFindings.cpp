@@ -91,6 +91,9 @@ constexpr auto findingWords = std::to_array<FindingWords>({
     {"dead_jobs", "skull", QT_TRANSLATE_NOOP("WorkFindings", "Dead jobs in %1"),
      QT_TRANSLATE_NOOP("WorkFindings", "Dead: %1. They do not run again until they are revived."),
      QT_TRANSLATE_NOOP("WorkFindings", "1 dead job"), QT_TRANSLATE_NOOP("WorkFindings", "%1 dead jobs"), true},
+    {"held_jobs", "circle-pause", QT_TRANSLATE_NOOP("WorkFindings", "Held jobs in %1"),
+     QT_TRANSLATE_NOOP("WorkFindings", "Held: %1. They wait for a job that has not succeeded."),
+     QT_TRANSLATE_NOOP("WorkFindings", "1 held job"), QT_TRANSLATE_NOOP("WorkFindings", "%1 held jobs"), true},
     {"failing_jobs", "repeat", QT_TRANSLATE_NOOP("WorkFindings", "The jobs of %1 fail"),
      QT_TRANSLATE_NOOP("WorkFindings", "At least %1 attempts have failed."),
      QT_TRANSLATE_NOOP("WorkFindings", "1 queue with failing jobs"), QT_TRANSLATE_NOOP("WorkFindings", "%1 queues with failing jobs")},
@@ -169,7 +172,8 @@ void leadToCause(Concern& concern, const Finding& finding)
     } else {
         lead("queues", "queue", finding.name);
         lead("queues", "state",
-             QLatin1String(finding.kind == u"dead_jobs" ? "dead"
+             QLatin1String(finding.kind == u"dead_jobs"   ? "dead"
+                           : finding.kind == u"held_jobs" ? "blocked"
                            : finding.kind == u"failing_jobs"
                                ? (finding.reason.isEmpty() ? "delayed" : "failed")
                                : ""));

@@ -49,7 +49,7 @@ QtObject {
             ready: qsTr("A ready job goes to the next worker that asks."),
             leased: qsTr("A job is leased while a worker has it."),
             delayed: qsTr("A delayed job was sent for later, or waits for its next attempt."),
-            blocked: qsTr("A blocked job waits for an earlier job with the same key."),
+            blocked: qsTr("A blocked job waits for an earlier job with the same key, or for its predecessors."),
             dead: qsTr("A job is dead when all its attempts have failed, or a worker has given it up."),
             retrying: qsTr("After a failed attempt, a job waits for the next one."),
             done: qsTr("A done job is listed as long as its message is kept."),

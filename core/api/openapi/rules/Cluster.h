@@ -35,6 +35,7 @@ inline constexpr std::string_view concerns = R"rules(
 Each kind lists its worst 20. The leader judges these:
 
 - `dead_jobs`, `failed_events`: a queue or an endpoint has dead ones.
+- `held_jobs`: jobs wait for a predecessor that has ended without success.
 - `failing_jobs`: 3 attempts more have failed than succeeded. It ends when jobs succeed for 2 s, or none is left.
   Or the last 3 jobs of one name have ended with `fail`. That ends when one of them succeeds, is rerun or is cancelled, or after an hour.
 - `no_worker`, `no_deliverer`: a job or an event has been ready for 60 s, and nobody has asked that long.
