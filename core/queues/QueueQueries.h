@@ -58,7 +58,7 @@ struct QueueSummary
     std::uint64_t failedAttempts = 0; ///< of its next few delayed jobs; only with ShowQueues::onlyBusy
     std::uint64_t lateSchedules = 0;  ///< whose ticks have been due for a while; likewise
     FailureStreak failing{};
-    std::uint64_t awaiting = 0; ///< the blocked and delayed jobs that wait for their predecessors
+    std::uint64_t awaiting = 0; ///< the blocked jobs that wait for their predecessors
     std::uint64_t held = 0;     ///< of those, the ones with a predecessor that has ended without success
     // With ShowQueues::names.
     std::optional<Tally> tally{};

@@ -334,8 +334,9 @@ private Q_SLOTS:
         first.key = second.key = "k";
         first.delay = 1min;
         QCOMPARE(store(office, {job("parts", "a"), first, second}), "");
-        QCOMPARE(office.numbers("q"), (Seqs{0, 1, 1, 0, 0}));
+        QCOMPARE(office.numbers("q"), (Seqs{0, 0, 2, 0, 0}));
         finish(office, "parts");
+        QCOMPARE(office.numbers("q"), (Seqs{0, 1, 1, 0, 0}));
         QCOMPARE(seqs(office.take("q", 9)), Seqs());
         office.pass(1min);
         QCOMPARE(seqs(office.take("q", 9)), Seqs{2});

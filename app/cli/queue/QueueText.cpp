@@ -120,7 +120,7 @@ QStringList queueInWords(const client::QueueStatus& queue)
         line += filled("; the oldest has waited for %1", durationInShort(*queue.oldestAge));
     QStringList lines{line};
     if (queue.awaiting > 0)
-        lines.append(filled("of the blocked and delayed, %1 awaiting other jobs", grouped(queue.awaiting)));
+        lines.append(filled("of the blocked, %1 awaiting other jobs", grouped(queue.awaiting)));
     if (queue.held > 0)
         lines.last() +=
             filled("; %1 held, because a predecessor has ended without success", grouped(queue.held));

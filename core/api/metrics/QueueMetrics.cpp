@@ -93,9 +93,8 @@ void writeQueues(PrometheusText& text, const queues::QueueReport& report)
               std::pair("dead", queue.dead)})
             text.sample(messages, {{"queue", queue.queue}, {"state", state}});
     }
-    text.family(
-        Type::Gauge, "dsmsg_queue_awaiting_jobs",
-        "Leader: the blocked and delayed jobs that wait for their predecessors, in queues that have some.");
+    text.family(Type::Gauge, "dsmsg_queue_awaiting_jobs",
+                "Leader: the blocked jobs that wait for their predecessors, in queues that have some.");
     for (const Queue& queue : report.queues) {
         if (queue.awaiting > 0)
             text.sample(queue.awaiting, {{"queue", queue.queue}});

@@ -275,11 +275,11 @@ export interface QueueNumbers {
     ready: number;
     /** Not due yet. */
     delayed: number;
-    /** Due, but behind an earlier job of the same key, or waiting for predecessors. */
+    /** Due but behind an earlier job of the same key, or waiting for predecessors. */
     blocked: number;
     leased: number;
     dead: number;
-    /** The blocked and delayed jobs that wait for predecessors. */
+    /** The blocked jobs that wait for predecessors. */
     awaiting?: number;
     /** Those of them with a predecessor that has ended without success. */
     held?: number;

@@ -45,9 +45,11 @@ void followGroup(GroupGates& gates, const IndexedJob* before, const IndexedJob* 
 /// Whether a waiting job is delayed, ready or blocked. `isFree`: no job of its key is before it.
 JobStatus statusOfWaiting(const IndexedJob& job, UnixTime now, bool isFree)
 {
+    if (job.awaits)
+        return JobStatus::Blocked;
     if (job.due != job.received && job.due > now)
         return JobStatus::Delayed;
-    return isFree && !job.awaits ? JobStatus::Ready : JobStatus::Blocked;
+    return isFree ? JobStatus::Ready : JobStatus::Blocked;
 }
 
 } // namespace

@@ -65,7 +65,7 @@ struct TrackedQueue
     bool stale = false;
     bool changed = false; ///< since it was written
     bool news = false;    ///< changed since JobIndex::takeNews()
-    std::uint64_t awaiting = 0; ///< the blocked and delayed jobs that wait for their predecessors
+    std::uint64_t awaiting = 0; ///< the blocked jobs that wait for their predecessors
     std::uint64_t held = 0;     ///< of those
     /// Null until a leader finds a limit on the groups of this queue; see JobIndex::gatesOf().
     std::shared_ptr<GroupGates> gates{};

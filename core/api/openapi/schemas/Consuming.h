@@ -58,7 +58,7 @@ LeaseLost = {status: 'lost', code reason message queue: text, results: SettledJo
 
 QueueSummary = {queue: text, paused: bool, ...QueueCounts, endpoint?: EndpointState}
 QueueCounts = {ready leased delayed dead blocked: int,
-    awaiting: int "the blocked and delayed jobs that wait for their predecessors",
+    awaiting: int "the blocked jobs that wait for their predecessors",
     held: int "of those, the ones with a predecessor that has ended without success",
     ready_counted: bool "false: the leader still reads a backlog, and the numbers are too low",
     oldest_age: num|null "seconds since the oldest ready, blocked or leased job became due; an awaiting one does not count",

@@ -34,7 +34,7 @@ class QueueNumbers(SimpleNamespace):
     blocked: int  #: due, but behind an earlier job of the same key, or waiting for predecessors
     leased: int
     dead: int
-    awaiting = 0  #: the blocked and delayed jobs that wait for predecessors
+    awaiting = 0  #: the blocked jobs that wait for predecessors
     held = 0  #: those of them with a predecessor that has ended without success
     oldest_age: float | None  #: seconds since the oldest ready, blocked or leased job became due
     paused: bool
