@@ -210,6 +210,8 @@ private Q_SLOTS:
         first.key = second.key = "k";
         Draft elsewhere = job("q", "b", {"a"});
         elsewhere.idSpace = "other";
+        Draft unique = job("q", "b", {"a"});
+        unique.job->unique = "u";
         const std::vector<std::pair<std::vector<Draft>, const char*>> cases{
             {{job("q", "a", {"a"})}, "waits for itself"},
             {{job("q", "ok"), job("q", "a", {"c"}), job("r", "b", {"a", "ok"}), job("q", "c", {"b"})},
@@ -218,6 +220,7 @@ private Q_SLOTS:
             {{job("q", "a"), job("q", "b", {"a", "typo"})},
              R"(waits for "typo", and no message has that id)"},
             {{job("q", "a"), elsewhere}, "no message has that id"},
+            {{job("q", "a"), unique}, "cannot be unique"},
             {{job("q", "a", {"m1"})}, "no longer kept"},
             {{job("q", "a", {"m2"})}, "is in no queue"}};
         for (const auto& [drafts, words] : cases) {

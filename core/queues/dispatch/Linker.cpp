@@ -217,6 +217,10 @@ Result<std::optional<Reply>> Linker::link()
         const std::size_t position = linking_.links.size();
         const messaging::Draft& draft = request_.send[position];
         const bool isNewSuccessor = draft.hasPredecessors() && positionOf(draft.msgId, draft) == position;
+        if (isNewSuccessor && draft.job->yields())
+            refuse(
+                Error::Kind::Invalid,
+                "a job with after cannot be unique without replace: the open job of its name would not wait for its predecessors. Give it a fixed id instead");
         if (isNewSuccessor && !linking_.writer)
             linking_.writer.emplace(queueOf(draft.recipient, draft.msgId));
         if (!isNewSuccessor || linking_.written == draft.job->after.size()) {
