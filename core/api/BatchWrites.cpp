@@ -32,7 +32,8 @@ void BatchWrites::submit(const Request& request, const Caller& caller, bool isGr
     auto ack = replica::AckLevel::Default;
     if (const auto refusal = readAckParameter(request.query, limits_, ack))
         return sink_.answer(to, refusalResponse(*refusal));
-    auto read = readBatch(request.header("content-type"), request.body, limits_);
+    auto read = readBatch(request.header("content-type"), request.body, limits_,
+                          isGraph ? DraftForm::InGraph : DraftForm::Sent);
     if (const auto* refusal = std::get_if<Refusal>(&read))
         return sink_.answer(to, refusalResponse(*refusal));
 
@@ -167,7 +168,9 @@ Response BatchWrites::answerTo(const Group& group)
         if (unavailable != 0)
             response.retryAfter = http::retryAfterSeconds;
         json.field("status", code == Code::Invalid ? "bad_request" : "error").field("code", nameOf(code));
-        json.field("reason", std::string(reason) + "; see the results");
+        const bool isFlawedGraph = code == Code::Invalid && group.path == std::string_view("/send/graph");
+        json.field("reason",
+                   std::string(isFlawedGraph ? "the graph is refused" : reason) + "; see the results");
     }
     if (!group.leaderUrl.empty())
         json.field("leader_url", group.leaderUrl);

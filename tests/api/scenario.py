@@ -185,6 +185,8 @@ def graphs(s: Session) -> None:
     s.ask("POST /send/graph?ack=quorum", {"messages": [join]}, 400)
     s.ask("POST /send/graph", b'{"payload":1}\n{"ttl":-1}\n', 400,
           headers={"Content-Type": "application/x-ndjson"})
+    for misspelt in {"after": ["part-1"]}, {"job": {"depends_on": ["part-1"]}}:
+        s.ask("POST /send/graph", {"messages": [*parts, misspelt]}, 400)
     s.ask("POST /send/graph", {"messages": [*parts, join]})
     s.ask("POST /send/graph", {"messages": [join]}, headers={"Prefer": "return=minimal"})
     first, second = s.ask("POST /queue/parts/take", {"max": 2, "wait": 10})["messages"]

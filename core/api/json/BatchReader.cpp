@@ -46,7 +46,7 @@ Refusal tooMany(const HttpLimits& limits)
     return {413, "a batch holds at most " + std::to_string(limits.batchMessagesMax) + " messages"};
 }
 
-Batch readLines(std::string_view body, const HttpLimits& limits)
+Batch readLines(std::string_view body, const HttpLimits& limits, DraftForm form)
 {
     std::vector<DraftOrRefusal> messages;
     while (!body.empty()) {
@@ -58,7 +58,7 @@ Batch readLines(std::string_view body, const HttpLimits& limits)
         if (messages.size() == limits.batchMessagesMax)
             return tooMany(limits);
         replica::Draft draft;
-        if (auto refusal = readDraft(line, DraftForm::Sent, limits, draft))
+        if (auto refusal = readDraft(line, form, limits, draft))
             messages.emplace_back(std::move(*refusal));
         else
             messages.emplace_back(std::move(draft));
@@ -68,7 +68,7 @@ Batch readLines(std::string_view body, const HttpLimits& limits)
     return messages;
 }
 
-Batch readObject(std::string_view body, const HttpLimits& limits)
+Batch readObject(std::string_view body, const HttpLimits& limits, DraftForm form)
 {
     constexpr std::array<std::string_view, 1> names{"messages"};
     std::array<JsonValue, 1> values;
@@ -78,7 +78,7 @@ Batch readObject(std::string_view body, const HttpLimits& limits)
         return Refusal{400, "messages must be an array of messages; or send one message a line as "
                             "application/x-ndjson"};
     std::vector<DraftOrRefusal> messages;
-    readDrafts(values[0].raw, limits, messages);
+    readDrafts(values[0].raw, limits, messages, form);
     if (messages.size() > limits.batchMessagesMax)
         return tooMany(limits);
     if (messages.empty())
@@ -88,11 +88,11 @@ Batch readObject(std::string_view body, const HttpLimits& limits)
 
 } // namespace
 
-Batch readBatch(std::string_view contentType, std::string_view body, const HttpLimits& limits)
+Batch readBatch(std::string_view contentType, std::string_view body, const HttpLimits& limits, DraftForm form)
 {
     if (statesLines(contentType) || looksLikeLines(body, limits))
-        return readLines(body, limits);
-    return readObject(body, limits);
+        return readLines(body, limits, form);
+    return readObject(body, limits, form);
 }
 
 } // namespace dsmsg::api

@@ -35,7 +35,8 @@ constexpr std::size_t countMembers(const auto& counts)
 }
 
 constexpr std::size_t fromJobMember = countMembers([](const messaging::Property&) { return true; });
-constexpr std::size_t memberCount = fromJobMember + 1;
+constexpr std::size_t misplacedAfter = fromJobMember + 1;
+constexpr std::size_t memberCount = misplacedAfter + 1;
 /// Only the untagged properties are checked for misspellings. Programs may have sent a member such as
 /// "header" before a property got a similar name, and must go on working.
 constexpr std::size_t watchedCount =
@@ -50,6 +51,7 @@ constexpr auto memberNames = [] {
             names[next++] = property.name;
     });
     names[fromJobMember] = "from_job";
+    names[misplacedAfter] = "after";
     return names;
 }();
 
@@ -180,8 +182,8 @@ std::optional<Refusal> readClock(const JsonValue& value, const HttpLimits& limit
     return std::nullopt;
 }
 
-std::optional<Refusal> readProperties(std::span<const JsonValue> values, const HttpLimits& limits,
-                                      replica::Draft& draft)
+std::optional<Refusal> readProperties(std::span<const JsonValue> values, DraftForm form,
+                                      const HttpLimits& limits, replica::Draft& draft)
 {
     std::optional<Refusal> refusal;
     std::size_t next = FirstProperty;
@@ -192,7 +194,7 @@ std::optional<Refusal> readProperties(std::span<const JsonValue> values, const H
         if constexpr (std::is_same_v<decltype(member), decltype(&messaging::Properties::job)>) {
             // A "job" that is no object is ignored: older programs may use that name for other data.
             if (value.kind == JsonKind::Object)
-                refusal = readJobOptions(value.raw, limits, draft);
+                refusal = readJobOptions(value.raw, limits, draft, form);
         } else if (value.kind == JsonKind::String || !messaging::ignoresOtherThanText(member)) {
             refusal = readField(property.name, value, draft.*member);
         }
@@ -212,6 +214,8 @@ std::optional<Refusal> readValues(const OtherMembers& others, std::span<const Js
     if (!others.misspelt.empty())
         return Refusal{400, "unknown member " + std::string(others.misspelt) + "; did you mean " +
                                 std::string(others.meant) + "?"};
+    if (form == DraftForm::InGraph && !values[misplacedAfter].missing())
+        return Refusal{400, R"(after belongs into job, as in "job":{"after":["resize-1"]})"};
     draft.sender = messaging::unnamedSender;
     draft.recipient = "all";
     for (const auto& [member, target] : {std::pair(MsgId, &draft.msgId), std::pair(Sender, &draft.sender),
@@ -223,7 +227,7 @@ std::optional<Refusal> readValues(const OtherMembers& others, std::span<const Js
         return refusal;
     if (auto refusal = readClock(values[Clock], limits, draft.clock))
         return refusal;
-    if (auto refusal = readProperties(values, limits, draft))
+    if (auto refusal = readProperties(values, form, limits, draft))
         return refusal;
     // Any other value is ignored: older programs may use that name for other data.
     draft.fromJob = values[fromJobMember].raw == "true";
@@ -241,10 +245,11 @@ void setJsonPayload(replica::Draft& draft, std::string_view json)
 }
 
 std::optional<Refusal> readJobOptions(std::string_view object, const HttpLimits& limits,
-                                      replica::Draft& draft)
+                                      replica::Draft& draft, DraftForm form)
 {
     messaging::Patch<messaging::JobOptions> given;
-    if (const auto refusal = readLeniently(object, limits, targetOf(given)))
+    if (const auto refusal = form == DraftForm::InGraph ? readRecords(object, limits, {targetOf(given)})
+                                                        : readLeniently(object, limits, targetOf(given)))
         return Refusal{400, "job: " + refusal->reason};
     messaging::JobOptions& options = given.values;
     if (options.unique.empty() && (options.replace || given.gives(options.unique)))
@@ -272,7 +277,8 @@ std::optional<Refusal> readDraft(std::string_view json, DraftForm form, const Ht
     return readValues(others, values, form, limits, draft);
 }
 
-void readDrafts(std::string_view validArray, const HttpLimits& limits, std::vector<DraftOrRefusal>& out)
+void readDrafts(std::string_view validArray, const HttpLimits& limits, std::vector<DraftOrRefusal>& out,
+                DraftForm form)
 {
     // The array is valid already, so its own length is a depth that suffices.
     MemberScanner scanner(validArray, static_cast<std::uint32_t>(validArray.size()));
@@ -291,7 +297,7 @@ void readDrafts(std::string_view validArray, const HttpLimits& limits, std::vect
         }
         scanner.object(memberNames, values, watchedCount);
         auto& draft = std::get<replica::Draft>(message);
-        if (auto refusal = readValues(scanner.others(), values, DraftForm::Sent, limits, draft))
+        if (auto refusal = readValues(scanner.others(), values, form, limits, draft))
             message = std::move(*refusal);
     } while (out.size() <= limits.batchMessagesMax && scanner.take(','));
 }

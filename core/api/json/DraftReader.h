@@ -14,11 +14,12 @@
 
 namespace dsmsg::api {
 
-/// Which member holds the client's own time.
 enum class DraftForm : std::uint8_t
 {
-    Sent,       ///< `ts`
-    Replicated, ///< `original_ts` if there, else `ts`: a stored message's `ts` is the corrected time
+    Sent,
+    Replicated, ///< `original_ts`, if there, is the client's time: a stored message's `ts` is the corrected
+                ///< one
+    InGraph,    ///< a misplaced `after` is refused, and so is each unknown member of `job`
 };
 
 /// Fills `draft` from one JSON object. After a refusal, `draft` must not be used.
@@ -27,7 +28,7 @@ std::optional<Refusal> readDraft(std::string_view json, DraftForm form, const Ht
 
 /// Reads the member `job` of a message.
 std::optional<Refusal> readJobOptions(std::string_view object, const HttpLimits& limits,
-                                      replica::Draft& draft);
+                                      replica::Draft& draft, DraftForm form = DraftForm::Sent);
 
 /// The error text for malformed headers. It follows the name of the member.
 inline constexpr const char* headersComplaint =
@@ -39,6 +40,7 @@ void setJsonPayload(replica::Draft& draft, std::string_view json);
 /// One message of many; a bad one does not spoil the others.
 using DraftOrRefusal = std::variant<replica::Draft, Refusal>;
 /// Appends what each element of a valid array is; stops after one more than a batch may hold.
-void readDrafts(std::string_view validArray, const HttpLimits& limits, std::vector<DraftOrRefusal>& out);
+void readDrafts(std::string_view validArray, const HttpLimits& limits, std::vector<DraftOrRefusal>& out,
+                DraftForm form = DraftForm::Sent);
 
 } // namespace dsmsg::api
