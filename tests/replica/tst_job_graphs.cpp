@@ -250,6 +250,14 @@ private Q_SLOTS:
         QCOMPARE(office.job("secret", 1).successors.jobs.size(), 1U);
         QVERIFY(
             std::get<JobReport>(office.show(ShowJob{"secret", {Seq(1)}, worker})).successors.jobs.empty());
+        finish(office, "secret", SettleAction::Done, "7");
+        const auto resultFor = [&](std::vector<messaging::Grant> grants) {
+            const ShowJob show{"q", {Seq(2)}, tokenWith(std::move(grants))};
+            return std::get<JobReport>(office.show(show)).predecessors.jobs.at(0).outcome;
+        };
+        QCOMPARE(resultFor({{Act::Send, "q"}, {Act::Read, "q"}}), "");
+        QCOMPARE(resultFor({{Act::Send, "q"}, {Act::Read, "q"}, {Act::Consume, "secret"}}), "7");
+        QCOMPARE(resultFor({{Act::Consume, "q"}}), "7");
     }
 
     /// An id that a message of another queue has already makes the job a duplicate of that message.

@@ -102,7 +102,8 @@ int listRelated(const CommandLine& line, const client::QueueAdmin& queue, const 
             filledColumns({{"seq", true}, {"queue"}, {"id"}, {"state"}, {"result"}, {"reason"}}, rows)
                 .join(u'\n'));
     else if (!line.isSet("json"))
-        print(isBackwards ? u"it waits for no job"_s : u"no job waits for it"_s);
+        print(isBackwards ? u"it waits for no job"_s
+                          : u"no job waits for it, in the queues that you may see"_s);
     return ExitCode::Ok;
 }
 

@@ -17,6 +17,22 @@ std::string percentDecoded(const std::string& text)
     return QByteArray::fromPercentEncoding(QByteArray::fromStdString(text)).toStdString();
 }
 
+/// The workers of a job get all results of its predecessors. Others get those that they could ask for.
+Relatives shownPredecessors(const QueueState& queues, const ShowJob& request, Seq seq, std::uint64_t from,
+                            std::size_t limit)
+{
+    std::size_t bytesLeft = SIZE_MAX;
+    Relatives page = predecessorsOf(queues, seq, from, limit, bytesLeft);
+    if (!request.principal || request.principal->may(messaging::Act::Consume, request.queue))
+        return page;
+    for (Relative& job : page.jobs) {
+        const QueueHead* head = queues.ledger().find(job.queue);
+        if (head == nullptr || !mayFollowJobs(*request.principal, *head))
+            job.outcome.clear();
+    }
+    return page;
+}
+
 } // namespace
 
 messaging::Headers spacesNamedIn(const std::string& id)
@@ -114,9 +130,8 @@ JobReport QueueInspector::report(const TrackedQueue& queue, Seq seq) const
 QueueInspector::Shown<ShowJob> QueueInspector::relatives(const ShowJob& request, Seq seq) const
 {
     JobReport job{std::make_shared<const messaging::StoredMessage>(withOnly(seq))};
-    std::size_t bytesLeft = SIZE_MAX;
     if (request.list == ShowJob::List::Predecessors)
-        job.predecessors = predecessorsOf(queues_, seq, request.after, relativesMax, bytesLeft);
+        job.predecessors = shownPredecessors(queues_, request, seq, request.after, relativesMax);
     else
         job.successors = successorsOf(queues_, seq, Seq(request.after), relativesMax, request.principal);
     return {std::move(job)};
@@ -150,16 +165,12 @@ Result<QueueInspector::Shown<ShowJob>> QueueInspector::answer(const ShowJob& req
         addHistory(queue.name, wanted, job);
         job.message = message;
         constexpr std::size_t shownMax = 100;
-        std::size_t bytesLeft = SIZE_MAX;
-        job.predecessors = predecessorsOf(queues_, wanted, 0, shownMax, bytesLeft);
+        job.predecessors = shownPredecessors(queues_, request, wanted, 0, shownMax);
         job.successors = successorsOf(queues_, wanted, {}, shownMax, request.principal);
         const QueueHead* head = queues_.ledger().find(queue.name);
-        if (const std::string key = shortName(message->message.group);
-            head != nullptr && job.status == JobStatus::Ready && !key.empty() &&
+        if (head != nullptr && job.status == JobStatus::Ready && !message->message.group.empty() &&
             (head->rule.limitsGroups() || queues_.groups().hasAny(queue.name)))
-            job.groupLimit = limitOf(queues_.groups().find(queue.name, key), head->rule,
-                                     queues_.index().gatesOf(queue).leased(key), time_.stamp)
-                                 .name;
+            job.groupLimit = useOf(queue, message->message.group).limit;
         return Shown<ShowJob>{std::move(job), queue.isExact()};
     });
 }
