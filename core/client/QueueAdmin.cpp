@@ -125,6 +125,12 @@ void QueueAdmin::groups(const QString& after, Receiver<GroupPage> receiver) cons
               readGroupPage, std::move(receiver));
 }
 
+void QueueAdmin::group(const QString& name, Receiver<GroupPage> receiver) const
+{
+    askLeader(*client_, Route("listGroups").request(queue_, andParameter("group", name).mid(1)),
+              readGroupPage, std::move(receiver));
+}
+
 void QueueAdmin::jobs(const JobsQuery& query, Receiver<JobPage> receiver) const
 {
     const QString parameters =

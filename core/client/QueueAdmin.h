@@ -32,6 +32,8 @@ public:
     void configureGroup(const GroupSettings& settings, Receiver<QueueChange> receiver) const;
     /// The groups that have an exception. `after`: GroupPage::nextAfter; empty: from the start.
     void groups(const QString& after, Receiver<GroupPage> receiver) const;
+    /// A page with only this group, whose `json` also has its leases and the limit that it has reached.
+    void group(const QString& name, Receiver<GroupPage> receiver) const;
 
     void jobs(const JobsQuery& query, Receiver<JobPage> receiver) const;
     void job(const JobId& id, Receiver<JobStatus> receiver) const;

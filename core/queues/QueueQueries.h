@@ -90,6 +90,14 @@ struct WorkerSummary
     std::vector<Held> jobs{}; ///< the first `jobsMax` of them
 };
 
+/// What a group has used of its limits.
+struct GroupUse
+{
+    std::uint64_t leased = 0;
+    std::string limit{};             ///< GroupLimit::name
+    std::optional<UnixTime> until{}; ///< none: no time ends that limit
+};
+
 struct QueueReport
 {
     std::vector<QueueSummary> queues;
@@ -108,6 +116,7 @@ struct QueueReport
     bool ownOnly = false;       ///< the client's rights do not cover all names
     std::vector<WorkerSummary> workers{};
     std::vector<Group> groups{};
+    std::optional<GroupUse> groupUse{}; ///< of ShowQueues::group
 };
 
 /// Asks for the summary of one queue, or for a page of all.
@@ -142,6 +151,7 @@ struct ShowQueues
     bool listsWorkers = false;
     /// Asks for up to `limit` exceptions of the queue's groups after this Group::key, instead of its summary.
     std::optional<std::string> groupsAfter{};
+    std::string group{}; ///< with `groupsAfter`: only this one, also if it has no exception
 
     Need need() const
     {

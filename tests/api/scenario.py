@@ -213,10 +213,14 @@ def groups(s: Session) -> None:
     for number in (1, 2):
         s.ask("POST /send", {"recipient": "tenants", "group": "small", "msg_id": f"g{number}"})
     job = s.ask("POST /queue/tenants/take", {"wait": 10})["messages"][0]
+    [small] = s.ask("GET /queue/tenants/groups?group=small")["groups"]
+    assert (small["leased"], small["limit"], small["until"]) == (1, "concurrency", None), small
     put_off = {"lease": job["lease"], "do": "return", "group": True}
     s.ask("POST /queue/tenants/settle", {"results": [put_off]}, 400)
     s.ask("POST /queue/tenants/settle", {"results": [put_off | {"after": HOUR}]})
     s.ask("GET /queue/tenants/job?id=g2")
+    s.ask("GET /queue/tenants/groups?group=small")
+    s.ask("GET /queue/tenants/groups?group=%ff", None, 400)
 
 
 def queue_settings(s: Session) -> None:

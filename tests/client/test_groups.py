@@ -21,6 +21,7 @@ class GroupsTest(CommandTest):
         self.send("rated", "a1", "a2", "b1", "b2", "b3")
         self.assertEqual(self.worked("rated"), ["a1", "b1", "b2"])
         self.assertIn("at its rate limit", self.dsmsg("job rated rated-a2").stdout)
+        self.assertIn("at its rate until", self.dsmsg("queue rated --group a").stdout)
         self.assertRegex(self.dsmsg("queue rated").stdout, "(?s)for each group.*b +as the queue")
 
     def test_a_paused_group_holds_up_no_other(self):
@@ -41,8 +42,8 @@ class GroupsTest(CommandTest):
         self.assertEqual(changed("--rate 5 --pause"), (0, 5, True))
         self.assertEqual(changed(""), (0, 5, True))
         self.assertEqual(changed("--reset --concurrency 3"), (3, None, True))
-        self.assertIn("has the limits of the queue",
-                      self.dsmsg("queue kept --group a --reset --resume").stdout)
+        self.assertRegex(self.dsmsg("queue kept --group a --reset --resume").stdout,
+                         "a +as the queue +as the queue +- +0")
         self.assertEqual(self.queue("kept")["settings"]["concurrency"], 0)
 
     def test_all_exceptions_are_listed_as_text(self):
@@ -60,6 +61,7 @@ class GroupsTest(CommandTest):
                           'cat; echo; test "$DSMSG_GROUP" = b || exit 75')
         self.assertEqual(done.stdout.split(), ["a1", "b1"])
         self.assertIn("has put its group off", self.dsmsg("job limited limited-a2").stdout)
+        self.assertRegex(self.dsmsg("queue limited --group a").stdout, r"put off until \d.*--resume")
         self.dsmsg("queue resume limited --group a")
         self.assertEqual(self.worked("limited"), ["a2"])
 

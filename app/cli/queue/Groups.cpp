@@ -3,6 +3,7 @@
 
 #include <QJsonDocument>
 
+#include "app/cli/arguments/When.h"
 #include "app/cli/calls/OneRequest.h"
 #include "app/cli/output/JsonTable.h"
 #include "app/cli/output/Texts.h"
@@ -29,13 +30,21 @@ QString groupRateCell(const QJsonObject& group, const char* key)
 
 QString groupStateCell(const QJsonObject& group, const char* key)
 {
-    return flagAt(group, key) ? u"paused"_s : u"-"_s;
+    const QString limit = textAt(group, "limit");
+    const QString until = localTime(numberAt(group, "until"));
+    return flagAt(group, key)      ? u"paused"_s
+           : limit == "put_off"_L1 ? filled("put off until %1, or --resume", until)
+           : limit == "rate"_L1    ? filled("at its rate until %1", until)
+           : limit.isEmpty()       ? u"-"_s
+                                   : u"at its concurrency"_s;
 }
 
-constexpr ListColumn exceptionColumns[] = {{"group", "group"},
-                                           {"concurrency", "concurrency", groupLimitCell},
-                                           {"rate", "rate", groupRateCell},
-                                           {"state", "paused", groupStateCell}};
+constexpr ListColumn groupColumns[] = {{"group", "group"},
+                                       {"concurrency", "concurrency", groupLimitCell},
+                                       {"rate", "rate", groupRateCell},
+                                       {"state", "paused", groupStateCell},
+                                       {"leased", "leased"}};
+constexpr auto exceptionColumns = std::span(groupColumns).first(4);
 
 } // namespace
 
@@ -69,25 +78,23 @@ int listGroups(const CommandLine& line, const client::QueueAdmin& queue)
     const QString wanted = line.text("group");
     QJsonArray found;
     QString after;
+    const client::QueueAdmin::Receiver<client::GroupPage> add =
+        showAndExit([&](const client::GroupPage& page) {
+            for (const client::GroupSettings& one : page.groups)
+                found.append(QJsonDocument::fromJson(one.json).object());
+            after = page.nextAfter;
+        });
     do {
-        queue.groups(after, showAndExit([&](const client::GroupPage& page) {
-                         for (const client::GroupSettings& one : page.groups) {
-                             if (wanted.isEmpty() || one.group == wanted)
-                                 found.append(QJsonDocument::fromJson(one.json).object());
-                         }
-                         after = page.nextAfter;
-                     }));
+        wanted.isEmpty() ? queue.groups(after, add) : queue.group(wanted, add);
         if (const int code = QCoreApplication::exec(); code != ExitCode::Ok)
             return code;
     } while (!after.isEmpty());
     if (line.isSet("json"))
         printObjects(found);
-    else if (!found.isEmpty())
-        print(jsonTable(found, exceptionColumns));
+    else if (found.isEmpty())
+        print(u"no group has an exception"_s);
     else
-        print(wanted.isEmpty()
-                  ? u"no group has an exception"_s
-                  : filled("the group %1 has the limits of the queue, and is not paused", printable(wanted)));
+        print(jsonTable(found, wanted.isEmpty() ? exceptionColumns : groupColumns));
     return ExitCode::Ok;
 }
 

@@ -19,6 +19,11 @@ Response groupsResponse(const queues::QueueReport& report)
     json.key("groups").beginArray();
     for (const messaging::Group& group : report.groups) {
         writeMembers(json.beginObject(), group);
+        if (const auto& use = report.groupUse) {
+            json.field("leased", use->leased).field("until", use->until);
+            json.field("limit",
+                       use->limit.empty() ? std::nullopt : std::optional<std::string_view>(use->limit));
+        }
         json.endObject();
     }
     const std::string next = QByteArray::fromStdString(report.groups.empty() ? "" : report.groups.back().key)
@@ -45,7 +50,10 @@ void listGroups(const Request& request, const Caller& caller)
     if (QByteArray::fromHex(after).toHex() != after)
         return caller.refuse({400, "after must be the next_after of the page before"});
     queues::ShowQueues asked{.queue = request.segment,
-                             .groupsAfter = QByteArray::fromHex(after).toStdString()};
+                             .groupsAfter = QByteArray::fromHex(after).toStdString(),
+                             .group = std::string(query->find("group").value_or(""))};
+    if (!isUtf8(asked.group))
+        return caller.refuse({400, "group must be the name of a group, in UTF-8"});
     if (const auto refusal = readLimit(*query, caller.limits(), asked.limit))
         return caller.refuse(*refusal);
     caller.administer(request, std::move(asked), groupsResponse);

@@ -4,7 +4,6 @@
 #include <QByteArray>
 
 #include "core/queues/QueueRights.h"
-#include "core/queues/dispatch/GroupLimits.h"
 #include "core/queues/dispatch/QueueInspector.h"
 #include "core/queues/dispatch/Relatives.h"
 

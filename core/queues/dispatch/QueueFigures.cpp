@@ -2,6 +2,7 @@
 //
 // Answers which names the jobs of queues have, and which workers they have.
 #include "core/queues/QueueRights.h"
+#include "core/queues/dispatch/GroupLimits.h"
 #include "core/queues/dispatch/QueueInspector.h"
 #include "core/queues/dispatch/kinds/Listing.h"
 
@@ -72,6 +73,27 @@ QueueReport QueueInspector::groups(const ShowQueues& request) const
          group = queues_.groups().exceptionAfter(queue, group->key))
         report.groups.push_back(*group);
     report.more = group.has_value();
+    return report;
+}
+
+GroupUse QueueInspector::useOf(TrackedQueue& queue, const std::string& group)
+{
+    const QueueHead* head = queues_.ledger().find(queue.name);
+    if (head == nullptr)
+        return {};
+    const std::string key = shortName(group);
+    const std::uint64_t leased = queues_.index().gatesOf(queue).leased(key);
+    const GroupLimit limit = limitOf(queues_.groups().find(queue.name, key), head->rule, leased, time_.stamp);
+    return {leased, std::string(limit.name),
+            limit.until != UnixTime::max() ? std::optional(limit.until) : std::nullopt};
+}
+
+QueueReport QueueInspector::oneGroup(TrackedQueue& queue, const std::string& name)
+{
+    QueueReport report;
+    report.groups.push_back(queues_.groups().find(queue.name, shortName(name)));
+    report.groups.back().name = name;
+    report.groupUse = useOf(queue, name);
     return report;
 }
 

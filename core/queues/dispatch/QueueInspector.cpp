@@ -157,10 +157,12 @@ Result<QueueInspector::Shown<ShowQueues>> QueueInspector::answer(const ShowQueue
     const auto denial = filterDenial(queues_, *request.queue, request.principal);
     if (denial && (denial->kind == Error::Kind::NotFound || request.names > 0 || request.groupsAfter))
         return Shown<ShowQueues>{*denial};
-    if (request.groupsAfter)
+    if (request.groupsAfter && request.group.empty())
         return Shown<ShowQueues>{groups(request)};
     const bool shows = !denial; // its details name the keys of messages
-    return withQueue<ShowQueues>(*request.queue, [&](const TrackedQueue& queue) -> Result<Shown<ShowQueues>> {
+    return withQueue<ShowQueues>(*request.queue, [&](TrackedQueue& queue) -> Result<Shown<ShowQueues>> {
+        if (request.groupsAfter)
+            return Shown<ShowQueues>{oneGroup(queue, request.group), queue.isExact()};
         auto one = summary(queue, shows ? request.detail : 0);
         if (!one)
             return one.error();

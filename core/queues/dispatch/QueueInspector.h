@@ -77,6 +77,8 @@ private:
     /// Adds the tallies and the names that the request asks for.
     void addNames(std::span<QueueSummary> queues, const ShowQueues& request);
     QueueReport groups(const ShowQueues& request) const;
+    GroupUse useOf(TrackedQueue& queue, const std::string& group);
+    QueueReport oneGroup(TrackedQueue& queue, const std::string& name);
     QueueReport workers(const ShowQueues& request);
     /// Adds the workers that hold jobs of the queue, or have asked for some. False: some jobs are missing.
     bool addWorkers(const std::string& queue, std::vector<WorkerSummary>& workers);

@@ -38,7 +38,7 @@ void parts(auto& io, A<queues::SettleJobs> auto& v) { record(io, v.queue, v.resu
 void parts(auto& io, A<queues::PurgeQueue> auto& v) { record(io, v.queue, v.what, v.reason, v.labels); }
 void parts(auto& io, A<queues::ReviveJobs> auto& v) { record(io, v.queue, v.seqs, v.reason, v.which, v.since, v.until, v.labels); }
 void parts(auto& io, A<queues::ChangeJobs> auto& v) { record(io, v.queue, v.cancels, v.status, v.labels, v.reason); }
-void parts(auto& io, A<queues::ShowQueues> auto& v) { record(io, v.queue, v.after, v.limit, v.detail, v.search, v.sort, v.offset, v.idle, v.onlyEndpoints, v.onlyBusy, v.names, v.namesAfter, v.listsWorkers, v.groupsAfter); }
+void parts(auto& io, A<queues::ShowQueues> auto& v) { record(io, v.queue, v.after, v.limit, v.detail, v.search, v.sort, v.offset, v.idle, v.onlyEndpoints, v.onlyBusy, v.names, v.namesAfter, v.listsWorkers, v.groupsAfter, v.group); }
 void parts(auto& io, A<queues::ShowJobs> auto& v) { record(io, v.queue, v.status, v.after, v.limit, v.reason, v.backwards, v.brief, v.attempts, v.retrying, v.labels, v.hasAnyStatus); }
 void parts(auto& io, A<queues::ShowJob> auto& v) { record(io, v.queue, v.job.seq, v.job.msgId, v.job.idSpace, v.wait, v.list, v.after); }
 void parts(auto& io, A<queues::ChangeJob> auto& v) { record(io, v.queue, v.job.seq, v.job.msgId, v.action, v.at, v.delay, v.job.idSpace); }
@@ -94,7 +94,8 @@ void parts(In& in, std::shared_ptr<const T>& shared)
     shared = read;
 }
 
-void parts(auto& io, A<queues::Relative> auto& v) { record(io, v.seq, v.id, v.queue, v.state, v.outcome); }
+void parts(auto& io, A<queues::Relative> auto& v) { record(io, v.seq, v.id, v.queue, v.state, v.outcome, v.isRemoved); }
+void parts(auto& io, A<queues::GroupUse> auto& v) { record(io, v.leased, v.limit, v.until); }
 void parts(auto& io, A<queues::Relatives> auto& v) { record(io, v.jobs, v.next); }
 void parts(auto& io, A<queues::Awaited> auto& v) { record(io, v.total, v.open, v.unsuccessful, v.whyHeld); }
 void parts(auto& io, A<messaging::Group> auto& v) { record(io, later(v)); }
@@ -125,7 +126,7 @@ void parts(auto& io, A<queues::QueueSummary> auto& v)
 void parts(auto& io, A<queues::QueueReport> auto& v)
 {
     record(io, v.queues, v.matching, v.dead, v.more, v.at, v.applied, v.ready, v.delayed, v.blocked, v.leased,
-           v.done, v.withDead, v.ownOnly, v.workers, v.groups);
+           v.done, v.withDead, v.ownOnly, v.workers, v.groups, v.groupUse);
 }
 
 void parts(auto& io, A<messaging::Attempt> auto& v) { record(io, later(v)); }

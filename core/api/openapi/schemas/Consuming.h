@@ -94,8 +94,11 @@ JobsChange = exactly{do: 'cancel'|'rerun', ...JobLabels, reason?: text "only tho
 Revival = exactly{seqs?: int[], ...JobLabels, reason?: text "only those whose reason contains it",
     which?: 'dead'|'retrying' "default: dead. Jobs that await a retry become due, and keep the count of their attempts"}
 JobName = {id?: text "its msg_id, or else the ref of the newest job that has it", ...IdSpace, seq?: int}
-GroupsQuery = {limit?: int "size of the page, up to 1000, which is the default", after?: text "next_after of the page before"}
-Groups = {...Ok, groups: ShownGroup[], more: bool, next_after: text|null}
+GroupsQuery = {limit?: int "size of the page, up to 1000, which is the default", after?: text "next_after of the page before",
+    group?: text "only this one, also if it has the limits of the queue, and with its state"}
+GroupState = {...ShownGroup, leased?: int, limit?: 'paused'|'put_off'|'concurrency'|'rate'|null "why takes pass over its jobs",
+    until?: num|null "when that ends by itself"}
+Groups = {...Ok, groups: GroupState[], more: bool, next_after: text|null}
 JobQuery = {...JobName, list?: 'predecessors'|'successors' "only a page of these; fastest by seq",
     after?: int "next_after of the page before, or the number of predecessors that you have",
     wait?: num "seconds to wait until it is done, dead or cancelled, up to 60; then it is shown as it is. A wait follows a job that has given way to one of the same unique name, and shows a purged job as cancelled"}
