@@ -43,10 +43,10 @@ export function normalize(draft, cluster) {
     for (const name of ["unique", "ref"]) if (name in draft.job) draft.job[name] = textOf(draft.job[name]);
     if (draft.job.after === undefined || draft.job.after === null) return;
     if (!Array.isArray(draft.job.after)) throw new TypeError('after must be a list of ids, such as ["resize-1", receipt.msg_id]');
-    draft.job.after = draft.job.after.map(textOf);
+    draft.job.after = draft.job.after.map((one) => textOf(one?.msg_id ?? one));
 }
 
-function textOf(id) {
+export function textOf(id) {
     return typeof id === "number" || typeof id === "bigint" ? String(id) : id;
 }
 

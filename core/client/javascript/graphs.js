@@ -14,16 +14,17 @@ class Graph {
         this[stagesKey] = stages;
     }
 
-    andThen(drafts) {
+    andThen(drafts, ...more) {
+        if (more.length > 0) throw new TypeError("a stage is one argument; put its messages into a list");
         const stage = drafts?.[Symbol.iterator] ? [...drafts] : [drafts];
-        if (!stage.every(isDraft))
-            throw new TypeError("a stage of a graph must be a message with a payload and a recipient, or a list of them");
+        if (!stage.every((one) => isGraph(one) || isDraft(one)))
+            throw new TypeError("a stage must be a message with a payload and a recipient, a graph, or a list of them");
         return new Graph([...this[stagesKey], stage]);
     }
 }
 
-export function parallel(drafts) {
-    return new Graph([]).andThen(drafts);
+export function parallel(drafts, ...more) {
+    return new Graph([]).andThen(drafts, ...more);
 }
 
 export function isGraph(value) {
@@ -33,17 +34,22 @@ export function isGraph(value) {
 /** The drafts in their order, with ids and `after`. @param {(place: number) => string} idOf places count from 1 */
 export function draftsIn(graph, idOf) {
     const drafts = [];
-    let before = [];
-    for (const stage of graph[stagesKey]) {
-        const ids = [];
-        for (const draft of stage) {
-            const msg_id = (draft.msg_id ?? "") === "" ? idOf(drafts.length + 1) : draft.msg_id;
-            const job = before.length > 0 ? { ...draft.job, after: before.concat(draft.job?.after ?? []) } : draft.job;
-            drafts.push({ ...draft, msg_id, job });
-            ids.push(msg_id);
+    /** Gives the ids of the part's last jobs. */
+    function add(part, before) {
+        if (isGraph(part)) {
+            let last = [];
+            for (const stage of part[stagesKey]) {
+                const ids = stage.flatMap((one) => add(one, last.length > 0 ? last : before));
+                if (ids.length > 0) last = ids;
+            }
+            return last;
         }
-        if (ids.length > 0) before = ids;
+        const msg_id = (part.msg_id ?? "") === "" ? idOf(drafts.length + 1) : part.msg_id;
+        const job = before.length > 0 ? { ...part.job, after: before.concat(part.job?.after ?? []) } : part.job;
+        drafts.push({ ...part, msg_id, job });
+        return [msg_id];
     }
+    add(graph, []);
     return drafts;
 }
 

@@ -23,8 +23,8 @@ export interface JobOptions {
     attempts?: number;
     backoff?: number[];
     max_time?: number;
-    /** The ids of the jobs that it waits for, in any queues. */
-    after?: readonly (string | number)[];
+    /** The jobs that it waits for, in any queues: their ids, or their receipts. */
+    after?: readonly (string | number | { msg_id: string })[];
     /** What becomes of it if one of those ends without success. By default it is held. */
     after_failure?: "hold" | "cancel" | "run";
 }
@@ -33,13 +33,13 @@ export interface JobOptions {
 export interface Graph {
     /**
      * A new graph with one more stage. Each of its jobs waits for all jobs of the last stage that has any, and then for
-     * those that its own `after` names.
+     * those that its own `after` names. A graph within a stage waits with its first jobs, and is awaited by its last ones.
      */
-    andThen(drafts: Draft | Iterable<Draft>): Graph;
+    andThen(drafts: Draft | Graph | Iterable<Draft | Graph>): Graph;
 }
 
 /** Jobs that may run at the same time: `parallel(parts).andThen(join)`. */
-export function parallel(drafts: Draft | Iterable<Draft>): Graph;
+export function parallel(drafts: Draft | Graph | Iterable<Draft | Graph>): Graph;
 
 /** A job that waits for another one. */
 export interface Successor {
@@ -348,10 +348,10 @@ export interface JobQueue {
     pause(): Promise<void>;
     resume(): Promise<void>;
     /** Changes the limits that are named. They replace the queue's `group_` settings for this group. */
-    configureGroup(group: string, limits: Partial<Omit<GroupLimits, "group">>): Promise<void>;
-    pauseGroup(group: string): Promise<void>;
+    configureGroup(group: string | number, limits: Partial<Omit<GroupLimits, "group">>): Promise<void>;
+    pauseGroup(group: string | number): Promise<void>;
     /** Also ends the time for which a handler has put the group off. */
-    resumeGroup(group: string): Promise<void>;
+    resumeGroup(group: string | number): Promise<void>;
     /** The groups that have an exception or are paused, unsorted. Reads a page at a time. */
     groups(): AsyncGenerator<GroupLimits, void, void>;
     /** The numbers of each name that jobs have. Reads a page at a time. */

@@ -2,7 +2,7 @@
 //
 // Shows and changes a queue: its numbers, settings, jobs and schedules.
 import { Serialized } from "./cluster.js";
-import { draftFields, normalize, secondsOf, withSeconds } from "./drafts.js";
+import { draftFields, normalize, secondsOf, textOf, withSeconds } from "./drafts.js";
 import { checkNames, checkOptions, JobFailed, Unavailable } from "./errors.js";
 import { linksOf } from "./graphs.js";
 import { checkTimeout, now, onAbort, pause } from "./time.js";
@@ -43,7 +43,7 @@ export class JobQueue {
     }
 
     async configureGroup(group, limits) {
-        await this.#ask("POST", "/groups", { ...withSeconds(limits), group });
+        await this.#ask("POST", "/groups", { ...withSeconds(limits), group: textOf(group) });
     }
 
     pauseGroup(group) {

@@ -3,27 +3,31 @@
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
+from typing import TypeAlias
 
 from ._messages import Draft, JobOptions
 from ._values import Id, plain
+
+Stage: TypeAlias = "Draft | Graph | Iterable[Draft | Graph]"
 
 
 @dataclass(frozen=True)
 class Graph:
     """Made by parallel(). Send it with send_graph(), or return it from a handler."""
 
-    stages: tuple[tuple[Draft, ...], ...]
+    stages: tuple[tuple["Draft | Graph", ...], ...]
 
-    def then(self, drafts: Draft | Iterable[Draft]) -> "Graph":
+    def then(self, drafts: Stage) -> "Graph":
         """A new graph with one more stage. Each of its jobs waits for all jobs of the last stage
-        that has any, and then for those that its own `after` names."""
+        that has any, and then for those that its own `after` names. A graph within a stage waits
+        with its first jobs, and is awaited by its last ones."""
         stage = tuple(drafts) if isinstance(drafts, Iterable) else (drafts,)
-        if not all(isinstance(one, Draft) for one in stage):
-            raise TypeError("a stage of a graph must be a dsmsg.Draft, or a list of them")
+        if not all(isinstance(one, (Draft, Graph)) for one in stage):
+            raise TypeError("a stage must be a dsmsg.Draft, a graph, or a list of them")
         return Graph((*self.stages, stage))
 
 
-def parallel(drafts: Draft | Iterable[Draft]) -> Graph:
+def parallel(drafts: Stage) -> Graph:
     """Jobs that may run at the same time: `parallel(parts).then(join)`."""
     return Graph(()).then(drafts)
 
@@ -31,15 +35,21 @@ def parallel(drafts: Draft | Iterable[Draft]) -> Graph:
 def drafts_in(graph: Graph, id_of: Callable[[int], str]) -> list[Draft]:
     """The drafts in their order, with ids and `after`. `id_of` gets a draft's place, from 1."""
     drafts: list[Draft] = []
-    before: list[Id] = []
-    for stage in graph.stages:
-        ids: list[Id] = []
-        for draft in stage:
-            ids.append(plain(draft.msg_id) if draft.has_id else id_of(len(drafts) + 1))
-            job = JobOptions()
-            job.update(draft.job or {})
-            if before:
-                job["after"] = [*before, *(job.get("after") or ())]
-            drafts.append(replace(draft, msg_id=ids[-1], job=job or None))
-        before = ids or before
+
+    def add(part: Draft | Graph, before: list[Id]) -> list[Id]:
+        """Gives the ids of the part's last jobs."""
+        if isinstance(part, Graph):
+            last: list[Id] = []
+            for stage in part.stages:
+                last = [id for one in stage for id in add(one, last or before)] or last
+            return last
+        id = plain(part.msg_id) if part.has_id else id_of(len(drafts) + 1)
+        job = JobOptions()
+        job.update(part.job or {})
+        if before:
+            job["after"] = [*before, *(job.get("after") or ())]
+        drafts.append(replace(part, msg_id=id, job=job or None))
+        return [id]
+
+    add(graph, [])
     return drafts

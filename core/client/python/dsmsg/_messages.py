@@ -26,7 +26,7 @@ class JobOptions(TypedDict, total=False):
     attempts: int
     backoff: Sequence[Seconds]
     max_time: Seconds
-    after: Sequence[Id]  #: the ids of the jobs that it waits for, in any queues
+    after: Sequence["Id | Receipt"]  #: the jobs that it waits for, in any queues
     #: what becomes of it if one of those ends without success; by default it is held
     after_failure: Literal["hold", "cancel", "run"]
 

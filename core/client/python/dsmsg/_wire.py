@@ -38,7 +38,8 @@ def message_json(
         if isinstance(fields["job"].get(name), int):
             fields["job"][name] = str(fields["job"][name])
     if "job" in fields and (after := fields["job"].get("after")):
-        fields["job"]["after"] = [str(id) if isinstance(id, int) else id for id in after]
+        fields["job"]["after"] = [
+            str(one) if isinstance(one, int) else getattr(one, "msg_id", one) for one in after]
     content_type = fields.pop("content_type", None)
     if headers := fields.pop("headers", None):
         fields["headers"] = header_pairs(headers)
