@@ -236,10 +236,11 @@ struct RelatedJob
     QString id;
     quint64 seq = 0;
     QString queue;
-    QString state;     ///< open, done, dead, failed, cancelled, purged or removed
-    QByteArray result; ///< of a predecessor: one JSON value; empty: none
-    QString reason;    ///< why a predecessor has ended without success
-    QByteArray json;   ///< all of this as the node wrote it
+    QString state;        ///< open, done, dead, failed, cancelled, purged or removed
+    QByteArray result;    ///< of a predecessor: one JSON value; empty: none
+    QString reason;       ///< why a predecessor has ended without success
+    QByteArray json;      ///< all of this as the node wrote it
+    bool removed = false; ///< it was done, and its message is no longer kept, nor any result
 };
 
 /// Messages that were removed, by a rule of retention or their ttl, before they were read.

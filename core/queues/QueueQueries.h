@@ -195,7 +195,8 @@ struct Relative
     std::string id{};
     std::string queue{};
     LinkState state = LinkState::Open;
-    std::string outcome{}; ///< of a predecessor: its result if it is done, or else its reason
+    std::string outcome{};  ///< of a predecessor: its result if it is done, or else its reason
+    bool isRemoved = false; ///< Predecessor::isRemoved
 };
 
 struct Relatives

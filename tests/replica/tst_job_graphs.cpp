@@ -323,6 +323,19 @@ private Q_SLOTS:
         }
     }
 
+    void aResultThatIsGoneIsNotTakenForNone()
+    {
+        Office office;
+        QCOMPARE(store(office, {job("parts", "a"), job("parts", "b"), job("join", "c", {"a", "b"})}), "");
+        finish(office, "parts", SettleAction::Done, "1");
+        finish(office, "parts");
+        office.commit({}, {messaging::Removal{{{Seq(1), 1}}}});
+        office.restart();
+        const std::vector<Relative> jobs = office.take("join").at(0).predecessors.jobs;
+        QVERIFY(jobs.at(0).state == LinkState::Done && jobs.at(0).isRemoved);
+        QVERIFY(!jobs.at(1).isRemoved);
+    }
+
     void retentionSparesAPredecessorWhileItsSuccessorIsOnItsWay()
     {
         Office office;

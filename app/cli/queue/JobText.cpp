@@ -51,17 +51,23 @@ QString summaryOrPayload(const client::Message& message)
 
 QString awaitsInWords(const client::JobAwaits& awaits)
 {
-    return awaits.total == 0 ? QString()
-                             : filled("%1 of %2 predecessors; %3 ended without success", grouped(awaits.open),
-                                      grouped(awaits.total), grouped(awaits.unsuccessful));
+    return awaits.total == 0
+               ? QString()
+               : filled("predecessors: %1 in all, %2 open, %3 ended without success", grouped(awaits.total),
+                        grouped(awaits.open), grouped(awaits.unsuccessful));
+}
+
+QString relatedState(const client::RelatedJob& job)
+{
+    return job.state + QLatin1String(job.removed ? ", and no longer kept" : "");
 }
 
 QString groupLimitInWords(const QString& limit)
 {
-    return limit.isEmpty()         ? limit
-           : limit == "paused"_L1  ? u"its group is paused"_s
-           : limit == "put_off"_L1 ? u"a worker has put its group off"_s
-                                   : filled("its group is at its %1 limit", limit);
+    const QString what = limit == "paused"_L1    ? u"its group is paused"_s
+                         : limit == "put_off"_L1 ? u"a worker has put its group off"_s
+                                                 : filled("its group is at its %1 limit", limit);
+    return limit.isEmpty() ? limit : what + "; see dsmsg queue QUEUE --group NAME"_L1;
 }
 
 /// The options of a job as JSON, without its predecessors. Empty if it has only those that have own lines.
@@ -171,14 +177,16 @@ QStringList jobInWords(const client::JobStatus& job)
     add("id space", message.idSpace);
     add("seq", QString::number(message.seq));
     add("state", stateOf(job) + QLatin1String(job.cancelling ? ", and to be cancelled" : ""));
-    add("held",
-        job.awaits.held ? u"until its predecessors are revived; --run goes on without them"_s : QString());
+    add("held", job.awaits.held
+                    ? u"revive or rerun the predecessor if it is kept; or --run or --cancel this job"_s
+                    : QString());
     add("limit", groupLimitInWords(job.groupLimit));
     add("awaits", awaitsInWords(job.awaits));
     const auto addRelated = [&add](const char* name, const QList<client::RelatedJob>& jobs, bool more,
                                    const char* option) {
         for (qsizetype at = 0; at < std::min(jobs.size(), relatedMax); ++at)
-            add(name, filled("%1 in %2: %3", jobs[at].id, jobs[at].queue, jobs[at].state));
+            add(name, filled("%1 in %2: %3%4", jobs[at].id, jobs[at].queue, relatedState(jobs[at]),
+                             jobs[at].reason.isEmpty() ? QString() : ": "_L1 + lastLineOf(jobs[at].reason)));
         if (more || jobs.size() > relatedMax)
             add(name, filled("further jobs; --%1 lists all", option));
     };
@@ -204,9 +212,10 @@ QStringList jobInWords(const client::JobStatus& job)
             add("attempt", filled("%1 to %2 are not kept", grouped(first), grouped(attempt.number - 1)));
         const QString reason = attempt.reason.trimmed();
         const QString why = reason.isEmpty() ? QString() : ": "_L1 + lastLineOf(reason);
-        add("attempt", filled("%1 at %2 by %3, %4 after %5 s%6", grouped(attempt.number),
-                              localTime(attempt.began), attempt.worker, attempt.outcome,
-                              QString::number(attempt.ended - attempt.began, 'f', 2), why));
+        const QString by = attempt.worker.isEmpty() ? QString() : " by "_L1 + attempt.worker;
+        add("attempt",
+            filled("%1 at %2%3, %4 after %5 s%6", grouped(attempt.number), localTime(attempt.began), by,
+                   attempt.outcome, QString::number(attempt.ended - attempt.began, 'f', 2), why));
     }
     // The lines of a reason are indented, so that none of them can pass for a field.
     const char* name = "reason";
@@ -222,7 +231,7 @@ QStringList relatedCells(const client::RelatedJob& job)
     return {QString::number(job.seq),
             printable(job.queue),
             printable(job.id),
-            printable(job.state),
+            printable(relatedState(job)),
             cutForTable(QString::fromUtf8(job.result)),
             lastLineOf(job.reason)};
 }

@@ -89,6 +89,8 @@ void writeRelatives(JsonWriter& json, std::string_view name, std::string_view mo
             json.key("result").payload(job.outcome);
         else if (!job.outcome.empty())
             json.field("reason", job.outcome);
+        if (job.isRemoved)
+            json.field("removed", true);
         json.endObject();
     }
     json.endArray().field(moreName, page.next.has_value());

@@ -71,7 +71,11 @@ export function addPredecessors(cluster, queuePath, message) {
     }
     async function results() {
         const found = [];
-        for await (const { result } of allPredecessors()) found.push(result);
+        for await (const { id, result, removed } of allPredecessors()) {
+            if (removed)
+                throw new Error(`the predecessor "${id}" is no longer kept, nor its result; send the graph anew, or use allPredecessors()`);
+            found.push(result);
+        }
         return found;
     }
     Object.defineProperties(message, {

@@ -54,6 +54,8 @@ export interface Predecessor<R = any> extends Successor {
     state: "open" | "done" | "dead" | "failed" | "cancelled" | "purged" | "removed";
     result?: R;
     reason?: string;
+    /** It was done, and its message is no longer kept, nor any result. results() then throws. */
+    removed?: true;
 }
 
 /** A msg_id or a reference, or anything with a seq, such as a receipt or a job. */

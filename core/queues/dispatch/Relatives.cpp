@@ -31,7 +31,8 @@ Relatives predecessorsOf(const QueueState& queues, Seq seq, std::uint64_t from, 
             outcome = queues.ledger().job(*head, other).value_or(Job()).note;
         bytesLeft -=
             std::min(bytesLeft, sizeof(Relative) + job.id.size() + job.queue.size() + outcome.size());
-        page.jobs.push_back({other, std::move(job.id), std::move(job.queue), job.state, std::move(outcome)});
+        page.jobs.push_back(
+            {other, std::move(job.id), std::move(job.queue), job.state, std::move(outcome), job.isRemoved});
     }
     return page;
 }

@@ -92,7 +92,8 @@ std::optional<Predecessor> JobGraph::predecessor(Seq seq) const
         return std::nullopt;
     CborReader reader(*value);
     const std::uint64_t state = reader.unsignedInteger();
-    Predecessor job{static_cast<LinkState>(state), std::string(reader.bytes()), std::string(reader.bytes())};
+    Predecessor job{static_cast<LinkState>(state), std::string(reader.bytes()), std::string(reader.bytes()),
+                    reader.boolean()};
     if (reader.finished() && state <= static_cast<std::uint64_t>(LinkState::Removed))
         return job;
     rows_.damaged();
@@ -105,6 +106,7 @@ void JobGraph::put(Seq seq, const Predecessor& job)
     writer.unsignedInteger(static_cast<std::uint64_t>(job.state));
     writer.bytes(job.queue);
     writer.bytes(job.id);
+    writer.boolean(job.isRemoved);
     rows_.put(rows_.key(0, predecessorRows, seq.value), writer.buffer());
     const std::string listed = withSeq(listOfQueue(unsettledByQueue, job.queue), seq);
     isUnsettled(job.state) ? rows_.put(listed, {}) : rows_.erase(listed);
@@ -236,8 +238,12 @@ void JobGraph::unlink(Seq predecessor, Seq successor)
 
 void JobGraph::removed(Seq seq)
 {
-    if (auto job = predecessor(seq))
+    if (auto job = predecessor(seq); job && job->state == LinkState::Done) {
+        job->isRemoved = true;
+        put(seq, *job);
+    } else if (job) {
         setState(seq, std::move(*job), LinkState::Removed);
+    }
     if (!successor(seq))
         return;
     rows_.erase(rows_.key(0, successorRows, seq.value));
@@ -267,7 +273,8 @@ std::optional<JobGraph::Told> JobGraph::step(UnixTime now)
     const Seq from(messaging::lastNumberIn(note->key));
     const auto seq = successorAfter(from, Seq(messaging::numberIn(note->value)));
     const std::string noteKey = rows_.key(0, untoldList, from.value);
-    seq&& successorAfter(from, *seq) ? rows_.put(noteKey, withSeq({}, *seq)) : rows_.erase(noteKey);
+    const bool hasMore = seq && successorAfter(from, *seq);
+    hasMore ? rows_.put(noteKey, withSeq({}, *seq)) : rows_.erase(noteKey);
     auto job = seq ? successor(*seq) : std::nullopt;
     if (!job)
         return std::nullopt;

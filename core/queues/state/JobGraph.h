@@ -41,6 +41,7 @@ struct Predecessor
     LinkState state = LinkState::Open;
     std::string queue{};
     std::string id{};
+    bool isRemoved = false; ///< after it was done, and its result with it
 };
 
 class JobGraph

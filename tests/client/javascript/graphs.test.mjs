@@ -65,6 +65,31 @@ test("a job shows what it waits for, and what waits for it", async () => {
     assert.deepEqual(await joined("shown"), [range(150, 2)]);
 });
 
+test("graphs nest, and a receipt names a predecessor", async () => {
+    const draft = (payload, job) => ({ payload, recipient: "nested", job });
+    const first = draft("a", { after: [await client.send("0", "nested")] });
+    const chains = ["b", "c"].map((one) => parallel(draft(one)).andThen(draft(one.toUpperCase())));
+    await client.sendGraph(parallel(first).andThen([...chains, parallel([]), draft("d")]).andThen(draft("e")));
+    assert.throws(() => parallel(first, first), /into a list/);
+    const seen = {};
+    await client.work("nested", async (job) => {
+        seen[job.payload] = (await job.results()).join("");
+        return new Result(job.payload);
+    }, drain);
+    assert.deepEqual(seen, { 0: "", a: "0", b: "a", B: "b", c: "a", C: "c", d: "a", e: "BCd" });
+});
+
+test("a result that is gone is an error", async () => {
+    await client.queue("gone.parts").configure({ keep_done: 0 });
+    const [, join] = await client.sendGraph(fan("gone", 1));
+    assert.deepEqual(await joined("gone"), [[0]]);
+    const joins = client.queue("gone.joins");
+    await until(async () => (await joins.job(join)).predecessors[0].removed, "the part is kept");
+    await joins.rerun(join);
+    await client.work("gone.joins", (job) => assert.rejects(job.results(), /no longer kept/), drain);
+    assert.equal((await joins.job(join)).state, "done");
+});
+
 test("stages run in their order, keep their own predecessors, and an empty one is skipped", async () => {
     const draft = (payload, more) => ({ payload, recipient: "stages", priority: "abcd".indexOf(payload), ...more });
     const first = parallel([]).andThen(draft("a", { msg_id: 770 }));

@@ -69,6 +69,31 @@ class TestGraphs(SharedNodeTest):
         self.assertEqual(seen, [("a", ""), ("c", "a"), ("b", "a"), ("d", "bc")])
         self.assertEqual(len(self.client.send_graph(start)), 1)
 
+    def test_graphs_nest_and_a_receipt_names_a_predecessor(self):
+        def draft(letter, **job):
+            return Draft(letter, self.name, job=job)
+
+        def note(job):
+            seen[job.payload] = "".join(job.results())
+            return Result(job.payload)
+
+        seen = {}
+        first = draft("a", after=[self.client.send("0", self.name)])
+        chains = [parallel(draft(one)).then(draft(one.upper())) for one in "bc"]
+        stage = [*chains, parallel([]), draft("d")]
+        self.client.send_graph(parallel(first).then(stage).then(draft("e")))
+        self.client.work(self.name, note, drain=True)
+        self.assertEqual(seen, {"0": "", "a": "0", "b": "a", "B": "b", "c": "a", "C": "c", "d": "a",
+                                "e": "BCd"})
+
+    def test_a_result_that_is_gone_is_an_error(self):
+        self.client.queue(self.parts).configure(keep_done=0)
+        _, join = self.client.send_graph(self.fan(1))
+        self.assertEqual(self.joined(), [[0]])
+        joins = self.client.queue(self.joins)
+        await_that(lambda: joins.job(join).predecessors[0].get("removed"), "the part is kept")
+        self.assertRaisesRegex(LookupError, "no longer kept", list, joins.job(join).results())
+
     def test_a_stage_keeps_its_own_ids_and_predecessors(self):
         self.client.send(5, self.parts, msg_id=770)
         graph = parallel(Draft(1, self.parts, msg_id=0))

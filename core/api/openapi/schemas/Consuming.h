@@ -28,7 +28,8 @@ Take = exactly{max?: int "number of jobs, up to 1000; default: 1", lease?: num "
     wait?: num "seconds to wait for the first job, up to 60; a settle does not wait"}
 Expiry = {expires: num "when the lease ends", expires_in: num}
 Relative = {id queue: text, seq: int, state: 'open'|'done'|'dead'|'failed'|'cancelled'|'purged'|'removed',
-    result?: any "of a predecessor that is done", reason?: text "of one that has not succeeded"}
+    result?: any "of a predecessor that is done", reason?: text "of one that has not succeeded",
+    removed?: bool "it was done, and its message is no longer kept, nor any result"}
 Predecessors = {predecessors?: Relative[] "the first ones, in the order of job.after",
     more_predecessors?: bool "GET /queue/{name}/job with list=predecessors has the rest"}
 RelativePage = {...Ok, jobs: Relative[], more: bool, next_after: int|null}

@@ -13,6 +13,13 @@ Link: TypeAlias = dict[str, Any]
 ReadPage: TypeAlias = Callable[[Any], Operation[Any]]  #: gets `next_after` of the page before
 
 
+def result_of(link: Link) -> Any:
+    if link.get("removed"):
+        raise LookupError(f"the predecessor {link['id']!r} is no longer kept, nor its result; "
+                          "send the graph anew, or use all_predecessors()")
+    return link.get("result")
+
+
 class Links(Generic[T]):
     """For both `for` and `async for`. Each iteration begins anew, and holds one page at a time."""
 

@@ -7,7 +7,7 @@ from functools import cached_property
 from types import SimpleNamespace
 from typing import Any, Literal, TypeAlias, TypedDict, TypeVar
 
-from ._links import Link, Links, ReadPage
+from ._links import Link, Links, ReadPage, result_of
 from ._values import Id, Moment, Seconds
 from ._wire import BYTES, Body, body_of, is_content_type
 
@@ -153,8 +153,9 @@ class Message(SimpleNamespace):
 
     def results(self) -> Links[Any]:
         """The results of the job's predecessors, in the order of `after`. None stands for one that
-        has no result. In a coroutine use `async for`, because a long list needs requests."""
-        return self._links(lambda link: link.get("result"))
+        has no result, and one that is no longer kept raises LookupError. In a coroutine use
+        `async for`, because a long list needs requests."""
+        return self._links(result_of)
 
     def all_predecessors(self) -> Links[Link]:
         """As results(), with the id, seq, queue, state and reason of each."""
