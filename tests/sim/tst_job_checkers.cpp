@@ -5,12 +5,13 @@
 #include <QtTest>
 
 #include "app/sim/checkers/JobCounts.h"
+#include "app/sim/checkers/JobGraphs.h"
+#include "app/sim/checkers/JobGroups.h"
 #include "app/sim/checkers/JobLimits.h"
 #include "app/sim/checkers/JobOrder.h"
 #include "app/sim/checkers/Jobs.h"
 #include "app/sim/checkers/Removals.h"
 #include "app/sim/checkers/Ticks.h"
-#include "core/messaging/compat/CommandVersions.h"
 #include "tests/sim/Drawing.h"
 #include "tests/support/Suite.h"
 
@@ -28,6 +29,8 @@ struct Workshop : Drawing
     Removals removals{committed};
     Jobs jobs{committed};
     JobLimits limits{committed};
+    JobGraphs graphs{committed};
+    JobGroups groups{committed};
     JobOrder order{committed};
     JobCounts counts{committed};
     Ticks ticks{committed};
@@ -40,12 +43,13 @@ struct Workshop : Drawing
     {
         const LogIndex index = ++node(0).commit;
         raft::Write write;
-        write.entries = {entry(index.value, 1, raft::EntryKind::Command,
-                               messaging::encodeBatch(messages, {}, orders, messaging::jobsVersion))};
+        write.entries = {
+            entry(index.value, 1, raft::EntryKind::Command,
+                  messaging::encodeBatch(messages, {}, orders, formatsOf(Release::V1_2).command, now))};
         append(0, write.entries[0]);
         node(0).state.applied.index = index;
-        for (Checker* checker : std::initializer_list<Checker*>{&committed, &removals, &jobs, &limits, &order,
-                                                                &counts, &ticks}) {
+        for (Checker* checker : std::initializer_list<Checker*>{&committed, &removals, &jobs, &limits,
+                                                                &graphs, &groups, &order, &counts, &ticks}) {
             checker->onBatch(cluster, {index, Term(1), index.previous(), now, {"q"}});
             checker->onWrite(cluster, node(0), write);
             checker->onStep(cluster, node(0));
@@ -130,6 +134,32 @@ private Q_SLOTS:
         shop.now += 999ms;
         shop.lease(4);
         FAILS(shop.limits);
+    }
+
+    void aLeaseBeyondALimitOfItsGroupIsSeen()
+    {
+        for (const messaging::QueueRule& rule :
+             {messaging::QueueRule{.groupConcurrency = 1}, {.groupRate = 1}}) {
+            Workshop shop(rule);
+            shop.send({{.group = "a"}, {.group = "b"}, {.group = "a"}});
+            shop.lease(2);
+            shop.lease(3);
+            HOLDS(shop.groups);
+            shop.lease(4);
+            FAILS(shop.groups);
+        }
+    }
+
+    void aLeaseBeforeTheEndOfAPredecessorIsSeen()
+    {
+        Workshop shop;
+        shop.send({{}, {}, {.job = {{.after = {"m1"}}}}, {.job = {{.after = {"m1", "m2"}}}}});
+        shop.lease(2);
+        shop.commit({}, {messaging::JobChange{"q", {}, false, {Seq(2)}, {}, {}}});
+        shop.lease(4);
+        HOLDS(shop.graphs);
+        shop.lease(5);
+        FAILS(shop.graphs);
     }
 
     void anExtensionBeyondMaxTimeIsSeen()

@@ -15,7 +15,7 @@
 
 #include "app/sim/world/Text.h"
 #include "app/sim/world/View.h"
-#include "core/queues/QueueQueries.h"
+#include "core/queues/QueueRequests.h"
 #include "core/raft/Raft.h"
 #include "core/replica/Submission.h"
 #include "core/state/StateMachine.h"
@@ -119,6 +119,13 @@ struct BatchView
     std::uint64_t closings = 0;    ///< changes whenever the dispatcher forgets what it has learned
 };
 
+/// The messages that a client or a worker sends as one graph.
+struct GraphView
+{
+    std::vector<std::string> ids;
+    bool isSound = true; ///< false: it has a cycle, or names an id that no message has
+};
+
 /// The logical contents of a node's ledger and schedules.
 struct LedgerView
 {
@@ -200,6 +207,11 @@ public:
     /// A leader answers a take, with or without messages.
     virtual void onTakeAnswered(const ClusterView&, const std::string& /*queue*/) {}
     virtual void onLeaseTold(const ClusterView&, const LeaseTold&) {}
+    /// Any node gives a job to a worker.
+    virtual void onJobTaken(const ClusterView&, const queues::LeasedMessage&) {}
+    /// Before the first try.
+    virtual void onGraphSubmitted(const ClusterView&, const GraphView&) {}
+    virtual void onGraphAnswered(const ClusterView&, const std::vector<replica::Accepted>&) {}
     virtual void onBatch(const ClusterView&, const BatchView&) {}
     /// A report on queues, from an answer to a client or from a node's own index.
     virtual void onQueueReport(const ClusterView&, const NodeView&, const queues::QueueReport&) {}

@@ -81,6 +81,8 @@ void CommittedLog::add(const NodeView& node, const raft::EntryPtr& entry)
         if (seqs.back() == next)
             stored[Seq(seqs.size())] = next;
     }
+    for (const auto& [position, seq] : stored)
+        link(seq, entry->index, yielded);
     for (messaging::Order& order : batch->orders) {
         if (const auto* offer = std::get_if<messaging::JobOffer>(&order))
             order = leasesOf(*offer, stored);
@@ -104,6 +106,19 @@ Seq CommittedLog::place(messaging::Message message, const messaging::Batch& batc
     ids_.push_back(message.msgId);
     queues_.add(std::move(message), index);
     return lastSeq_;
+}
+
+void CommittedLog::link(Seq seq, LogIndex index, const std::map<std::string, Seq>& yielded)
+{
+    const messaging::Message& message = queues_.message(seq);
+    if (!message.hasPredecessors())
+        return;
+    std::vector<Seq> predecessors;
+    for (const std::string& id : message.job->after) {
+        const Placed* known = find(id);
+        predecessors.push_back(yielded.contains(id) ? yielded.at(id) : known != nullptr ? known->seq : Seq());
+    }
+    queues_.link(seq, predecessors, index);
 }
 
 std::set<Seq> CommittedLog::yieldedTo(const std::string& msgId) const

@@ -64,6 +64,8 @@ private:
     /// `yielded`: the ids of this entry that were not stored, because an open job has their unique name.
     Seq place(messaging::Message message, const messaging::Batch& batch, LogIndex index,
               std::map<std::string, Seq>& yielded);
+    /// Finds the predecessors of a new job by their ids.
+    void link(Seq seq, LogIndex index, const std::map<std::string, Seq>& yielded);
     void forget(const messaging::Batch& batch);
 
     std::vector<CommittedEntry> entries_;

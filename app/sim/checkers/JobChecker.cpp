@@ -23,12 +23,12 @@ void JobChecker::onStep(const ClusterView& cluster, const NodeView&)
     }
 }
 
-/// Passes a change to onChange(), without the jobs that a message has replaced since the leader decided.
+/// Passes a change to onChange(), without the jobs that another job has cancelled since the leader decided.
 void JobChecker::show(const ClusterView& cluster, const raft::Entry& entry, messaging::JobChange change)
 {
     Step step{entry, change, model().at(change.queue, seen_.previous()), model().at(change.queue, seen_), {}};
     const auto isVoid = [&](Seq seq) {
-        return model().replacedAt(seq) > batchOf(entry).applied && model().replacedAt(seq) <= seen_;
+        return model().cancelledAt(seq) > batchOf(entry).applied && model().cancelledAt(seq) <= seen_;
     };
     std::erase_if(change.settled, isVoid);
     std::erase_if(change.notes, [&](const messaging::JobNote& note) { return isVoid(note.seq); });

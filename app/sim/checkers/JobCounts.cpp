@@ -15,7 +15,8 @@ namespace {
 /// Whether nodes may differ on the job's age: a lease of an earlier version does not say when it became due.
 bool hasUncertainAge(const ModelJob& job)
 {
-    return job.is(JobState::Leased) && job.record->due == UnixTime() && job.due != job.firstDue();
+    return job.hasVagueDue ||
+           (job.is(JobState::Leased) && job.record->due == UnixTime() && job.due != job.firstDue());
 }
 
 /// The summary that the model expects. The oldest age is copied from `reported` if the log leaves it open.
@@ -29,7 +30,9 @@ queues::QueueSummary summaryOf(const ModelQueue& queue, UnixTime now, const queu
     for (const auto& [job, status] : queue.statuses(now)) {
         ++*counts[static_cast<std::size_t>(status)];
         uncertain = uncertain || hasUncertainAge(*job);
-        if (status != JobStatus::Delayed && status != JobStatus::Dead)
+        summary.awaiting += job->awaits() ? 1U : 0U;
+        summary.held += job->awaits() && job->wait.isHeld ? 1U : 0U;
+        if (status != JobStatus::Delayed && status != JobStatus::Dead && !job->awaits())
             summary.oldestAge = std::max(summary.oldestAge.value_or(Duration::zero()), now - job->due);
     }
     if (uncertain)
@@ -46,7 +49,8 @@ std::string numbersOf(const queues::JobTotals& totals)
 std::string numbersOf(const queues::QueueSummary& summary)
 {
     return text(summary.ready, " ready, ", summary.delayed, " delayed, ", summary.blocked, " blocked, ",
-                summary.leased, " leased, ", summary.dead, " dead, oldest age ",
+                summary.leased, " leased, ", summary.dead, " dead, ", summary.awaiting, " awaiting, ",
+                summary.held, " held, oldest age ",
                 summary.oldestAge ? text(summary.oldestAge->count()) : "none", ", ",
                 numbersOf(summary.totals));
 }
@@ -63,7 +67,10 @@ bool fitsReport(const ModelQueue& queue, const queues::JobReport& report)
     record.due = report.job.due;
     record.ahead = report.job.ahead;
     record.once = report.job.once;
+    record.regardless = report.job.regardless;
     return report.status < JobStatus::Cancelled && report.job == record &&
+           report.awaited.open == job->wait.open &&
+           report.awaited.whyHeld.empty() != (job->awaits() && job->wait.isHeld) &&
            (report.status == JobStatus::Leased) == job->is(JobState::Leased) &&
            (report.status == JobStatus::Dead) == job->is(JobState::Dead) &&
            (job->is(JobState::Dead) || hasUncertainAge(*job) || report.due == job->due);
@@ -101,7 +108,8 @@ void JobCounts::onQueueReport(const ClusterView&, const NodeView& node, const qu
         }
         for (const queues::BusyKey& key : summary.keys) {
             const auto blocked = std::ranges::count_if(queue.statuses(report.at), [&](const auto& job) {
-                return job.second == JobStatus::Blocked && job.first->message->key == key.key;
+                return job.second == JobStatus::Blocked && !job.first->awaits() &&
+                       job.first->message->key == key.key;
             });
             if (std::cmp_not_equal(blocked, key.waiting))
                 fail(nameOfSlot(node.slot), " says that ", key.waiting, " jobs of ", summary.queue,

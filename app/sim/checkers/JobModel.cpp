@@ -8,13 +8,6 @@ using messaging::JobStatus;
 
 namespace {
 
-void addJob(ModelQueue& queue, Seq seq, const messaging::Message& message)
-{
-    ModelJob& job = queue.open[seq] = {seq, &message};
-    job.due = job.firstDue();
-    job.mayBeRemoved = message.ttl || !queue.exists;
-}
-
 std::array<std::string, 3> uniqueNameOf(const messaging::Message& message)
 {
     return {message.recipient, message.idSpace, message.job ? message.job->unique : ""};
@@ -61,10 +54,9 @@ void recordJob(ModelQueue& queue, const messaging::Job& next, queues::JobTotals&
     totals.retried += failed && next.state == JobState::Waiting ? 1U : 0U;
     totals.dead += next.state == JobState::Dead && !job.is(JobState::Dead) ? 1U : 0U;
     if (next.state == JobState::Waiting && job.message != nullptr)
-        job.due =
-            next.time > Duration::zero() && isFromWrongClock(job.message->receiveTs, next.at - next.time)
-                ? next.at
-                : std::max(next.at, job.message->receiveTs);
+        job.due = next.time > Duration::zero() && isFromWrongClock(job.received, next.at - next.time)
+                      ? next.at
+                      : std::max(next.at, job.received);
     job.record = std::make_shared<const messaging::Job>(next);
 }
 
@@ -76,7 +68,10 @@ void changeJobs(ModelQueue& queue, const messaging::JobChange& change)
             std::erase_if(queue.open, [&](const auto& job) { return job.first <= change.through; });
         totals.dropped += change.sent > 0 ? purged : 0; // a purge from before an upgrade counts none
         std::erase_if(queue.cancelled, [&](Seq seq) { return seq <= change.through; });
+        queue.purgedThrough = change.through;
     }
+    for (const messaging::Group& group : change.groups)
+        queue.groups.set(group);
     for (const Seq seq : change.settled) {
         if (const ModelJob* job = queue.find(seq))
             ++queue.ends[job->name()].first;
@@ -97,6 +92,13 @@ const ModelJob* ModelQueue::find(Seq seq) const
     return found != open.end() ? &found->second : nullptr;
 }
 
+std::size_t ModelQueue::leasedIn(const std::string& group) const
+{
+    return static_cast<std::size_t>(std::ranges::count_if(open, [&](const auto& job) {
+        return job.second.is(JobState::Leased) && job.second.message->group == group;
+    }));
+}
+
 std::vector<std::pair<const ModelJob*, JobStatus>> ModelQueue::statuses(UnixTime now) const
 {
     std::set<std::string_view> held; // the keys whose waiting jobs are blocked
@@ -107,12 +109,13 @@ std::vector<std::pair<const ModelJob*, JobStatus>> ModelQueue::statuses(UnixTime
     std::vector<std::pair<const ModelJob*, JobStatus>> all;
     for (const auto& [seq, job] : open) {
         const std::string& key = job.message->key;
-        JobStatus status = !key.empty() && held.contains(key) ? JobStatus::Blocked : JobStatus::Ready;
+        JobStatus status =
+            job.awaits() || (!key.empty() && held.contains(key)) ? JobStatus::Blocked : JobStatus::Ready;
         if (job.is(JobState::Leased))
             status = JobStatus::Leased;
         else if (job.is(JobState::Dead))
             status = JobStatus::Dead;
-        else if (job.due > now && job.due != job.message->receiveTs)
+        else if (job.due > now && job.due != job.received && !job.awaits())
             status = JobStatus::Delayed;
         all.emplace_back(&job, status);
         if (!key.empty() && (status != JobStatus::Dead || rule.deadHold))
@@ -147,10 +150,25 @@ messaging::JobHistory& JobModel::editHistory(Seq seq, LogIndex index)
     return histories_[seq].try_emplace(index, before).first->second;
 }
 
-LogIndex JobModel::replacedAt(Seq seq) const
+LogIndex JobModel::cancelledAt(Seq seq) const
 {
-    const auto found = replacedAt_.find(seq);
-    return found != replacedAt_.end() ? found->second : LogIndex();
+    const auto found = cancelledAt_.find(seq);
+    return found != cancelledAt_.end() ? found->second : LogIndex();
+}
+
+LogIndex JobModel::removedAt(Seq seq) const
+{
+    const auto found = removed_.find(seq);
+    return found != removed_.end() ? found->second : LogIndex();
+}
+
+void JobModel::addJob(ModelQueue& queue, Seq seq) const
+{
+    ModelJob& job = queue.open[seq] = {seq, &message(seq)};
+    job.wait = graph_.waitOf(seq);
+    job.received = std::max(job.message->receiveTs, job.wait.freed);
+    job.due = std::max(job.firstDue(), job.received);
+    job.mayBeRemoved = job.message->ttl || !queue.exists;
 }
 
 ModelQueue& JobModel::edit(const std::string& queue, LogIndex index)
@@ -168,16 +186,20 @@ ModelQueue& JobModel::create(const std::string& name, LogIndex index)
 
 void JobModel::forget(const std::string& name, LogIndex index)
 {
-    ModelQueue& queue = edit(name, index) = {};
+    ModelQueue& queue = edit(name, index);
+    queue.groups = std::exchange(queue, {}).groups;
+    queue.groups.dropExceptions();
+    purgePredecessors(name, lastSeq(), index);
     for (Seq seq(1); seq <= lastSeq(); ++seq) {
         if (message(seq).recipient == name && !removed_.contains(seq))
-            addJob(queue, seq, message(seq));
+            addJob(queue, seq);
     }
 }
 
 void JobModel::remove(Seq seq, LogIndex index)
 {
-    removed_.insert(seq);
+    removed_.try_emplace(seq, index);
+    graph_.remove(seq, index);
     ModelQueue& queue = edit(message(seq).recipient, index);
     const bool wasOpen = queue.open.erase(seq) > 0;
     queue.totals.dropped += wasOpen && queue.exists ? 1U : 0U;
@@ -218,11 +240,12 @@ Seq JobModel::holderOfName(const messaging::Message& message, const messaging::B
     return {};
 }
 
-void JobModel::replace(Seq seq, LogIndex index, LogIndex from)
+void JobModel::cancel(Seq seq, LogIndex index, LogIndex from)
 {
-    replacedAt_[seq] = from;
+    cancelledAt_[seq] = from;
     ModelQueue& queue = create(message(seq).recipient, index);
     recordJob(queue, {.seq = seq, .state = JobState::Cancelled, .note = {}}, queue.totals);
+    graph_.follow(seq, stateOf(seq, index), index);
 }
 
 void JobModel::add(messaging::Message message, LogIndex index)
@@ -230,11 +253,11 @@ void JobModel::add(messaging::Message message, LogIndex index)
     const messaging::Message& added = messages_.emplace_back(std::move(message));
     for (const ModelJob& job : namesakes(added, index)) {
         if (added.job->replace && job.is(JobState::Waiting))
-            replace(job.seq, index, index);
+            cancel(job.seq, index, index);
     }
     if (isNamed(added))
         names_[uniqueNameOf(added)].insert(lastSeq());
-    addJob(edit(added.recipient, index), lastSeq(), added);
+    addJob(edit(added.recipient, index), lastSeq());
 }
 
 void JobModel::tell(const messaging::JobNote& note, LogIndex index)
@@ -250,14 +273,14 @@ void JobModel::tell(const messaging::JobNote& note, LogIndex index)
         history.attempts.erase(history.attempts.begin() + 1);
 }
 
-void JobModel::change(const messaging::JobChange& change, LogIndex index)
+void JobModel::change(const messaging::JobChange& change, UnixTime stamp, LogIndex index)
 {
     ModelQueue& queue = create(change.queue, index);
     for (const messaging::Reopening& reopening : change.reopened) {
         const Seq seq = reopening.seq;
         if (removed_.contains(seq) || queue.open.contains(seq))
             continue;
-        addJob(queue, seq, message(seq));
+        addJob(queue, seq);
         queue.open[seq].isRerun = true;
         queue.cancelled.erase(seq);
         editHistory(seq, index).progress.clear();
@@ -281,8 +304,9 @@ void JobModel::change(const messaging::JobChange& change, LogIndex index)
             replaced.push_back(next.seq);
     }
     changeJobs(queue, change);
+    followInGraph(change, stamp, index);
     for (const Seq seq : replaced)
-        replace(seq, index, index.next());
+        cancel(seq, index, index.next());
 }
 
 void JobModel::applyOrders(const messaging::Batch& batch, LogIndex index)
@@ -294,7 +318,7 @@ void JobModel::applyOrders(const messaging::Batch& batch, LogIndex index)
             else
                 forget(set->queue, index);
         } else if (const auto* jobs = std::get_if<messaging::JobChange>(&order)) {
-            change(*jobs, index);
+            change(*jobs, batch.stamp, index);
         } else if (const auto* plan = std::get_if<messaging::SetSchedule>(&order)) {
             if (plan->schedule)
                 create(plan->queue, index).schedules[plan->name] = *plan->schedule;
@@ -307,6 +331,7 @@ void JobModel::applyOrders(const messaging::Batch& batch, LogIndex index)
             }
         }
     }
+    tellSuccessors(batch.stamp, index);
 }
 
 } // namespace dsmsg::sim

@@ -12,6 +12,8 @@
 #include <string>
 #include <vector>
 
+#include "app/sim/checkers/GraphModel.h"
+#include "app/sim/checkers/GroupModel.h"
 #include "core/messaging/Command.h"
 #include "core/messaging/jobs/JobStatus.h"
 #include "core/queues/state/JobLedger.h"
@@ -27,7 +29,13 @@ struct ModelJob
     UnixTime due{};
     bool mayBeRemoved = false; ///< although it is open: it has a ttl, or is older than its queue
     bool isRerun = false;
+    UnixTime received{}; ///< or freed by its predecessors; a job that is due then is never delayed
+    ModelWait wait{};
+    /// It was freed twice, while it ran, or by a wrong clock. Nodes may then differ on when it became due.
+    bool hasVagueDue = false;
 
+    void follow(const ModelWait& next);
+    bool awaits() const { return wait.awaits() && is(messaging::JobState::Waiting); }
     bool is(messaging::JobState state) const
     {
         return (record ? record->state : messaging::JobState::Waiting) == state;
@@ -58,7 +66,11 @@ struct ModelQueue
     /// For each name, how many jobs are done, and how many have failed.
     std::map<std::string, std::pair<std::uint64_t, std::uint64_t>> ends;
     std::map<std::string, messaging::Schedule> schedules;
+    GroupModel groups;
+    Seq purgedThrough;
 
+    GroupRule ruleOf(const std::string& group) const { return groups.ruleOf(group, rule); }
+    std::size_t leasedIn(const std::string& group) const;
     /// Null if the job is not open.
     const ModelJob* find(Seq seq) const;
     /// The statuses of all open jobs, ascending.
@@ -76,6 +88,9 @@ public:
     Seq holderOfName(const messaging::Message& message, const messaging::Batch& batch, LogIndex index);
     /// Gives the message the next seq.
     void add(messaging::Message message, LogIndex index);
+    /// Makes a job wait, after all messages of its entry are added.
+    void link(Seq seq, const std::vector<Seq>& predecessors, LogIndex index);
+    /// Ends the entry.
     void applyOrders(const messaging::Batch& batch, LogIndex index);
 
     /// The state of the queue after the entry `index`.
@@ -83,32 +98,53 @@ public:
     const std::map<std::string, History>& all() const { return queues_; }
     const messaging::Message& message(Seq seq) const { return messages_[seq.value - 1]; }
     Seq lastSeq() const { return Seq(messages_.size()); }
-    /// The entry in which a later job of the same unique name replaced this one; 0: none did.
-    LogIndex replacedAt(Seq seq) const;
+    /// The first entry whose operations find the job cancelled by a later one of its unique name, or by the
+    /// end of a predecessor; 0: it never was.
+    LogIndex cancelledAt(Seq seq) const;
+    /// 0: the message is kept.
+    LogIndex removedAt(Seq seq) const;
     /// The job's history after the entry `index`; empty once its message is removed.
     const messaging::JobHistory& history(Seq seq, LogIndex index) const;
 
+    const GraphModel& graph() const { return graph_; }
+    /// A successor that has been open from its entry up to `index`; 0: there is none.
+    Seq successorThatNeeds(Seq predecessor, LogIndex index) const;
+    /// How many jobs the end of a predecessor has cancelled.
+    std::uint64_t cancelledSuccessors() const { return cancelledSuccessors_; }
+
 private:
+    void addJob(ModelQueue& queue, Seq seq) const;
     /// The jobs with the unique name of the message that wait or run.
     std::vector<ModelJob> namesakes(const messaging::Message& message, LogIndex index);
-    void replace(Seq seq, LogIndex index, LogIndex from);
+    /// `from`: see cancelledAt().
+    void cancel(Seq seq, LogIndex index, LogIndex from);
     ModelQueue& edit(const std::string& queue, LogIndex index);
     ModelQueue& create(const std::string& queue, LogIndex index);
-    void change(const messaging::JobChange& change, LogIndex index);
+    void change(const messaging::JobChange& change, UnixTime stamp, LogIndex index);
     void tell(const messaging::JobNote& note, LogIndex index);
     messaging::JobHistory& editHistory(Seq seq, LogIndex index);
     /// Forgets the queue, so that all its kept messages are open again.
     void forget(const std::string& queue, LogIndex index);
     void remove(Seq seq, LogIndex index);
 
+    // --- JobModelGraphs.cpp ---
+    messaging::LinkState stateOf(Seq seq, LogIndex index) const;
+    /// Copies what the graph says of the job into its queue.
+    void showWait(Seq seq, LogIndex index);
+    void purgePredecessors(const std::string& queue, Seq through, LogIndex index);
+    void followInGraph(const messaging::JobChange& change, UnixTime stamp, LogIndex index);
+    void tellSuccessors(UnixTime stamp, LogIndex index);
+
     std::map<std::string, History> queues_;
     std::deque<messaging::Message> messages_; ///< by seq
-    std::set<Seq> removed_;
+    std::map<Seq, LogIndex> removed_;
     /// The jobs that may be open, by recipient, id space and unique name. A job that was found to have ended
     /// is not listed again when its queue is forgotten.
     std::map<std::array<std::string, 3>, std::set<Seq>> names_;
-    std::map<Seq, LogIndex> replacedAt_;
+    std::map<Seq, LogIndex> cancelledAt_;
     std::map<Seq, std::map<LogIndex, messaging::JobHistory>> histories_;
+    GraphModel graph_;
+    std::uint64_t cancelledSuccessors_ = 0;
 };
 
 } // namespace dsmsg::sim

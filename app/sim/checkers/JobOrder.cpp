@@ -7,6 +7,22 @@ namespace dsmsg::sim {
 
 using messaging::Suspicion;
 
+void JobOrder::onCommand(const raft::Entry& entry, const messaging::Batch& batch)
+{
+    for (const messaging::Order& order : batch.orders) {
+        const auto* change = std::get_if<messaging::JobChange>(&order);
+        if (change == nullptr)
+            continue;
+        for (const messaging::Job& job : change->jobs) {
+            const ModelJob* before = model().at(change->queue, entry.index.previous()).find(job.seq);
+            if (job.state != messaging::JobState::Leased || (before != nullptr && before->is(job.state)))
+                continue;
+            std::vector<Start>& starts = starts_[{change->queue, model().message(job.seq).group}];
+            starts.push_back({entry.index, starts.empty() ? job.at : std::max(job.at, starts.back().at)});
+        }
+    }
+}
+
 void JobOrder::onChange(const ClusterView&, const Step& step)
 {
     checkSuspects(step);
@@ -32,16 +48,40 @@ std::map<Seq, const ModelJob*> JobOrder::choiceOf(const Step& step)
     if (!batch.exact.contains(step.change.queue))
         return choice;
     const ModelQueue& seen = model().at(step.change.queue, batch.applied);
+    std::map<std::string, bool> isLimited;
     for (const Seq seq : seen.ready(batch.stamp)) {
         const ModelJob& job = *seen.find(seq);
+        const std::string& group = job.message->group;
+        if (!isLimited.contains(group))
+            isLimited[group] = mayBeAtLimit(step, group);
         const ModelJob* before = step.before.find(seq);
         const ModelJob* after = step.after.find(seq);
         const bool untouched = before != nullptr && before->record == job.record && after != nullptr &&
                                (after->record == job.record || after->is(messaging::JobState::Leased));
-        if (untouched && !job.mayBeRemoved && job.suspicion() == Suspicion::None)
+        if (untouched && !isLimited[group] && !job.mayBeRemoved && job.suspicion() == Suspicion::None)
             choice[seq] = &job;
     }
     return choice;
+}
+
+bool JobOrder::mayBeAtLimit(const Step& step, const std::string& group)
+{
+    constexpr std::chrono::milliseconds grainMax(100); // the leader counts close starts as one, at the last
+    const BatchView& batch = batchOf(step.entry);
+    const ModelQueue& seen = model().at(step.change.queue, batch.applied);
+    const GroupRule rule = seen.ruleOf(group);
+    std::size_t leased = seen.leasedIn(group);
+    std::size_t started = 0;
+    for (const Start& start : starts_[{step.change.queue, group}]) {
+        leased += start.index > batch.applied ? 1U : 0U;
+        started += start.at + rule.ratePeriod + grainMax > batch.stamp ? 1U : 0U;
+    }
+    const auto isPutOff = [&](const ModelQueue& queue) {
+        const messaging::Group& known = queue.groups.find(group);
+        return known.putOffAt + known.putOffFor > batch.stamp;
+    };
+    return rule.paused || isPutOff(seen) || isPutOff(step.after) ||
+           (rule.concurrency != 0 && leased >= rule.concurrency) || (rule.rate != 0 && started >= rule.rate);
 }
 
 void JobOrder::checkLease(const Step& step, const ModelJob& job, const std::map<Seq, const ModelJob*>& others)

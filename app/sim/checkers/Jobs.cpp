@@ -66,7 +66,7 @@ void Jobs::checkOffer(const std::string& queue, LogIndex index)
         fail("entry ", index, " offers a job of ", queue, ", which has limits or is forgotten");
     Seq waiting;
     for (const auto& [seq, job] : model().at(queue, index).open) {
-        const bool isFree = job.message->key.empty() && !job.message->at;
+        const bool isFree = job.message->key.empty() && !job.message->at && !job.message->hasPredecessors();
         waiting = !job.record && isFree ? seq : waiting;
         if (before.find(seq) != nullptr || !job.is(JobState::Leased))
             continue;
@@ -132,7 +132,7 @@ void Jobs::onChange(const ClusterView& cluster, const Step& step)
         if (before == nullptr || !before->is(JobState::Leased) || job.state == JobState::Leased)
             continue;
         if (job.lease != before->record->lease ||
-            (job.state == JobState::Cancelled && !before->isStopping() && job.note != "no luck"))
+            (job.state == JobState::Cancelled && !before->isStopping() && !job.note.starts_with("no luck")))
             fail("entry ", step.entry.index, " takes seq ", job.seq, " of ", queue, " from its worker");
         if (!job.note.starts_with("its lease ended"))
             continue;
@@ -167,7 +167,13 @@ void Jobs::checkLeases(const Step& step)
 {
     if (step.leases.empty())
         return;
-    std::set<Seq> ready = step.before.ready(step.leases.front()->at);
+    // JobGraphs judges the wait for predecessors, by the state in which the leader has decided.
+    std::optional<ModelQueue> freed;
+    for (const Job* lease : step.leases) {
+        if (const ModelJob* job = step.before.find(lease->seq); job != nullptr && job->awaits())
+            (freed ? *freed : freed.emplace(step.before)).open[job->seq].wait = {};
+    }
+    std::set<Seq> ready = (freed ? *freed : step.before).ready(step.leases.front()->at);
     for (const Job* lease : step.leases) {
         given_.insert({step.change.queue, lease->seq, lease->lease});
         if (ready.erase(lease->seq) > 0)
@@ -191,6 +197,8 @@ bool Jobs::hasSchedules() const
 
 std::string Jobs::unfinished(UnixTime now) const
 {
+    std::string blocked;
+    bool hasDelayed = false;
     for (const auto& [name, history] : model().all()) {
         const ModelQueue& queue = history.rbegin()->second;
         if (!queue.schedules.empty())
@@ -208,9 +216,14 @@ std::string Jobs::unfinished(UnixTime now) const
             if (status != messaging::JobStatus::Delayed && status != messaging::JobStatus::Blocked)
                 return text("seq ", job->seq, " of ", name, " is still open, with the status ",
                             static_cast<int>(status), "; ");
+            if (job->wait.isHeld)
+                return text("seq ", job->seq, " of ", name, " is still held; ");
+            hasDelayed = hasDelayed || status == messaging::JobStatus::Delayed;
+            if (blocked.empty())
+                blocked = text("seq ", job->seq, " of ", name, " is blocked, and no job can run; ");
         }
     }
-    return {};
+    return hasDelayed ? std::string() : blocked;
 }
 
 } // namespace dsmsg::sim

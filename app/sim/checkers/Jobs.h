@@ -29,7 +29,8 @@ public:
     }
     void onJobMessage(const ClusterView&, const std::string& msgId, bool sent) override;
 
-    /// Names a schedule, or a job that is dead, leased, or ready soon; empty: no queue has one.
+    /// Names a schedule, or a job that is dead, leased, held, ready soon or blocked for ever; empty: no queue
+    /// has one.
     std::string unfinished(UnixTime now) const;
 
 private:

@@ -103,6 +103,10 @@ void Removals::remove(const messaging::Removal& removal, const raft::Entry& entr
                 continue;
             if (message.orderTs > watermark_)
                 return fail("entry ", entry.index, " removes seq ", seq, ", which is not delivered");
+            if (const Seq successor = committed_.queues().successorThatNeeds(seq, entry.index.previous());
+                successor && !(message.ttl && isOver(message.received, *message.ttl, written->second.latest)))
+                return fail("entry ", entry.index, " removes seq ", seq, ", whose successor seq ", successor,
+                            " is open");
             if (!allowed(message, seq, written->second))
                 return fail("entry ", entry.index, " removes seq ", seq, " to '", message.recipient,
                             "': no ttl has ended (received ", message.received.time_since_epoch().count(),

@@ -90,7 +90,7 @@ void Client::makeJob(replica::Draft& message)
     if (random_.chance(1, 3))
         message.priority = static_cast<std::int8_t>(random_.chance(1, 2) ? -9 : random_.between(1, 3));
     if (random_.chance(1, 2))
-        message.group = text("group", random_.below(3), random_.chance(1, 8) ? longTail : "");
+        message.group = JobWorker::groupName(random_);
     if (random_.chance(1, 6))
         message.at = trueTime(lab_.events.now()) + Duration(random_.between(-1000000, 3000000));
     else if (random_.chance(1, 4))

@@ -197,6 +197,20 @@ namespace dsmsg::sim {
     X(JobsLimited, "queue: paused or limited")                                                               \
     X(JobsTicked, "queue: a tick of a schedule sent")                                                        \
     X(InboxCursorRemoved, "inbox: cursor removed")                                                           \
+    X(GraphSent, "graph: sent")                                                                              \
+    X(GraphRepeated, "graph: a repeat answered")                                                             \
+    X(GraphRefused, "graph: refused for a cycle, or an unknown or removed id")                               \
+    X(GraphOfWorker, "graph: sent with a result")                                                            \
+    X(GraphResultTaken, "graph: a job taken with a predecessor's result")                                    \
+    X(GraphFailureTaken, "graph: a job taken after a predecessor without success")                           \
+    X(GraphHeld, "graph: a held job shown")                                                                  \
+    X(GraphRunRegardless, "graph: a held job run by an operator")                                            \
+    X(GraphCancelled, "graph: a job cancelled by the end of a predecessor")                                  \
+    X(GroupChanged, "group: exception changed")                                                              \
+    X(GroupPutOff, "group: put off by a worker")                                                             \
+    X(GroupAtConcurrency, "group: concurrency reached")                                                      \
+    X(GroupAtRate, "group: rate reached")                                                                    \
+    X(GroupPassedOver, "group: others served during its pause")                                              \
     X(RoomSet, "room: set")                                                                                  \
     X(RoomCleared, "room: cleared")                                                                          \
     X(RoomUncounted, "room: a node counts its accounts anew")                                                \

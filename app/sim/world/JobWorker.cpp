@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/sim/world/JobWorker.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "app/sim/world/EdgeTimes.h"
+#include "app/sim/world/GraphDrafts.h"
 
 namespace dsmsg::sim {
 
@@ -19,6 +21,12 @@ JobWorker::JobWorker(Lab& lab, const Options& options, QueueCaller::Call call)
     , caller_(lab, options.nodes, std::move(call))
     , random_(lab.dice())
 {
+}
+
+std::string JobWorker::groupName(Random& random)
+{
+    const std::uint64_t number = random.below(3);
+    return text("group", number, random.chance(1, 8) ? " that the index shortens" : "");
 }
 
 void JobWorker::start()
@@ -99,15 +107,46 @@ SettleJobs JobWorker::action(const std::string& queue, const TakenJobs& taken)
         result.once = result.action == SettleAction::Extend && random_.chance(1, 3);
         if (result.action != SettleAction::Dead)
             result.after = milliseconds(random_.between(100, 1000));
-        result.reason = "no luck";
+        result.putsOffGroup =
+            options_.putsOffGroups && taken.release >= Release::V1_2 &&
+            (result.action == SettleAction::Return || result.action == SettleAction::Retry) &&
+            random_.chance(1, 3);
+        result.reason = result.putsOffGroup ? JobGroups::putOffReason : "no luck";
         if (random_.chance(1, 20))
             result.lease.number += random_.below(3);
     }
+    if (options_.graphs && !finishing_ && taken.release >= Release::V1_2 && random_.chance(1, 10))
+        addGraph(settle, taken);
     return settle;
+}
+
+void JobWorker::addGraph(SettleJobs& settle, const TakenJobs& taken)
+{
+    std::vector<std::string> own;
+    for (const queues::LeasedMessage& leased : taken.messages)
+        own.push_back(leased.message->message.msgId);
+    const std::vector<replica::Draft> graph =
+        drawGraph(random_, text('w', options_.number, '-', ++asked_), own);
+    lab_.judge.graphSubmitted(viewOf(graph));
+    settle.send.insert(settle.send.end(), graph.begin(), graph.end());
+}
+
+void JobWorker::judge(const TakenJobs& taken)
+{
+    for (const queues::LeasedMessage& leased : taken.messages) {
+        lab_.judge.jobTaken(leased);
+        for (const queues::Relative& predecessor : leased.predecessors.jobs) {
+            if (predecessor.state > messaging::LinkState::Done)
+                lab_.coverage.seen(Kind::GraphFailureTaken);
+            else if (!predecessor.outcome.empty())
+                lab_.coverage.seen(Kind::GraphResultTaken);
+        }
+    }
 }
 
 void JobWorker::work(const std::string& queue, const TakenJobs& taken)
 {
+    judge(taken);
     if (taken.messages.empty() || (!finishing_ && random_.chance(1, 10)))
         return; // the worker dies
     const std::int64_t most = random_.chance(1, 6) && !finishing_ ? 4000000 : 100000;
@@ -127,8 +166,14 @@ void JobWorker::tell(const SettleJobs& settle, int repeats, std::uint64_t abando
         lab_.coverage.seen(lost ? Kind::JobsLost : Kind::JobsSettled);
         if (lost && caller_.abandoned() != abandoned)
             return; // an earlier try may still arrive, and count once the other worker has lost its lease
-        for (const replica::Draft& draft : settle.send)
-            lost ? lab_.judge.jobMessageRefused(draft.msgId) : lab_.judge.jobMessageSent(draft.msgId);
+        if (!lost && std::ranges::any_of(settle.results, &queues::JobResult::putsOffGroup))
+            lab_.coverage.seen(Kind::GroupPutOff);
+        if (!lost && std::ranges::any_of(settle.send, &replica::Draft::hasPredecessors))
+            lab_.coverage.seen(Kind::GraphOfWorker);
+        for (const replica::Draft& draft : settle.send) {
+            if (draft.msgId.starts_with("job/"))
+                lost ? lab_.judge.jobMessageRefused(draft.msgId) : lab_.judge.jobMessageSent(draft.msgId);
+        }
     });
 }
 

@@ -14,6 +14,7 @@
 #include "app/sim/checkers/Inboxes.h"
 #include "app/sim/checkers/JobAttempts.h"
 #include "app/sim/checkers/JobCounts.h"
+#include "app/sim/checkers/JobGraphs.h"
 #include "app/sim/checkers/JobLimits.h"
 #include "app/sim/checkers/JobOrder.h"
 #include "app/sim/checkers/KnownTokens.h"
@@ -68,6 +69,10 @@ Judge::Judge(const ClusterView& cluster)
     checkers_.push_back(std::move(jobs));
     checkers_.push_back(std::make_unique<JobAttempts>(*committed_));
     checkers_.push_back(std::make_unique<JobLimits>(*committed_));
+    checkers_.push_back(std::make_unique<JobGraphs>(*committed_));
+    auto groups = std::make_unique<JobGroups>(*committed_);
+    groups_ = groups.get();
+    checkers_.push_back(std::move(groups));
     checkers_.push_back(std::make_unique<JobOrder>(*committed_));
     checkers_.push_back(std::make_unique<JobCounts>(*committed_));
     auto ticks = std::make_unique<Ticks>(*committed_);

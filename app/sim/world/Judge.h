@@ -10,6 +10,7 @@
 #include "app/sim/checkers/Checker.h"
 #include "app/sim/checkers/CommittedLog.h"
 #include "app/sim/checkers/Foresight.h"
+#include "app/sim/checkers/JobGroups.h"
 #include "app/sim/checkers/Jobs.h"
 #include "app/sim/checkers/Removals.h"
 #include "app/sim/checkers/Ticks.h"
@@ -50,6 +51,12 @@ public:
     void tokens(const NodeView& node, const TokenView& view) { each(&Checker::onTokens, node, view); }
     void takeAnswered(const std::string& queue) { each(&Checker::onTakeAnswered, queue); }
     void leaseTold(const LeaseTold& lease) { each(&Checker::onLeaseTold, lease); }
+    void jobTaken(const queues::LeasedMessage& job) { each(&Checker::onJobTaken, job); }
+    void graphSubmitted(const GraphView& graph) { each(&Checker::onGraphSubmitted, graph); }
+    void graphAnswered(const std::vector<replica::Accepted>& messages)
+    {
+        each(&Checker::onGraphAnswered, messages);
+    }
     void batch(const BatchView& view) { each(&Checker::onBatch, view); }
     void queueReport(const NodeView& node, const queues::QueueReport& report)
     {
@@ -93,6 +100,7 @@ public:
     const Removals& removals() const { return *removals_; }
     const Foresight& foresight() const { return *foresight_; }
     const Jobs& jobs() const { return *jobs_; }
+    const JobGroups& groups() const { return *groups_; }
     const Ticks& ticks() const { return *ticks_; }
     const TokenHistory& tokenHistory() const { return *tokenHistory_; }
 
@@ -113,6 +121,7 @@ private:
     const Removals* removals_ = nullptr;
     const Foresight* foresight_ = nullptr;
     const Jobs* jobs_ = nullptr;
+    const JobGroups* groups_ = nullptr;
     const Ticks* ticks_ = nullptr;
     const TokenHistory* tokenHistory_ = nullptr;
     std::optional<Violation> violation_;

@@ -34,6 +34,8 @@ struct Lab
     {
         return Duration(random.between(low.count(), high.count() + 1));
     }
+    /// Whether the committed log says that every member runs at least this release.
+    bool allRun(Release release) const { return judge.committed().configuration().level >= levelOf(release); }
 
     EventQueue events;
     Random random;

@@ -43,6 +43,8 @@ void QueueManager::act()
     const std::uint64_t draw = random_.below(20);
     if (draw < 8)
         showQueues();
+    else if (draw < 9 && random_.chance(1, 2))
+        runHeld({queue, messaging::JobStatus::Blocked, "", 3});
     else if (draw < 12)
         showJobs({queue, static_cast<messaging::JobStatus>(random_.below(messaging::openStatuses + 2)), "",
                   1 + random_.below(4), random_.chance(1, 4) ? "luck" : ""});
@@ -75,6 +77,8 @@ void QueueManager::showJobs(const queues::ShowJobs& request)
     caller_.ask(request, 1, [this, request](const queues::JobPage& page) {
         for (const queues::JobReport& job : page.jobs) {
             lab_.coverage.seen(Kind::JobsShown);
+            if (!job.awaited.whyHeld.empty())
+                lab_.coverage.seen(Kind::GraphHeld);
             if (job.status != request.status)
                 lab_.judge.condemn({"JobCounts", text("seq ", job.message->seq, " is in the wrong list")});
             const queues::JobName name = random_.chance(1, 2)
@@ -188,10 +192,32 @@ void QueueManager::sweep(const std::string& queue)
                 });
 }
 
+/// In the end it goes through all pages.
+void QueueManager::runHeld(const queues::ShowJobs& request)
+{
+    caller_.ask(request, 1, [this, request](const queues::JobPage& page) {
+        for (const queues::JobReport& job : page.jobs) {
+            if (job.awaited.whyHeld.empty())
+                continue;
+            queues::ChangeJob run{request.queue, {job.message->seq}};
+            run.action = queues::ChangeJob::Action::Reschedule;
+            caller_.ask(run, 0,
+                        [this](const queues::JobReport&) { lab_.coverage.seen(Kind::GraphRunRegardless); });
+        }
+        if (page.next && finishing_) {
+            queues::ShowJobs next = request;
+            next.after = *page.next;
+            runHeld(next);
+        }
+    });
+}
+
 void QueueManager::windUp(const queues::QueueSummary& queue, UnixTime now)
 {
     if (queue.dead > 0)
         caller_.ask(queues::ReviveJobs{queue.queue, {}}, 1, [](const queues::JobCount&) {});
+    if (queue.held > 0)
+        runHeld({queue.queue, messaging::JobStatus::Blocked, "", 100});
     if (queue.rule.paused || queue.rule.concurrency != 0 || queue.rule.rate != 0 ||
         queue.rule.backoff.size() > 1) {
         queues::ChangeQueue change;

@@ -2,7 +2,8 @@
 //
 // An operator of queues: looks at them, changes their settings and schedules, cancels, stops, reruns and
 // reschedules jobs, and purges or revives the dead, and now and then purges or forgets a whole queue. In the
-// end it lifts all limits, revives all dead jobs, and removes each schedule once that has caught up.
+// end it lifts all limits, revives all dead jobs, runs the held ones, and removes each schedule once that has
+// caught up.
 #pragma once
 
 #include "app/sim/world/QueueCaller.h"
@@ -26,6 +27,7 @@ private:
     void changeLimits(const std::string& queue);
     void changeSchedule(const std::string& queue);
     void sweep(const std::string& queue);
+    void runHeld(const queues::ShowJobs& request);
     void windUp(const queues::QueueSummary& queue, UnixTime now);
 
     Lab& lab_;

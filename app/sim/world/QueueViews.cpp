@@ -29,6 +29,8 @@ std::vector<queues::QueueReport> indexReports(const replica::State& state)
         summary.delayed = queue->count(JobStatus::Delayed);
         summary.dead = queue->count(JobStatus::Dead);
         summary.blocked = queue->count(JobStatus::Blocked);
+        summary.awaiting = queue->awaiting;
+        summary.held = queue->held;
         if (queue->oldestDue)
             summary.oldestAge = std::max(queue->now - *queue->oldestDue, Duration::zero());
         if (const queues::QueueHead* head = state.machine().queues().ledger().find(queue->name)) {

@@ -369,6 +369,8 @@ void SimProcess::judgeReports(const replica::LeaderAnswer& told)
     } else if (const auto* page = std::get_if<queues::JobPage>(&told)) {
         for (const queues::JobReport& listed : page->jobs)
             lab_.judge.jobReport(listed);
+    } else if (const auto* graph = std::get_if<replica::SentGraph>(&told)) {
+        lab_.judge.graphAnswered(graph->messages);
     }
 }
 
@@ -376,6 +378,8 @@ void SimProcess::countRefusal(const replica::LeaderRequest& request, const Error
 {
     if (std::holds_alternative<queues::SettleJobs>(request) && why.kind == Error::Kind::Invalid)
         lab_.coverage.seen(Kind::JobsSendInvalid);
+    if (std::holds_alternative<replica::SendGraph>(request) && why.kind == Error::Kind::Invalid)
+        lab_.coverage.seen(Kind::GraphRefused);
     if (std::holds_alternative<queues::TakeJobs>(request) && why.kind == Error::Kind::LimitReached)
         lab_.coverage.seen(Kind::JobsNoRoom);
 }

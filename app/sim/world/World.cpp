@@ -153,6 +153,7 @@ World::World(const WorldOptions& options)
     lookAtClocksLater();
     addClients();
     addConsumers();
+    addQueueUsers();
     administrator_ = std::make_unique<Administrator>(lab_, nodes_);
     faults_ = std::make_unique<FaultPlan>(
         lab_, Victims{nodes_, *network_, *links_, LinkQuality{}, SimDisk::Speed{}});
@@ -237,9 +238,15 @@ void World::addConsumers()
     stranger_ = std::make_unique<Stranger>(
         lab_, count_, *keeper_,
         [this](int slot, const Request& request, const Answer& answer) { call(slot, request, answer); });
+}
+
+void World::addQueueUsers()
+{
     JobWorker::Options worker;
     worker.nodes = count_;
     worker.edges = edges_;
+    worker.graphs = random_.chance(2, 3);
+    worker.putsOffGroups = random_.chance(1, 2);
     worker.pause = milliseconds(random_.between(30, 1500));
     const auto call = [this](int slot, const replica::LeaderRequest& request, const JobsAnswer& answer) {
         callForJobs(slot, request, answer);
@@ -247,6 +254,10 @@ void World::addConsumers()
     for (worker.number = 1; worker.number <= 4; ++worker.number)
         workers_.push_back(std::make_unique<JobWorker>(lab_, worker, call));
     manager_ = std::make_unique<QueueManager>(lab_, count_, call);
+    if (worker.graphs)
+        graphSender_ = std::make_unique<GraphSender>(lab_, count_, call);
+    if (random_.chance(2, 3))
+        groupManager_ = std::make_unique<GroupManager>(lab_, count_, call);
 }
 
 void World::addRoomOperator()
@@ -274,6 +285,10 @@ WorldResult World::run()
     for (const auto& devices : devices_)
         devices->start();
     manager_->start();
+    if (graphSender_)
+        graphSender_->start();
+    if (groupManager_)
+        groupManager_->start();
     retention_->start();
     if (roomOperator_)
         roomOperator_->start();
@@ -311,6 +326,10 @@ WorldResult World::run()
     lab_.coverage.add(Kind::IdStoredAgain, lab_.judge.committed().storedAgain());
     lab_.coverage.add(Kind::PassedOverNotDue, causes.pastNotDue);
     lab_.coverage.add(Kind::JobsTicked, lab_.judge.ticks().sent());
+    lab_.coverage.add(Kind::GraphCancelled, lab_.judge.committed().queues().cancelledSuccessors());
+    lab_.coverage.add(Kind::GroupAtConcurrency, lab_.judge.groups().counts().atConcurrency);
+    lab_.coverage.add(Kind::GroupAtRate, lab_.judge.groups().counts().atRate);
+    lab_.coverage.add(Kind::GroupPassedOver, lab_.judge.groups().counts().pastPaused);
     lab_.coverage.add(Kind::ForesightKept, lab_.judge.foresight().kept());
     lab_.coverage.add(Kind::ForesightLost, lab_.judge.foresight().lost());
     const SessionModel& sessions = lab_.judge.committed().sessions();
@@ -355,6 +374,10 @@ void World::healedTime()
     for (const auto& devices : devices_)
         devices->finish();
     manager_->finish();
+    if (graphSender_)
+        graphSender_->finish();
+    if (groupManager_)
+        groupManager_->finish();
     if (smallDisks_) // frees disk space, which the clients need for their last messages
         retention_->makeRoom();
     SimTime deadline = healed + livenessBound;

@@ -16,6 +16,8 @@
 #include "app/sim/world/Consumer.h"
 #include "app/sim/world/Devices.h"
 #include "app/sim/world/FaultPlan.h"
+#include "app/sim/world/GraphSender.h"
+#include "app/sim/world/GroupManager.h"
 #include "app/sim/world/JobWorker.h"
 #include "app/sim/world/Lab.h"
 #include "app/sim/world/PeerLinks.h"
@@ -88,6 +90,7 @@ private:
     SimNode::Options drawMachine();
     void addClients();
     void addConsumers();
+    void addQueueUsers();
     void addRoomOperator();
 
     void runUntil(SimTime end);
@@ -120,6 +123,8 @@ private:
     std::unique_ptr<Stranger> stranger_;
     std::vector<std::unique_ptr<JobWorker>> workers_;
     std::unique_ptr<QueueManager> manager_;
+    std::unique_ptr<GraphSender> graphSender_;   ///< null in a third of the seeds
+    std::unique_ptr<GroupManager> groupManager_; ///< same
     std::vector<std::unique_ptr<Devices>> devices_;
     std::unique_ptr<Administrator> administrator_;
     std::unique_ptr<FaultPlan> faults_;

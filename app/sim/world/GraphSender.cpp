@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/sim/world/GraphSender.h"
+
+#include "app/sim/world/GraphDrafts.h"
+
+namespace dsmsg::sim {
+
+GraphSender::GraphSender(Lab& lab, int nodes, QueueCaller::Call call)
+    : lab_(lab)
+    , caller_(lab, nodes, std::move(call))
+    , random_(lab.dice())
+    , pause_(std::chrono::milliseconds(random_.between(200, 1200)))
+{
+}
+
+void GraphSender::start()
+{
+    lab_.events.after(Duration(random_.between(0, 2 * pause_.count() + 1)), [this] {
+        if (finishing_)
+            return;
+        if (lab_.allRun(Release::V1_2))
+            sendOne();
+        start();
+    });
+}
+
+void GraphSender::sendOne()
+{
+    constexpr std::size_t rememberedMax = 20;
+    replica::SendGraph request{drawGraph(random_, text(++sent_), earlier_)};
+    if (random_.chance(1, 12))
+        return sendUnsound(std::move(request));
+    // A job that yields to an open one of its name passes its successors on to that one.
+    if (replica::Draft& first = request.drafts.front(); !first.hasPredecessors() && random_.chance(1, 5)) {
+        first.key.clear();
+        first.job = {.unique = text("name", random_.below(3)), .replace = random_.chance(1, 2)};
+    }
+    const GraphView view = viewOf(request.drafts);
+    lab_.judge.graphSubmitted(view);
+    caller_.ask(request, 3, [this, view](const replica::SentGraph& graph) {
+        lab_.coverage.seen(graph.messages.back().duplicate ? Kind::GraphRepeated : Kind::GraphSent);
+        for (std::size_t place = 0; place < view.ids.size(); ++place) {
+            if (!graph.messages[place].yielded)
+                earlier_.push_back(view.ids[place]);
+        }
+        while (earlier_.size() > rememberedMax)
+            earlier_.erase(earlier_.begin());
+    });
+}
+
+/// Its first and its last job wait for each other, or one of them for an id that no message has.
+void GraphSender::sendUnsound(replica::SendGraph request)
+{
+    replica::Draft& first = request.drafts.front();
+    replica::Draft& last = request.drafts.back();
+    first.job = {.after = {last.msgId}};
+    last.job = {.after = {random_.chance(1, 2) ? first.msgId : "unknown"}};
+    GraphView view = viewOf(request.drafts);
+    view.isSound = false;
+    lab_.judge.graphSubmitted(view);
+    caller_.ask(request, 1, [](const replica::SentGraph&) {});
+}
+
+} // namespace dsmsg::sim
