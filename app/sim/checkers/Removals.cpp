@@ -12,7 +12,7 @@ namespace {
 /// say.
 bool isOver(UnixTime received, Duration time, UnixTime latest)
 {
-    return time <= std::chrono::days(1) && received + time <= latest;
+    return time < std::chrono::hours(1) && received + time <= latest;
 }
 
 } // namespace
@@ -127,16 +127,13 @@ void Removals::remove(const messaging::Removal& removal, const raft::Entry& entr
 
 void Removals::forget(const messaging::Forgetting& forgetting, const raft::Entry& entry)
 {
-    const Written& written = written_[{entry.index, entry.term}];
-    const UnixTime latest = written.latest;
+    const UnixTime latest = written_[{entry.index, entry.term}].latest;
     for (Seq seq(1); seq.value <= messages_.size(); ++seq) {
         if (!isAmong(forgetting.ranges, seq))
             continue;
         const Known& message = messages_[seq.value - 1];
         const std::optional<Duration> own = rules_[message.recipient].forgetIdsAfter;
-        std::optional<Duration> after = own ? own : rules_[std::nullopt].forgetIdsAfter;
-        if (!after && room_.bytesAt(written.searched) > 0)
-            after = std::chrono::days(1);
+        const std::optional<Duration> after = own ? own : rules_[std::nullopt].forgetIdsAfter;
         // A tombstone has the stamp of its removal or of a later entry, whose leader's clock may be behind.
         UnixTime removed = UnixTime::max();
         for (auto stamp = stamps_.lower_bound(message.removedAt); stamp != stamps_.end(); ++stamp)

@@ -50,8 +50,7 @@ std::string RoomModel::needOf(Seq seq, LogIndex index, UnixTime latest) const
         hasConsumer = true;
     }
     const bool waits = !message.ttl && message.idSpace != messaging::mqttIdSpace &&
-                       !at(index).ruled.contains(message.recipient) &&
-                       message.receiveTs + std::chrono::weeks(1) > latest; // a wrong clock may get there
+                       !at(index).ruled.contains(message.recipient);
     return waits && !hasConsumer ? "it waits for its first consumer" : "";
 }
 
