@@ -177,6 +177,10 @@ private:
         answer(std::get<std::variant_alternative_t<0, typename Request::Answer>>(told));
     }
     void handle(const replica::PreviewRetention& preview, To<replica::PreviewRetention> answer);
+    static void handle(const replica::SendGraph&, const To<replica::SendGraph>& answer)
+    {
+        answer(Error{Error::Kind::Refused, "no graphs here"});
+    }
     static void handle(const replica::FindOwners&, const To<replica::FindOwners>& answer)
     {
         answer(Error{Error::Kind::NotFound, "no owners here"});
