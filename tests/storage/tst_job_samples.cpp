@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The stored samples of what release 1.1 adds to queues: the options of a job, its history, its flags, and
-// endpoints.
+// The stored samples of what releases 1.1 and 1.2 add to queues: the options of a job, its history, its
+// flags, endpoints, graphs, and the limits of groups.
 #include "core/state/snapshots/Snapshot.h"
 #include "core/state/snapshots/SnapshotSource.h"
 #include "tests/storage/Samples.h"
@@ -64,6 +64,25 @@ class TestJobSamples : public QObject
         QCOMPARE(machine.applied().lastSeq, Seq(5));
     }
 
+    /// Job 4 awaits the jobs 1 to 3, of which one is done and one is dead. Job 5 runs regardless of that one.
+    static void verifyGraph(StateFixture& fixture)
+    {
+        fixture.reopen();
+        StateMachine machine(fixture.store());
+        QVERIFY(machine.load().ok());
+        const queues::JobGraph& graph = machine.queues().graph();
+        const queues::Successor join = graph.successor(Seq(4)).value();
+        QCOMPARE(std::tuple(join.total, join.open, join.isHeld()), std::tuple(3UL, 1UL, true));
+        QVERIFY(graph.predecessor(Seq(1)).value().state == LinkState::Done);
+        QCOMPARE(graph.predecessor(graph.predecessorAt(Seq(4), 1)).value().id, "b");
+        QVERIFY(!graph.successor(Seq(5)).value().awaits());
+        QCOMPARE(machine.queues().ledger().find("q")->rule.groupConcurrency, 2U);
+        const Group big = machine.queues().groups().find("q", "big");
+        QVERIFY(big.paused && big.concurrency == 9U);
+        const Group acme = machine.queues().groups().find("q", "acme");
+        QVERIFY(acme.putOffFor == std::chrono::minutes(1) && !acme.starts.empty());
+    }
+
     static void applyCommands(const char* file, void (*verify)(StateFixture&))
     {
         StateFixture fixture;
@@ -91,12 +110,14 @@ private Q_SLOTS:
         applyCommands("jobs-commands.hex", verifySample);
         applyCommands("endpoints-commands.hex", verifyEndpoint);
         applyCommands("rounds-commands.hex", verifyRounds);
+        applyCommands("graphs-commands.hex", verifyGraph);
     }
 
     void aStoredSnapshotIsInstalled()
     {
         installSnapshot("jobs-snapshot.hex", verifySample);
         installSnapshot("endpoints-snapshot.hex", verifyEndpoint);
+        installSnapshot("graphs-snapshot.hex", verifyGraph);
     }
 };
 
