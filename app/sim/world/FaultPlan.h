@@ -108,6 +108,7 @@ private:
     void sleep();
     void jump();
     void jumpYears();
+    void endYearsAhead();
     void slew();
 
     Lab& lab_;
@@ -119,7 +120,7 @@ private:
     Duration pace_{};
     bool strikesInstalls_ = false;
     bool wildClocks_ = false; ///< they may drift and leap beyond what bounds of time assume
-    bool yearsAhead_ = false;
+    std::function<void()> setYearsBack_; ///< null: no clock is years ahead
     bool healed_ = false;
 };
 

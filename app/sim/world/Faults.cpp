@@ -106,7 +106,7 @@ bool FaultPlan::blankNodesStayFew(const SimNode& wiped) const
 void FaultPlan::wipe()
 {
     SimNode& each = victim();
-    if (!blankNodesStayFew(each) || lab_.cluster.initialSlots == 1 || yearsAhead_)
+    if (!blankNodesStayFew(each) || lab_.cluster.initialSlots == 1 || setYearsBack_)
         return;
     if (!wipeIsSurvivable(each)) {
         if (!wipeIsEarly() || random_.chance(1, 2))

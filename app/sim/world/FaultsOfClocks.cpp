@@ -66,7 +66,7 @@ void FaultPlan::jumpYears()
 {
     const bool allKnow =
         std::ranges::all_of(victims_.nodes, [](const auto& each) { return each->knowsTime(); });
-    if (yearsAhead_ || !allKnow)
+    if (setYearsBack_ || !allKnow)
         return;
     lab_.coverage.seen(Kind::FaultClockYears);
     const Duration forward = std::chrono::hours(random_.chance(1, 2) ? 2 : 24 * 400);
@@ -77,14 +77,20 @@ void FaultPlan::jumpYears()
         std::ranges::transform(victims_.nodes, std::back_inserter(wrong), &std::unique_ptr<SimNode>::get);
     lab_.trace.line("the wall clocks of ", wrong.size(), " nodes are set ", forward / std::chrono::hours(1),
                     " hours ahead");
-    yearsAhead_ = true;
     for (SimNode* each : wrong)
         each->setWall(forward);
-    healAfter(lasting(seconds(1), seconds(12)), [this, wrong, forward] {
-        yearsAhead_ = false;
+    setYearsBack_ = [wrong, forward] {
         for (SimNode* each : wrong)
             each->setWall(-forward);
-    });
+    };
+    healAfter(lasting(seconds(1), seconds(12)), [this] { endYearsAhead(); });
+}
+
+/// After healEverything() the clocks stay ahead, until a node has to begin without data.
+void FaultPlan::endYearsAhead()
+{
+    if (setYearsBack_)
+        std::exchange(setYearsBack_, nullptr)();
 }
 
 void FaultPlan::leap()

@@ -54,7 +54,7 @@ void FaultPlan::askOthers(SimNode& each, bool markIsLost)
     lab_.events.after(lasting(milliseconds(50), seconds(1)), [this, &each, markIsLost] {
         if (!damaged_.contains(each.slot()))
             return;
-        if (yearsAhead_ && !healed_) // a blank node could not detect the wrong clock
+        if (setYearsBack_ && !healed_) // a blank node could not detect the wrong clock
             return askOthers(each, markIsLost);
         const DiskImage& disk = each.view().disk->durable;
         replica::Promised own{each.identity().url, each.server(), {}};
@@ -67,6 +67,7 @@ void FaultPlan::askOthers(SimNode& each, bool markIsLost)
             return askOthers(each, markIsLost);
         }
         lab_.coverage.seen(Kind::DamageSetAside);
+        endYearsAhead();
         damaged_.erase(each.slot());
         each.setAside();
         restart(each);

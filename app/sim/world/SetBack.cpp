@@ -56,9 +56,10 @@ void FaultPlan::beginAnew(int slot)
         SimNode& each = node(slot);
         if (!each.up() || each.server() != server)
             return;
-        if (yearsAhead_ && !healed_) // a blank node could not detect the wrong clock
+        if (setYearsBack_ && !healed_) // a blank node could not detect the wrong clock
             return beginAnew(slot);
         lab_.coverage.seen(Kind::BegunAnew);
+        endYearsAhead();
         takeDown(each, false);
         each.setAside();
         lab_.events.after(lasting(milliseconds(1), seconds(1)), [this, &each] { restart(each); });
