@@ -67,6 +67,31 @@ private Q_SLOTS:
         QCOMPARE(takeAll(office), "a");
     }
 
+    void aHigherPriorityAtItsLimitLeavesTheTurnsOfTheOthersAlone()
+    {
+        Office office;
+        office.set("q", {.groupConcurrency = 1});
+        const auto sendUrgent = [&](const char* group) {
+            office.sendMany("q", 1, [&](messaging::Message& message, int) {
+                message.group = group;
+                message.priority = 1;
+            });
+        };
+        sendUrgent("b");
+        office.take("q");
+        sendUrgent("a");
+        office.done("q", office.take("q"));
+        sendTo(office, "xxxyyy");
+        std::string turns;
+        for (int turn = 0; turn < 4; ++turn) {
+            sendUrgent("b");
+            const auto taken = office.take("q");
+            turns += groupsOf(taken);
+            office.done("q", taken);
+        }
+        QCOMPARE(turns, "xyxy");
+    }
+
     void aDeadWorkerFreesItsPlace()
     {
         Office office;

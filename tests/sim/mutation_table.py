@@ -446,6 +446,8 @@ MUTATIONS: list[tuple[str, str | list[str], str | list[str], str | list[str]]] =
     ("groups: a restart forgets the exceptions and starts", "queues/state/QueueState.cpp", "    groups_.load();\n", ""),
     ("groups: a group is not put off", "queues/dispatch/GroupLimits.cpp", "now); end > now)", "now); false)"),
     ("groups: a lane stays closed after its wait", "queues/state/GroupGates.cpp", "open(openings_.begin()->second);", ";"),
+    ("groups: a priority at its limit restarts the turns below it", "queues/dispatch/JobPicker.cpp",
+     "if (met_ && met_->priority != below_)", "if (false)"),
     # Modes, and the guard of the members
     ("modes: the leader's own mode counts", "raft/Membership.cpp", "return identity.syncs ||", "return identity.syncs &&"),
     ("modes: a voter that is away does not count", "raft/Membership.cpp", "member.syncs.value_or(false) ||", "false ||"),

@@ -61,6 +61,8 @@ std::optional<JobPicker::Cursor> JobPicker::discover()
         met_ = index_.laneAfter(queue_, *met_);
     if (!met_ && std::exchange(earlierRound_, std::nullopt))
         met_ = index_.firstLane(queue_, suspicion_, below_);
+    if (met_ && met_->priority != below_) // all groups of this priority have reached a limit meanwhile
+        met_.reset();
     return met_ ? std::optional(Cursor{*met_}) : std::nullopt;
 }
 
