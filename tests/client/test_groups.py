@@ -61,7 +61,7 @@ class GroupsTest(CommandTest):
                           'cat; echo; test "$DSMSG_GROUP" = b || exit 75')
         self.assertEqual(done.stdout.split(), ["a1", "b1"])
         self.assertIn("has put its group off", self.dsmsg("job limited limited-a2").stdout)
-        self.assertRegex(self.dsmsg("queue limited --group a").stdout, r"put off until \d.*--resume")
+        self.assertRegex(self.dsmsg("queue limited --group a").stdout, r"put off until \d.*resume")
         self.dsmsg("queue resume limited --group a")
         self.assertEqual(self.worked("limited"), ["a2"])
 

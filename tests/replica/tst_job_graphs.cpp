@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Jobs that wait for others: when they run, what they get, and every way in which a predecessor can end.
+#include "core/replica/Levels.h"
 #include "tests/replica/Office.h"
 #include "tests/support/Suite.h"
 
@@ -321,6 +322,21 @@ private Q_SLOTS:
             const QueueRows& rows = office.state().machine().queues().rows();
             QVERIFY(!rows.first(rows.key(0, list)));
         }
+    }
+
+    /// A member of release 1.1 could not read these, or would ignore what they ask for.
+    void graphsAndGroupsAwaitTheUpgradeOfAllMembers()
+    {
+        JobResult putOff{{}, SettleAction::Return, 1s, {}};
+        putOff.putsOffGroup = true;
+        ChangeQueue exception{"q"};
+        exception.group.emplace().set(&Group::name, "a");
+        ChangeQueue limit{"q"};
+        limit.rule.set(&QueueRule::groupConcurrency, 1);
+        for (const LeaderRequest& request : std::vector<LeaderRequest>{
+                 SendGraph{{job("q", "a")}}, SettleJobs{"q", {}, {job("q", "b", {"a"})}},
+                 SettleJobs{"q", {putOff}, {}}, exception, limit})
+            QCOMPARE(replica::needOf(request).release, Release::V1_2);
     }
 
     void aResultThatIsGoneIsNotTakenForNone()

@@ -55,3 +55,9 @@ class RefusalTest(RoomTest):
         self.root.ok("POST", "/queue/hog/settle",
                      {"results": [done], "send": [HOG | {"msg_id": "next"}]})
         await_that(lambda: self.root.find(msg_id="next")["messages"])
+
+    def test_a_graph_with_a_part_for_the_hog_is_refused_whole(self) -> None:
+        graph = [{"recipient": "lamp", "msg_id": "first"}, HOG | {"job": {"after": ["first"]}}]
+        answer = self.root.at_follower.ask("POST", "/send/graph", {"messages": graph})
+        self.assertEqual((answer.status, answer.body["code"]), (507, "no_room"))
+        self.assertEqual(self.root.find(msg_id="first")["messages"], [])
