@@ -221,7 +221,7 @@ private Q_SLOTS:
             {{job("q", "a"), job("q", "b", {"a", "typo"})},
              R"(waits for "typo", and no message has that id)"},
             {{job("q", "a"), elsewhere}, "no message has that id"},
-            {{job("q", "a"), unique}, "cannot be unique"},
+            {{job("q", "a"), unique, job("q", "c", {"b"})}, "is unique and has predecessors"},
             {{job("q", "a", {"m1"})}, "no longer kept"},
             {{job("q", "a", {"m2"})}, "is in no queue"}};
         for (const auto& [drafts, words] : cases) {

@@ -181,6 +181,11 @@ Result<void> Linker::linkSome(std::size_t position)
     auto next = known->begin();
     for (const std::string& id : ids) {
         if (const auto other = positionOf(id, draft)) {
+            if (request_.send[*other].hasPredecessors() && request_.send[*other].job->yields())
+                refuse(
+                    Error::Kind::Invalid,
+                    "the job " + inQuotes(id) +
+                        " is unique and has predecessors, so no job can wait for it: an open job of its name would stand in, without those predecessors. Leave out unique, or add replace");
             linking_.writer->add({{},
                                   std::int64_t(*other) - std::int64_t(position),
                                   followedQueueOf(request_.send[*other].recipient, id)});
@@ -217,10 +222,6 @@ Result<std::optional<Reply>> Linker::link()
         const std::size_t position = linking_.links.size();
         const messaging::Draft& draft = request_.send[position];
         const bool isNewSuccessor = draft.hasPredecessors() && positionOf(draft.msgId, draft) == position;
-        if (isNewSuccessor && draft.job->yields())
-            refuse(
-                Error::Kind::Invalid,
-                "a job with after cannot be unique without replace: the open job of its name would not wait for its predecessors. Give it a fixed id instead");
         if (isNewSuccessor && !linking_.writer)
             linking_.writer.emplace(queueOf(draft.recipient, draft.msgId));
         if (!isNewSuccessor || linking_.written == draft.job->after.size()) {

@@ -38,7 +38,7 @@ As `/send/batch`, but one entry of the log stores all messages, or none. The ans
 entry, also in `async` mode; `ack=all` is refused. After a refusal, every result has the same reason.
 
 - 400: a cycle, or an id in `job.after` that is unknown or no longer kept, or more than 200 000 of them. Also an
-  unknown member of `job`, an `after` outside it, and `after` in a unique job without `replace`.
+  unknown member of `job`, an `after` outside it, and a unique job between two others.
 - 403: the token may not see the result of a predecessor.
 - A node of release 1.1 answers 404 here. On `/send` it would ignore `job.after`, so programs should use this route.
 )rules";
