@@ -14,7 +14,7 @@ _TIMES = {
     "expires_in", "since", "died", "oldest_age", "oldest", "newest", "created", "reported",
     "remaining_s", "original_timestamp", "due", "overlap_ends", "idle", "last_stored",
     "began", "ended", "last_attempt", "last_success", "revoked", "last_asked", "now", "mean",
-    "p50", "p95",
+    "p50", "p95", "until",
 }
 # Timers add entries to the log, so positions in it are treated like ids.
 _IDS = {"term", "index", "token", "ticket", "incarnation", "cluster_id"}

@@ -7,7 +7,10 @@ from rights import may_use
 
 SETTLE = "POST /queue/{name}/settle"
 SCHEDULE = "PUT /queue/{name}/schedules"  # its message is stored later, at each tick
-_MEMBER_WITH_MESSAGES = {"POST /send/batch": "messages", "frame pub": "messages", SETTLE: "send"}
+_MEMBER_WITH_MESSAGES = {
+    "POST /send/batch": "messages", "POST /send/graph": "messages", "frame pub": "messages",
+    SETTLE: "send",
+}
 DOORS = ("POST /send", "POST /replicate", "POST /in/{recipient}", *_MEMBER_WITH_MESSAGES)
 
 

@@ -33,7 +33,7 @@ def repeated_ids(run):
             leased = cluster.must("GET", "/queue/mine")["leased"]
         node = cluster.leading if at_leader or operation.frame else cluster.followers()[0]
         answer = run.ask(sample, caller, node)
-        if operation.name in ("POST /send/batch", "frame pub"):
+        if operation.name in ("POST /send/batch", "POST /send/graph", "frame pub"):
             told = (results_in(sample, answer) or [{}])[0]
             refused = told.get("status") in ("bad_request", "error")  # the latter: a new leader
         else:

@@ -153,7 +153,9 @@ private Q_SLOTS:
     void aLeaseBeforeTheEndOfAPredecessorIsSeen()
     {
         Workshop shop;
-        shop.send({{}, {}, {.job = {{.after = {"m1"}}}}, {.job = {{.after = {"m1", "m2"}}}}});
+        shop.send({{}, {}});
+        const auto id = [&](std::uint64_t seq) { return shop.committed.queues().message(Seq(seq)).msgId; };
+        shop.send({{.job = {{.after = {id(2)}}}}, {.job = {{.after = {id(2), id(3)}}}}});
         shop.lease(2);
         shop.commit({}, {messaging::JobChange{"q", {}, false, {Seq(2)}, {}, {}}});
         shop.lease(4);

@@ -126,7 +126,7 @@ test("a refused graph stores nothing, and spares other calls", async () => {
     assert.deepEqual([error.status, error.drafts.length, second.seq - first.seq], [400, 3, 1]);
     assert.match(error.message, /missing/);
     await assert.rejects(client.send(1, "spared", { job: { after: "one" } }), /list of ids/);
-    assert.throws(() => parallel([fan("spared", 1)]), /must be a message/);
+    assert.throws(() => parallel(["a payload"]), /must be a message/);
 });
 
 test("a graph waits for earlier calls with another ack", async (t) => {

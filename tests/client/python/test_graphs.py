@@ -135,7 +135,7 @@ class TestGraphs(SharedNodeTest):
 
     def test_mistakes_are_found_before_anything_is_sent(self):
         self.assertRaisesRegex(TypeError, "list of ids", Draft, 1, "q", job={"after": "one"})
-        self.assertRaisesRegex(TypeError, "must be a dsmsg.Draft", parallel, [self.fan(1)])
+        self.assertRaisesRegex(TypeError, "must be a dsmsg.Draft", parallel, ["a payload"])
 
     def test_a_graph_waits_for_earlier_calls_with_another_ack(self):
         def delay_the_first(data):
