@@ -26,6 +26,7 @@ void writeSettings(JsonWriter& json, const messaging::QueueRule& rule)
 void writeSummary(JsonWriter& json, const queues::QueueSummary& queue)
 {
     writeCounts(json.field("queue", queue.queue), queue);
+    json.field("awaiting", queue.awaiting).field("held", queue.held);
     json.field("paused", queue.rule.paused);
     if (!queue.rule.isEndpoint())
         return;

@@ -57,10 +57,10 @@ Settled = {status: 'ok'|'partial', queue: text,
     messages?: Job[] "when the request has take", ...Release}
 LeaseLost = {status: 'lost', code reason message queue: text, results: SettledJob[], messages?: Job[], ...Release}
 
-QueueSummary = {queue: text, paused: bool, ...QueueCounts, endpoint?: EndpointState}
-QueueCounts = {ready leased delayed dead blocked: int,
+QueueSummary = {queue: text, paused: bool, ...QueueCounts, endpoint?: EndpointState,
     awaiting: int "the blocked jobs that wait for their predecessors",
-    held: int "of those, the ones with a predecessor that has ended without success",
+    held: int "of those, the ones with a predecessor that has ended without success"}
+QueueCounts = {ready leased delayed dead blocked: int,
     ready_counted: bool "false: the leader still reads a backlog, and the numbers are too low",
     oldest_age: num|null "seconds since the oldest ready, blocked or leased job became due; an awaiting one does not count",
     totals: {sent done retried dead: int, dropped: int "cancelled, purged or removed",
