@@ -5,6 +5,7 @@
 #include "core/api/Failures.h"
 #include "core/api/json/BatchReader.h"
 #include "core/base/JsonWriter.h"
+#include "core/front/GraphPublishing.h"
 
 namespace dsmsg::api {
 
@@ -86,7 +87,7 @@ void BatchWrites::submitGraph(std::vector<DraftOrRefusal>& messages, replica::Ac
             settled({{number, i}, 0, refused});
         return;
     }
-    caller.client.publishGraph(std::move(drafts), ack, *this, {number, 0});
+    front::publishGraph(caller.client, std::move(drafts), ack, *this, {number, 0});
 }
 
 template <class Write>

@@ -5,6 +5,7 @@
 
 #include "core/front/Drafts.h"
 #include "core/front/Front.h"
+#include "core/front/GraphPublishing.h"
 #include "core/messaging/ReservedNames.h"
 
 namespace dsmsg::front {
@@ -151,7 +152,7 @@ std::optional<Failure> Client::publish(replica::Draft&& draft, replica::AckLevel
                                        OutcomeReceiver& receiver, ReplyTag tag) const
 {
     if (draft.hasPredecessors()) {
-        publishGraph({std::move(draft)}, ack, receiver, tag);
+        publishGraph(*this, {std::move(draft)}, ack, receiver, tag);
         return std::nullopt;
     }
     if (auto failure = admitMessage(draft))

@@ -130,11 +130,6 @@ public:
     [[nodiscard]] std::optional<Failure> publish(replica::Draft&& draft, replica::AckLevel ack,
                                                  OutcomeReceiver& receiver, ReplyTag tag) const;
 
-    /// As publish(), for messages that are stored together or not at all, and may wait for each other. There
-    /// is at least one. The tag of each has its position added to the number.
-    void publishGraph(std::vector<replica::Draft> drafts, replica::AckLevel ack, OutcomeReceiver& receiver,
-                      ReplyTag tag) const;
-
     /// Adds the first step of a session (sessions/Session.h), with the message of its will.
     Outcome<std::unique_ptr<Session>> openSession(messaging::steps::Connect connect,
                                                   std::optional<replica::Draft> will,

@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-//
-// A graph of jobs is a request for the leader, and its client gets the outcomes of single messages.
-#include "core/front/Client.h"
+#include "core/front/GraphPublishing.h"
 
 namespace dsmsg::front {
 
@@ -40,15 +38,15 @@ SendResult sendResultOf(const Failure& failure)
 
 } // namespace
 
-void Client::publishGraph(std::vector<replica::Draft> drafts, replica::AckLevel ack,
-                          OutcomeReceiver& receiver, ReplyTag tag) const
+void publishGraph(const Client& client, std::vector<replica::Draft> drafts, replica::AckLevel ack,
+                  OutcomeReceiver& receiver, ReplyTag tag)
 {
     std::vector<std::size_t> sizes;
     sizes.reserve(drafts.size());
     for (const replica::Draft& draft : drafts)
         sizes.push_back(messaging::carriedBytes(draft));
-    Then<replica::LeaderAnswer> then = [&receiver, tag, sizes](Outcome<replica::LeaderAnswer> outcome) {
-        auto* graph = std::get_if<replica::SentGraph>(std::get_if<replica::LeaderAnswer>(&outcome));
+    Then<replica::SentGraph> then = [&receiver, tag, sizes](Outcome<replica::SentGraph> outcome) {
+        auto* graph = std::get_if<replica::SentGraph>(&outcome);
         for (std::size_t i = 0; i < sizes.size(); ++i) {
             const SendResult result = graph != nullptr ? SendResult(std::move(graph->messages[i]))
                                                        : sendResultOf(std::get<Failure>(outcome));
@@ -59,7 +57,7 @@ void Client::publishGraph(std::vector<replica::Draft> drafts, replica::AckLevel 
         return then(
             Failure{Code::Invalid, "a graph of jobs is acknowledged by a majority; leave out ack=all"});
     const bool isFromJob = std::ranges::all_of(drafts, &replica::Draft::fromJob);
-    toLeader(replica::SendGraph{std::move(drafts), isFromJob}, std::move(then));
+    client.administer(replica::SendGraph{std::move(drafts), isFromJob}, std::move(then));
 }
 
 } // namespace dsmsg::front
