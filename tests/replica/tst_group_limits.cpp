@@ -78,6 +78,7 @@ private Q_SLOTS:
             });
         };
         sendUrgent("b");
+        sendUrgent("b");
         office.take("q");
         sendUrgent("a");
         office.done("q", office.take("q"));
