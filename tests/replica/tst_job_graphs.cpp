@@ -34,7 +34,10 @@ class TestJobGraphs : public QObject
     {
         return office.ask<Error>(graph(std::move(drafts), principal)).value_or(Error()).text;
     }
-    static bool says(const std::string& text, const char* words) { return text.find(words) != text.npos; }
+    static bool says(const std::string& text, const char* words)
+    {
+        return text.find(words) != std::string::npos;
+    }
     static void finish(Office& office, const std::string& queue, SettleAction action = SettleAction::Done,
                        const std::string& result = {})
     {

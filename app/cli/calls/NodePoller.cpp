@@ -48,12 +48,11 @@ bool NodePoller::isStale(const PolledNode& node) const
 
 void NodePoller::askAll()
 {
-    for (std::size_t i = 0; i < nodes_.size(); ++i) {
-        if (nodes_[i].asking)
+    for (PolledNode& node : nodes_) {
+        if (node.asking)
             continue;
-        nodes_[i].asking = true;
-        client_.requestFrom(nodes_[i].url, request_, [this, i](const Result<QByteArray>& body) {
-            PolledNode& node = nodes_[i];
+        node.asking = true;
+        client_.requestFrom(node.url, request_, [this, &node](const Result<QByteArray>& body) {
             node.asking = false;
             const QJsonObject object = body ? QJsonDocument::fromJson(*body).object() : QJsonObject();
             node.answered = !object.isEmpty();

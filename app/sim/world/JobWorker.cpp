@@ -123,6 +123,7 @@ SettleJobs JobWorker::action(const std::string& queue, const TakenJobs& taken)
 void JobWorker::addGraph(SettleJobs& settle, const TakenJobs& taken)
 {
     std::vector<std::string> own;
+    own.reserve(taken.messages.size());
     for (const queues::LeasedMessage& leased : taken.messages)
         own.push_back(leased.message->message.msgId);
     const std::vector<replica::Draft> graph =

@@ -25,6 +25,7 @@ void Linker::refuse(Error::Kind kind, const std::string& why)
 Result<void> Linker::findNew()
 {
     std::vector<messaging::IdHash> ids;
+    ids.reserve(sent_.size());
     for (std::size_t i = 0; i < sent_.size(); ++i)
         ids.push_back(messaging::hashMessageId(sent_[i].msgId, request_.send[i].idSpace));
     const auto known = batch_.machine().findIds(ids);
@@ -79,7 +80,7 @@ void Linker::checkCycles()
 {
     const std::vector<messaging::Draft>& drafts = request_.send;
     std::vector<std::vector<std::size_t>> awaited(drafts.size());
-    std::map<std::string, std::size_t> lastOfKey;
+    std::map<std::pair<std::string, std::string>, std::size_t> lastOfKey; // by queue and key
     for (std::size_t i = 0; i < drafts.size(); ++i) {
         const messaging::Draft& draft = drafts[i];
         if (positionOf(draft.msgId, draft) != i)
@@ -90,7 +91,7 @@ void Linker::checkCycles()
         }
         const std::string key = keyOf(draft);
         const auto addKey = [&](const std::string& queue) {
-            if (const auto [last, isFirst] = lastOfKey.try_emplace(queue + '\xff' + key, i); !isFirst)
+            if (const auto [last, isFirst] = lastOfKey.try_emplace({queue, key}, i); !isFirst)
                 awaited[i].push_back(std::exchange(last->second, i));
         };
         if (key.empty())

@@ -58,6 +58,7 @@ void Graphs::handle(const SendGraph& request, AnswerTo<SendGraph> answer)
     if (auto why = lackOfRoom(request))
         return answer(std::move(*why));
     std::vector<messaging::Marks> marks;
+    marks.reserve(request.drafts.size());
     for (const Draft& draft : request.drafts)
         marks.push_back(marksOf(draft));
     queues_.handle(
