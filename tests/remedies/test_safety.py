@@ -124,8 +124,8 @@ class Safety(unittest.TestCase):
             signal.pthread_sigmask(signal.SIG_SETMASK, before)
         node.await_ready()
         process = node.process
-        process.send_signal(signal.SIGTERM)
-        self.assertEqual(process.wait(30), 0)
+        node.terminate()
+        self.assertEqual(process.returncode, 0)
 
     def test_a_stop_awaits_the_rest_of_a_request(self):
         node = self.enterContext(Cluster(size=1)).nodes[0]
