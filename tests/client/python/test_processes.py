@@ -44,15 +44,21 @@ CHILDREN = """
 import asyncio, multiprocessing, signal, sys, time
 from dsmsg import AsyncClient, Client
 
+fork = multiprocessing.get_context("fork")
+begun = fork.Semaphore(0)
+
+def sleep():
+    begun.release()
+    time.sleep(600)
+
 def handle(job):
-    fork = multiprocessing.get_context("fork")
-    with fork.Pool(2) as pool:
+    with fork.Pool(2, maxtasksperchild=1) as pool:  # a thread of the pool forks the replacements
         squares = pool.starmap(pow, [(2, 2), (3, 2)])
-        pool.apply_async(time.sleep, [600])
-    begun = fork.Event()
-    child = fork.Process(target=lambda: (begun.set(), time.sleep(600)))
+        pool.apply_async(sleep)
+        begun.acquire()
+    child = fork.Process(target=sleep)
     child.start()
-    begun.wait()
+    begun.acquire()
     child.terminate()
     child.join()
     print(squares, child.exitcode)
@@ -67,6 +73,50 @@ signal.signal(signal.SIGTERM, lambda *_: print("the parent's handler"))
 if sys.argv[1] == "asyncio":
     asyncio.run(work())
 Client().work(sys.argv[1], handle, jobs=int(sys.argv[1]))
+"""
+# The child waits in a fork hook that runs before the client's, until it has been signalled.
+LATE_CHILD = """
+import asyncio, os, signal, sys
+gate, opener = os.pipe()
+os.register_at_fork(after_in_child=lambda: os.read(gate, 1))
+from dsmsg import AsyncClient, Client
+
+def handle(job):
+    signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGINT])
+    if not (child := os.fork()):
+        os._exit(0)
+    os.kill(child, signal.SIGTERM)
+    os.write(opener, b"x")
+    blocked = signal.pthread_sigmask(signal.SIG_BLOCK, [])
+    print(os.waitstatus_to_exitcode(os.wait()[1]), *(number.name for number in blocked))
+
+async def work():
+    asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, print, "the parent's signal")
+    await AsyncClient().work(queue, handle, drain=True)
+
+queue = "late-" + sys.argv[1]
+Client().send(0, queue)
+signal.signal(signal.SIGTERM, lambda *_: print("the parent's handler"))
+if sys.argv[1] == "asyncio":
+    asyncio.run(work())
+else:
+    Client().work(queue, handle, jobs=int(sys.argv[1]), drain=True)
+"""
+OWN_CHILD = """
+import os, signal, threading
+from dsmsg import Client
+
+client, begun = Client(), threading.Event()
+client.send(0, "beside")
+signal.signal(signal.SIGTERM, lambda *_: os._exit(7))
+worker = threading.Thread(target=client.work, args=["beside", lambda job: begun.set()])
+worker.start()
+begun.wait()
+if not os.fork():
+    signal.raise_signal(signal.SIGTERM)
+print(os.waitstatus_to_exitcode(os.wait()[1]))
+client.stop()
+worker.join()
 """
 
 
@@ -121,3 +171,11 @@ class TestProcesses(unittest.TestCase):
         for runner in ("1", "2", "asyncio"):
             with self.subTest(runner):
                 self.assertEqual(self.python(CHILDREN, runner), "[4, 9] -15\n")
+
+    def test_a_child_ends_at_a_signal_that_comes_before_it_has_begun(self):
+        for runner in ("1", "2", "asyncio"):
+            with self.subTest(runner):
+                self.assertEqual(self.python(LATE_CHILD, runner), "-15 SIGINT\n")
+
+    def test_a_child_of_the_main_thread_keeps_its_signal_handlers_beside_a_worker(self):
+        self.assertEqual(self.python(OWN_CHILD), "7\n")

@@ -4,27 +4,62 @@ inherit the signal handlers by which the program stops its worker, and so surviv
 
 import os
 import signal
+import threading
+from collections.abc import Iterator
+from contextlib import contextmanager
 from contextvars import ContextVar
 from typing import Any
 
-#: In the handler of a job: what the program did at SIGTERM and SIGINT when its worker began.
-handlers_of_worker: ContextVar[dict[int, Any]] = ContextVar("handlers_of_worker")
+from ._origin import is_in_work
+
+_STOPS = frozenset({signal.SIGTERM, signal.SIGINT})
+#: For each running worker: what the program did at those signals when the worker began.
+_signal_handlers: dict[object, dict[signal.Signals, Any]] = {}
+#: During a fork that may be a handler's: the signals that were blocked for it.
+_held: ContextVar[frozenset[int] | None] = ContextVar("held_signals", default=None)
 
 
-def present_handlers() -> dict[int, Any]:
-    return {number: signal.getsignal(number) for number in (signal.SIGTERM, signal.SIGINT)}
+@contextmanager
+def plain_children() -> Iterator[None]:
+    """Encloses the run of a worker."""
+    _signal_handlers[key := object()] = {number: signal.getsignal(number) for number in _STOPS}
+    try:
+        yield
+    finally:
+        _signal_handlers.pop(key, None)
 
 
-def _forget_worker() -> None:
-    if not (inherited := handlers_of_worker.get(None)):
+def _hold_signals() -> None:
+    """A signal that reached the child before its handlers are reset would be lost.
+
+    A thread does not inherit the context of the handler that starts it, such as the thread in
+    which a pool replaces its processes. So only the main thread can be told not to work for one."""
+    if not _signal_handlers:
         return
-    handlers_of_worker.set({})
+    if is_in_work.get() or threading.current_thread() is not threading.main_thread():
+        _held.set(held := _STOPS - signal.pthread_sigmask(signal.SIG_BLOCK, ()))
+        signal.pthread_sigmask(signal.SIG_BLOCK, held)
+
+
+def _release_signals() -> None:
+    if (held := _held.get()) is not None:
+        _held.set(None)
+        signal.pthread_sigmask(signal.SIG_UNBLOCK, held)
+
+
+def _forget_workers() -> None:
+    workers = list(_signal_handlers.values())
+    _signal_handlers.clear()
+    if _held.get() is None:
+        return
     signal.set_wakeup_fd(-1)  # or asyncio in the parent would get the signals of this process
-    for number, handler in inherited.items():
-        if callable(handler) and signal.getsignal(number) == handler:
+    for number in _STOPS:
+        handler = signal.getsignal(number)
+        if callable(handler) and any(handler == worker[number] for worker in workers):
             is_interrupt = number == signal.SIGINT
             signal.signal(number, signal.default_int_handler if is_interrupt else signal.SIG_DFL)
 
 
 if hasattr(os, "register_at_fork"):
-    os.register_at_fork(after_in_child=_forget_worker)
+    os.register_at_fork(before=_hold_signals, after_in_child=_forget_workers)
+    os.register_at_fork(after_in_parent=_release_signals, after_in_child=_release_signals)

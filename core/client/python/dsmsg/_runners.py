@@ -17,7 +17,7 @@ from urllib.parse import quote
 
 from . import _tracing
 from ._background import Call, in_thread, own_mailbox, value_of, waiting
-from ._children import handlers_of_worker, present_handlers
+from ._children import plain_children
 from ._clock import monotonic
 from ._errors import Error, logger
 from ._json import Encoder
@@ -216,6 +216,7 @@ def one_handler(plan: Plan, given: Any) -> Callable[[Any], Any]:
     return handler
 
 
+@plain_children()
 def work_in_threads(session: Session, plan: Plan, given: Any) -> None:
     handler = one_handler(plan, given)
     wakes = new_queue()
@@ -273,7 +274,6 @@ def work_in_threads(session: Session, plan: Plan, given: Any) -> None:
 
     blocked: list[threading.Thread] = []  # the main thread, while its handler does not end
     worker, mark = session.worker(plan, wake), is_in_work.set(True)
-    handlers = handlers_of_worker.set(present_handlers())
     context = copy_context()
     try:
         session.enlist(worker)
@@ -293,7 +293,6 @@ def work_in_threads(session: Session, plan: Plan, given: Any) -> None:
                 ends.get()
         finally:
             is_in_work.reset(mark)
-            handlers_of_worker.reset(handlers)
             session.dismiss(worker).wait()
             loops.close()
     if worker.error:
@@ -327,17 +326,17 @@ async def work_in_tasks(session: Session, plan: Plan, given: Any) -> None:
 
     async def serve() -> None:
         is_in_work.set(True)
-        handlers_of_worker.set(present_handlers())
-        while not worker.is_stopping:
-            if not (jobs := worker.begin()):
-                await wakes.get()
-                continue
-            # In a task of its own, a job does not see the context variables of the one before.
-            is_free = asyncio.Event()
-            task = asyncio.create_task(run_next(jobs, partial(mailbox.post, is_free.set)))
-            handlers[task] = is_free
-            task.add_done_callback(lambda ended: handlers.pop(ended).set())
-            await is_free.wait()
+        with plain_children():
+            while not worker.is_stopping:
+                if not (jobs := worker.begin()):
+                    await wakes.get()
+                    continue
+                # In a task of its own, a job does not see the context variables of the one before.
+                is_free = asyncio.Event()
+                task = asyncio.create_task(run_next(jobs, partial(mailbox.post, is_free.set)))
+                handlers[task] = is_free
+                task.add_done_callback(lambda ended: handlers.pop(ended).set())
+                await is_free.wait()
 
     handlers: dict[asyncio.Task[None], asyncio.Event] = {}  # also those that were abandoned
     mailbox = own_mailbox()
