@@ -4,6 +4,7 @@
 from cluster import await_that
 from dsmsg import Draft
 from nats_single import BUCKET, POSITION, SingleServerTest
+from relay import Relay
 
 # A position from the version that derived ids from the stream's `created`.
 EARLIER_POSITION = b'{"seq":2,"stream":"S@1798306163512345678"}'
@@ -139,6 +140,23 @@ class TestNatsSource(SingleServerTest):
         self.assertEqual(self.stored("bob"), [])
         self.assertEqual(self.run_bridge("--take-over=b").returncode, 0)
         self.assert_cluster_gets(range(4))
+
+    def test_no_subscription_ends_before_its_connection(self):
+        """libnats would deliver an arriving message to the freed subscription."""
+        self.serve()
+        relay = Relay(self.server.ports[0])
+        self.addCleanup(relay.close)
+        lines = [line.replace(self.server.address, f"nats://127.0.0.1:{relay.port}")
+                 for line in self.lines("from")]
+        self.create(*lines)
+        self.publish(range(3))
+        self.server.publish(POSITION, b'{"seq":0,"stream":"S@1","time":"0","cluster":"other"}')
+        self.run_bridge("--take-over=b", code=0)
+        self.begin(*lines)
+        self.assert_cluster_gets(range(3))
+        self.stop_bridge()
+        self.assertEqual(len(relay.requests("CONSUMER.CREATE")), 2)
+        self.assertEqual(relay.requests("UNSUB"), [])
 
     def test_bridges_share_ids_only_for_the_same_recipient(self):
         self.serve()

@@ -121,7 +121,7 @@ void Nats::close()
 {
     if (const QByteArray said = connection_ ? complaint() : QByteArray(); isAboutPermission(said))
         forbidden_ << said.split('"').value(1);
-    natsConnection_Close(connection_.get()); // first, or the subscription would write to it
+    natsConnection_Close(connection_.get());
     inbox_.reset();
     jetStream_.reset();
     connection_.reset();

@@ -61,9 +61,14 @@ class Nats
 {
 public:
     explicit Nats(const BridgeSettings& settings);
+    ~Nats() { close(); }
+    Nats(const Nats&) = delete;
+    Nats& operator=(const Nats&) = delete;
 
     /// Starts one deadline for all requests that follow, and connects if needed.
     Result<void> open();
+    /// Must precede the destruction of a subscription for which messages may arrive. The reading thread of
+    /// libnats 3.4 holds no reference to the subscription, and would hang or crash in its freed memory.
     void close();
     jsCtx* jetStream() const { return jetStream_.get(); }
     qint64 payloadMax() const { return natsConnection_GetMaxPayload(connection_.get()); }

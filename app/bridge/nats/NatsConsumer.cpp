@@ -80,6 +80,7 @@ Result<void> NatsConsumer::open(quint64 after, const QByteArray& filter)
 
 void NatsConsumer::close()
 {
+    nats_.close();
     subscription_.reset();
     first_.reset();
     trouble_.reset();

@@ -12,9 +12,13 @@ class NatsConsumer
 {
 public:
     NatsConsumer(Nats& nats, const NatsStream& stream);
+    ~NatsConsumer() { close(); }
+    NatsConsumer(const NatsConsumer&) = delete;
+    NatsConsumer& operator=(const NatsConsumer&) = delete;
 
     Result<void> open(quint64 after, const QByteArray& filter);
     bool isOpen() const { return bool(subscription_); }
+    /// Also closes the connection: see Nats::close().
     void close();
 
     /// The messages that have arrived, at most a thousand and some MiB. Waits a moment for the first one.

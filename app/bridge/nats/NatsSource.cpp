@@ -103,7 +103,6 @@ Result<void> NatsSource::renewClaim()
 
 void NatsSource::close()
 {
-    nats_.close();
     consumer_.close();
     notes_.forget();
 }
