@@ -67,23 +67,21 @@ void Bridge::work()
 /// the second between two reads.
 void Bridge::askCluster()
 {
-    client_.request(
-        {client::HttpRequest::Method::Get, QStringLiteral("/whoami"), {}, {}}, client::Client::To::AnyNode,
-        [this](const Result<QByteArray>& answer) {
-            const bool isUnknown = !answer && answer.error().code == Code::Unauthenticated;
-            // A proxy that passes on only the paths for messages hides /whoami. That is no error.
-            const bool isHidden = !answer && answer.error().kind == Error::Kind::Invalid && !isUnknown;
-            if (!answer && !isHidden)
-                return beginAnew(
-                    {answer.error().kind,
-                     "the cluster: " + answer.error().text +
-                         (isUnknown ? ". A bridge takes its token from token-file in its own file" : "")});
-            const QJsonObject said = isHidden ? QJsonObject() : QJsonDocument::fromJson(*answer).object();
-            rights_ = isHidden ? Rights() : Rights(said);
-            clusterId_ = said[u"cluster_id"].toString(clusterId_);
-            nextQuestion_.setRemainingTime(betweenQuestions);
-            work();
-        });
+    client_.whoami([this](const Result<QByteArray>& answer) {
+        const bool isUnknown = !answer && answer.error().code == Code::Unauthenticated;
+        // A proxy that passes on only the paths for messages hides /whoami. That is no error.
+        const bool isHidden = !answer && answer.error().kind == Error::Kind::Invalid && !isUnknown;
+        if (!answer && !isHidden)
+            return beginAnew(
+                {answer.error().kind,
+                 "the cluster: " + answer.error().text +
+                     (isUnknown ? ". A bridge takes its token from token-file in its own file" : "")});
+        const QJsonObject said = isHidden ? QJsonObject() : QJsonDocument::fromJson(*answer).object();
+        rights_ = isHidden ? Rights() : Rights(said);
+        clusterId_ = said[u"cluster_id"].toString(clusterId_);
+        nextQuestion_.setRemainingTime(betweenQuestions);
+        work();
+    });
 }
 
 void Bridge::beginAnew(const Error& why)

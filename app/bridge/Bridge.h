@@ -57,7 +57,7 @@ protected:
     Report report_;
     /// The rights and the cluster id are at most a second old when begin() is called.
     Rights rights_;
-    QString clusterId_; ///< empty: no node has reported it
+    QString clusterId_; ///< empty: hidden by a proxy, or by a release before 1.0
 
 private:
     void work();

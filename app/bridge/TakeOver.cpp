@@ -21,7 +21,17 @@ Error senseless(std::string why)
     return {Error::Kind::Invalid, std::move(why)};
 }
 
-Result<QJsonObject> askCluster(const ClusterSettings& cluster, const QString& path, const QString& query = {})
+using BodyReceiver = std::function<void(Result<QByteArray>)>;
+
+void askForNewest(client::Client& client, BodyReceiver receiver)
+{
+    const QString query = QStringLiteral("limit=1&consistency=linearizable&before=%1").arg(INT64_MAX);
+    client.request({client::HttpRequest::Method::Get, QStringLiteral("/messages"), query, {}},
+                   client::Client::To::AnyNode, std::move(receiver));
+}
+
+Result<QJsonObject> askCluster(const ClusterSettings& cluster,
+                               const std::function<void(client::Client&, BodyReceiver)>& ask)
 {
     client::Client::Options options;
     options.endpoints = cluster.nodes;
@@ -29,14 +39,13 @@ Result<QJsonObject> askCluster(const ClusterSettings& cluster, const QString& pa
     client::Client client(options);
     QEventLoop loop;
     Result<QJsonObject> said = QJsonObject();
-    client.request({client::HttpRequest::Method::Get, path, query, {}}, client::Client::To::AnyNode,
-                   [&](const Result<QByteArray>& answer) {
-                       if (answer)
-                           said = QJsonDocument::fromJson(*answer).object();
-                       else
-                           said = Error{Error::Kind::Io, "the cluster: " + answer.error().text};
-                       QMetaObject::invokeMethod(&loop, &QEventLoop::quit, Qt::QueuedConnection);
-                   });
+    ask(client, [&](const Result<QByteArray>& answer) {
+        if (answer)
+            said = QJsonDocument::fromJson(*answer).object();
+        else
+            said = Error{Error::Kind::Io, "the cluster: " + answer.error().text};
+        QMetaObject::invokeMethod(&loop, &QEventLoop::quit, Qt::QueuedConnection);
+    });
     loop.exec();
     return said;
 }
@@ -74,9 +83,7 @@ Result<void> checkForeign(Side& side, const QJsonObject& said)
 
 Result<std::string> takeOverTarget(const ClusterSettings& cluster, Target& target, const QString& from)
 {
-    const auto newest =
-        askCluster(cluster, QStringLiteral("/messages"),
-                   QStringLiteral("limit=1&consistency=linearizable&before=%1").arg(INT64_MAX));
+    const auto newest = askCluster(cluster, askForNewest);
     if (const auto foreign = newest ? checkForeign(target, *newest) : newest.error(); !foreign)
         return foreign.error();
     const auto stored = target.open();
@@ -94,7 +101,7 @@ Result<std::string> takeOverTarget(const ClusterSettings& cluster, Target& targe
 
 Result<std::string> takeOverSource(const ClusterSettings& cluster, Source& source)
 {
-    const auto own = askCluster(cluster, QStringLiteral("/whoami"));
+    const auto own = askCluster(cluster, &client::Client::whoami);
     const auto foreign = own ? checkForeign(source, *own) : own.error();
     if (const auto opened = foreign ? source.open(own->value(u"cluster_id").toString()) : foreign; !opened)
         return opened.error();

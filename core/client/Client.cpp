@@ -7,6 +7,7 @@
 #include <QUrlQuery>
 
 #include "core/client/Answers.h"
+#include "core/client/JsonText.h"
 #include "core/client/Route.h"
 #include "core/client/Verdicts.h"
 
@@ -198,6 +199,27 @@ void Client::measureClock(std::function<void(std::optional<ClockOffset>)> receiv
 std::optional<ClockOffset> Client::clockOffset() const
 {
     return meter_.offset(clock_.wall());
+}
+
+void Client::whoami(std::function<void(Result<QByteArray>)> receiver)
+{
+    const auto judge = [](const HttpReply& reply) {
+        const JsonObject answer(reply.body);
+        const JsonValue id = answer["cluster_id"];
+        const bool isOutside = reply.status == 200 && !id.missing() && textOf(id).isEmpty();
+        return isOutside ? Call::Verdict::Retry : judgeRead(reply);
+    };
+    const auto done = [receiver = std::move(receiver)](Call::Outcome outcome) {
+        HttpReply& reply = outcome.last;
+        if (reply.status == 200 && outcome.settled)
+            return receiver(reply.body);
+        if (reply.status == 200) {
+            reply.status = 0;
+            reply.problem = QStringLiteral("this node belongs to no cluster yet; start the other nodes");
+        }
+        receiver(failureOf(reply));
+    };
+    newCall(readers_, Route("tellWho").request(), options_.limits)->start(judge, done, options_.observer);
 }
 
 void Client::status(const QUrl& node, std::function<void(Result<NodeStatus>)> receiver)

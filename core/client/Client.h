@@ -79,6 +79,9 @@ public:
     void close(std::function<void()> closed) { outbox_.close(std::move(closed)); }
     /// From whichever node answers; it may lag behind the leader.
     void messages(const MessagesQuery& query, std::function<void(Result<Page>)> receiver);
+    /// The body of GET /whoami: the token's rights and the cluster id. A node that belongs to no cluster yet
+    /// counts as unavailable. Release 0.2 gives no id.
+    void whoami(std::function<void(Result<QByteArray>)> receiver);
     /// From this node only, one attempt within the attempt limit.
     void status(const QUrl& node, std::function<void(Result<NodeStatus>)> receiver);
 
