@@ -12,9 +12,9 @@ from typing import Any
 
 from ._origin import is_in_work
 
-_STOPS = frozenset({signal.SIGTERM, signal.SIGINT})
+_STOPS: frozenset[int] = frozenset({signal.SIGTERM, signal.SIGINT})
 #: For each running worker: what the program did at those signals when the worker began.
-_signal_handlers: dict[object, dict[signal.Signals, Any]] = {}
+_signal_handlers: dict[object, dict[int, Any]] = {}
 #: During a fork that may be a handler's: the signals that were blocked for it.
 _held: ContextVar[frozenset[int] | None] = ContextVar("held_signals", default=None)
 
