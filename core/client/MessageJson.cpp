@@ -79,7 +79,7 @@ QList<RelatedJob> relatedJobsOf(const JsonValue& list)
     for (char before = '['; scanner.take(before) && job.scan(scanner); before = ',')
         jobs.append({textOf(job["id"]), counter(job["seq"]), textOf(job["queue"]), textOf(job["state"]),
                      bytesOf(job["result"].raw), textOf(job["reason"]), bytesOf(job.raw()),
-                     job["removed"].raw == "true"});
+                     isTrue(job["removed"])});
     return jobs;
 }
 
