@@ -33,7 +33,7 @@ def _hold_signals() -> None:
     """A signal that reached the child before its handlers are reset would be lost.
 
     A thread does not inherit the context of the handler that starts it, such as the thread in
-    which a pool replaces its processes. So only the main thread can be told not to work for one."""
+    which a pool replaces its processes. So every fork outside the main thread counts."""
     if not _signal_handlers:
         return
     if is_in_work.get() or threading.current_thread() is not threading.main_thread():
