@@ -10,6 +10,8 @@
 #include <openssl/ssl.h>
 #include <openssl/x509v3.h>
 
+#include "core/net/Urls.h"
+
 namespace dsmsg::net {
 
 namespace {
@@ -281,7 +283,8 @@ void TlsCredentials::reviewAuthority(Review& review, UnixTime now) const
 bool TlsCredentials::sharesNameWith(const TlsCredentials& other) const
 {
     const auto covers = [](const QSslCertificate& one, const QSslCertificate& named) {
-        const QStringList names = named.subjectAlternativeNames().values();
+        QStringList names = named.subjectAlternativeNames().values();
+        names.removeAll(QLatin1String(anyNodeName));
         return names.isEmpty() ||
                std::ranges::any_of(names, [&](const QString& name) { return isForHost(one, name); });
     };

@@ -8,6 +8,10 @@
 
 namespace dsmsg::net {
 
+/// Every certificate of `dsmsg certs` for a node also has this name, because nginx checks one name for all
+/// nodes.
+constexpr const char* anyNodeName = "node.dsmsg.invalid";
+
 /// scheme://host:port, lower case, default ports spelled out, no path: so that two spellings of one base URL
 /// are one member. Only http is accepted; an error says what is wrong with the text.
 Result<std::string> normaliseUrl(const std::string& text);

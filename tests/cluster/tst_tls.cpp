@@ -87,7 +87,8 @@ void TestTls::certificatesAreMadeAndRenewed()
     const auto authority = QSslCertificate::fromPath(file("ca.pem"));
     const auto node = QSslCertificate::fromPath(file("localhost.pem"));
     QCOMPARE(node.size(), 1);
-    QCOMPARE(node.front().subjectAlternativeNames().values(QSsl::DnsEntry), {QStringLiteral("localhost")});
+    QCOMPARE(node.front().subjectAlternativeNames().values(QSsl::DnsEntry),
+             (QStringList{QStringLiteral("node.dsmsg.invalid"), QStringLiteral("localhost")}));
     QCOMPARE(node.front().subjectAlternativeNames().values(QSsl::IpAddressEntry),
              {QStringLiteral("127.0.0.1")});
     for (const char* key : {"ca-key.pem", "localhost-key.pem", "n2.example-key.pem"})

@@ -8,6 +8,7 @@
 #include <openssl/x509v3.h>
 
 #include "app/cli/output/Texts.h"
+#include "core/net/Urls.h"
 
 namespace dsmsg::cli {
 
@@ -121,6 +122,7 @@ Result<Certified> Authority::certify(SubjectKind subject, const QStringList& nam
     QStringList all;
     for (const QString& name : names)
         all << (QHostAddress(name).isNull() ? u"DNS:"_s : u"IP:"_s) + name;
+    all << u"DNS:"_s + QLatin1String(net::anyNodeName);
     const Key key = newKey(kind);
     const Certificate certificate = key ? blank(names.first(), key.get(), days) : nullptr;
     if (!certificate)
