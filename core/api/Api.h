@@ -47,6 +47,10 @@ private:
     }
     void answer(ReplyTo to, Response response) override;
     void idles(ReplyTo to) override { server_->idles(to); }
+    void onStop(ReplyTo to, std::function<void()> endWait) override
+    {
+        server_->onStop(to, std::move(endWait));
+    }
 
     void dispatch(const Request& request, Caller caller);
     static Response otherMethod(const Request& request);

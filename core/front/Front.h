@@ -78,6 +78,7 @@ public:
     const PendingRequests& requests() const { return requests_; }
     const Feed& feed() const { return feed_; }
     const LongPolls& polls() const { return polls_; }
+    LongPolls& polls() { return polls_; }
 
 private:
     friend class Client;

@@ -70,14 +70,20 @@ public:
     void answer(std::uint64_t number, Response response);
     /// The request `number` waits for an event, and meanwhile does not count as load on the node.
     void idles(std::uint64_t number);
+    /// `endWait` answers the request `number` early, when the node stops.
+    void onStop(std::uint64_t number, std::function<void()> endWait);
     /// The waiting request may now be admitted.
     void enter() override;
     /// Ends what has lasted too long.
     void expire(Now now);
     /// The node stops: the next request is the last one.
     void beginStop();
-    /// Reads no further request. A request that only reads or waits is answered with `refusal`.
-    void endRequests(const Response& refusal);
+    /// Calls what onStop() has named.
+    void endWaits();
+    /// Reads no further request.
+    void endRequests();
+    /// Answers the requests that only read or wait.
+    void refuseDispensable(const Response& refusal);
     /// Answers all requests that are left.
     void refuseAll(const Response& refusal);
     /// Whether a request was read, at least in part, whose answer the client does not have yet.
@@ -117,6 +123,7 @@ private:
         Now since{};                            ///< when it was admitted
         front::FairAdmission::Party party{};
         bool isDispensable = false; ///< it only reads, or waits for an event
+        std::function<void()> endWait{};
     };
     enum class State : std::uint8_t
     {

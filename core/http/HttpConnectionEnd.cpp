@@ -89,7 +89,7 @@ void HttpConnection::beginStop()
     isStopping_ = true;
 }
 
-void HttpConnection::endRequests(const Response& refusal)
+void HttpConnection::endRequests()
 {
     if (streams())
         held_ = true;
@@ -101,6 +101,27 @@ void HttpConnection::endRequests(const Response& refusal)
             exchanges_.back().framing.keepAlive = false;
         finishIfDone();
     }
+}
+
+void HttpConnection::endWaits()
+{
+    std::vector<std::function<void()>> ends; // an answer may remove exchanges
+    for (Exchange& exchange : exchanges_) {
+        if (exchange.endWait && !exchange.answer)
+            ends.push_back(std::exchange(exchange.endWait, nullptr));
+    }
+    for (const auto& end : ends)
+        end();
+}
+
+void HttpConnection::onStop(std::uint64_t number, std::function<void()> endWait)
+{
+    if (number >= firstNumber_ && number - firstNumber_ < exchanges_.size())
+        exchanges_[number - firstNumber_].endWait = std::move(endWait);
+}
+
+void HttpConnection::refuseDispensable(const Response& refusal)
+{
     refuseIf(refusal, [](const Exchange& exchange) { return exchange.isDispensable; });
 }
 

@@ -73,35 +73,68 @@ void Server::adopt(QTcpSocket* socket)
 }
 
 /// A client may be writing its next request just now, and closing would leave it in doubt. So requests are
-/// still served for a moment, with `Connection: close`.
+/// still served, with `Connection: close`, until it has been quiet for a moment: a proxy uses up its idle
+/// connections one by one. The waits of a proxy end first, because their clients ask again at once.
 void Server::finishRequests(Milliseconds longest, std::function<void()> done)
 {
-    static constexpr Milliseconds lastRequestsTime{200};
+    static constexpr Milliseconds quietBeforeWaitsEnd{200};
+    static constexpr Milliseconds quietBeforeClosing{300};
+    static constexpr Milliseconds lastRequestsTime{1500};
     constexpr Milliseconds betweenLooks{10};
     for (HttpConnection* connection : allConnections())
         connection->beginStop();
     const auto began = std::chrono::steady_clock::now();
-    finisher_.callOnTimeout([this, began, longest, done = std::move(done), wasOver = false]() mutable {
+    finisher_.callOnTimeout([this, began, longest, done = std::move(done), wasOver = false,
+                             closingSince = std::optional<std::chrono::steady_clock::time_point>(),
+                             quietSince = began, seen = std::pair<std::size_t, std::uint64_t>()]() mutable {
         if (wasOver) { // the last answers were sent meanwhile
             finisher_.stop();
             return done();
         }
-        const auto elapsed = std::chrono::steady_clock::now() - began;
-        if (elapsed < lastRequestsTime && !connections_.empty())
+        const auto now = std::chrono::steady_clock::now();
+        const decltype(seen) activity{connections_.size(), counters_.requests};
+        if (std::exchange(seen, activity) != activity)
+            quietSince = now;
+        if (!closingSince && now - began < lastRequestsTime && !connections_.empty() &&
+            now - quietSince < quietBeforeClosing) {
+            if (now - quietSince >= quietBeforeWaitsEnd)
+                endWaitsOfProxies();
             return;
-        const bool isLate = elapsed >= longest;
-        const Response refusal = refusalResponse(
-            {503,
-             isLate
-                 ? "this node stops, and does not know whether the request was carried out; repeat it at another node"
-                 : "this node stops; ask another node"});
-        for (HttpConnection* connection : allConnections())
-            isLate ? connection->refuseAll(refusal) : connection->endRequests(refusal);
-        // owesAnswer() does not cover messages sent over WebSockets, so check the submissions, too.
-        wasOver = isLate || (front_.submissions().waiting() == 0 &&
-                             std::ranges::none_of(allConnections(), &HttpConnection::owesAnswer));
+        }
+        if (!closingSince)
+            closingSince = now;
+        wasOver = finishLastRequests(now - *closingSince >= longest);
     });
     finisher_.start(betweenLooks);
+}
+
+void Server::endWaitsOfProxies()
+{
+    for (HttpConnection* connection : allConnections()) {
+        if (!settings_.proxies.contains(connection->address()))
+            continue;
+        connection->endWaits();
+        front_.polls().end(connection->id());
+    }
+}
+
+/// Whether no answer is owed any more.
+bool Server::finishLastRequests(bool isLate)
+{
+    const Response refusal = refusalResponse(
+        {503,
+         isLate
+             ? "this node stops, and does not know whether the request was carried out; repeat it at another node"
+             : "this node stops; ask another node"});
+    endWaitsOfProxies();
+    for (HttpConnection* connection : allConnections()) {
+        isLate ? connection->refuseAll(refusal) : connection->endRequests();
+        if (!settings_.proxies.contains(connection->address()))
+            connection->refuseDispensable(refusal);
+    }
+    // owesAnswer() does not cover messages sent over WebSockets, so check the submissions, too.
+    return isLate || (front_.submissions().waiting() == 0 &&
+                      std::ranges::none_of(allConnections(), &HttpConnection::owesAnswer));
 }
 
 void Server::closeAll()
@@ -223,6 +256,12 @@ void Server::idles(ReplyTo to)
 {
     if (const auto found = connections_.find(to.connection); found != connections_.end())
         found->second->idles(to.request);
+}
+
+void Server::onStop(ReplyTo to, std::function<void()> endWait)
+{
+    if (const auto found = connections_.find(to.connection); found != connections_.end())
+        found->second->onStop(to.request, std::move(endWait));
 }
 
 std::string Server::addressOf(front::ConnectionId connection) const

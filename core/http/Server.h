@@ -66,7 +66,7 @@ public:
     void adopt(QTcpSocket* socket);
     /// Drains the server: answers the requests received so far, and accepts no more. A long poll gets 503,
     /// and so does a request without an answer after `longest`. Calls `done` once, if the event loop keeps
-    /// running.
+    /// running. A trusted proxy cannot move a wait to another node, so its waits end as if the time were up.
     void finishRequests(Milliseconds longest, std::function<void()> done);
     /// Closes every connection at once; pending answers are dropped.
     void closeAll();
@@ -75,6 +75,7 @@ public:
 
     void answer(ReplyTo to, Response response) override;
     void idles(ReplyTo to) override;
+    void onStop(ReplyTo to, std::function<void()> endWait) override;
     std::string addressOf(front::ConnectionId connection) const override;
     void disconnect(front::ConnectionId connection) override;
 
@@ -98,6 +99,8 @@ private:
     void passToApplication(const HttpConnection& connection, ReplyTo to, Request& request);
     void passToPeers(HttpConnection& connection, ReplyTo to, std::string_view head);
     std::vector<HttpConnection*> allConnections() const;
+    void endWaitsOfProxies();
+    bool finishLastRequests(bool isLate);
     void sweep();
 
     front::Front& front_;

@@ -244,6 +244,12 @@ void showJob(const Request& request, const Caller& caller)
     if (query->find("wait")) {
         show.wait = std::max(show.wait, Milliseconds(1));
         caller.services.sink.idles(caller.to);
+        if (request.fromProxy) {
+            caller.services.sink.onStop(caller.to, [caller, show]() mutable {
+                show.wait = Milliseconds(1);
+                caller.client.administer(std::move(show), caller.answerWith(jobResponse));
+            });
+        }
     }
     caller.administer(request, std::move(show), isList ? relativesResponse : jobResponse);
 }

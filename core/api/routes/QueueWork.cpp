@@ -327,6 +327,15 @@ void takeJobs(const Request& request, const Caller& caller)
     };
     if (call.wait > Milliseconds::zero())
         caller.services.sink.idles(caller.to);
+    if (call.wait > Milliseconds::zero() && request.fromProxy) {
+        caller.services.sink.onStop(caller.to, [caller, show, call]() mutable {
+            // Only with an id does a second take get what the first may just have been given, and no more.
+            if (call.takeId.empty())
+                return caller.answer(show({}));
+            call.wait = Milliseconds::zero();
+            caller.client.take(std::move(call), caller.answerWith(show));
+        });
+    }
     caller.client.take(std::move(call), caller.answerWith(show, request.rawPath, request.query));
 }
 

@@ -72,6 +72,13 @@ bool LongPolls::wait(std::uint64_t connection, std::vector<FeedWish> wishes, Mil
     return true;
 }
 
+void LongPolls::end(std::uint64_t connection)
+{
+    for (auto entry = ofConnection_.find(connection); entry != ofConnection_.end();
+         entry = ofConnection_.find(connection))
+        settle(entry->second, std::nullopt);
+}
+
 void LongPolls::forget(std::uint64_t connection)
 {
     const auto [begin, end] = ofConnection_.equal_range(connection);

@@ -38,6 +38,8 @@ public:
     /// Calls `answer` once, later, for whichever of the wishes comes true first, unless `connection` is
     /// forgotten before. False: too many wait.
     bool wait(std::uint64_t connection, std::vector<FeedWish> wishes, Milliseconds patience, Answer answer);
+    /// Answers the waiters of `connection` as if their time were up.
+    void end(std::uint64_t connection);
     /// The client has left.
     void forget(std::uint64_t connection);
     std::size_t waiting() const { return waiters_.size(); }
