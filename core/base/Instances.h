@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Templates that nearly every unit would compile again. The precompiled headers of a quick build include this file, so they are compiled
-// once, in Instances.cpp.
+// Templates that nearly every unit would compile again. The precompiled headers of a quick build include this
+// file, so they are compiled once, in Instances.cpp.
 #pragma once
 
 #include <string>
@@ -35,7 +35,8 @@ extern template std::string std::operator+(std::string&&, const char*);
 extern template std::string std::operator+(const char*, std::string&&);
 extern template std::vector<std::string>::vector(const std::vector<std::string>&);
 extern template std::vector<std::string>::~vector();
-extern template std::vector<std::string>& std::vector<std::string>::operator=(const std::vector<std::string>&);
+extern template std::vector<std::string>&
+std::vector<std::string>::operator=(const std::vector<std::string>&);
 extern template void std::vector<std::string>::push_back(const std::string&);
 extern template std::string& std::vector<std::string>::emplace_back(std::string&&);
 extern template struct QArrayDataPointer<QString>;

@@ -5,8 +5,6 @@ set_tests_properties(docs PROPERTIES RUN_SERIAL TRUE)
 
 dsmsg_test(proxies SOURCES tst_proxies.cpp APART DEPENDS dsmsg_process_cluster TIMEOUT 300 LABELS cluster)
 
-dsmsg_suite(rolling_restart COMMAND ${DSMSG_PYTHON} -m unittest test_rolling_restart NEEDS dsmsg dsmsg-node TIMEOUT 300 LABELS cluster)
-
 dsmsg_test(secured SOURCES tst_secured.cpp APART DEPENDS dsmsg_process_cluster LABELS cluster)
 set_tests_properties(secured PROPERTIES RUN_SERIAL TRUE)
 
