@@ -224,14 +224,16 @@ Result<void> complete(NodeSettings& settings)
         return wrong("--peers: " + peers.error().text);
     node.peerUrls = std::move(*peers);
     if (!settings.join.empty()) {
-        auto join = net::normaliseUrl(anyAddress ? settings.join : withHosts(settings.join, ownHost));
+        auto join = net::parseUrlList(anyAddress ? settings.join : withHosts(settings.join, ownHost));
         if (!join)
             return wrong("--join: " + join.error().text);
+        if (join->empty())
+            return wrong("--join names no node. Write it as http://HOST:PORT.");
         if (!node.peerUrls.empty())
             return wrong(
                 "--join and --peers exclude each other: --peers is for the nodes that form a cluster, "
-                "--join for one that is added to it");
-        node.joinUrl = std::move(*join);
+                "--join for one that is added to it. With the URLs of all nodes, --join alone does both");
+        node.joinUrls = std::move(*join);
     }
     if (settings.advertise.empty() && anyAddress)
         return wrong(
@@ -246,6 +248,8 @@ Result<void> complete(NodeSettings& settings)
         node.advertiseUrl = std::move(*url);
     }
     std::erase(node.peerUrls, node.advertiseUrl);
+    if (node.joinUrls.size() > 1 && std::erase(node.joinUrls, node.advertiseUrl) > 0)
+        node.peerUrls = node.joinUrls;
     if (node.dataDirectory.isEmpty()) {
         const QString state = stateHome();
         if (state.isEmpty())

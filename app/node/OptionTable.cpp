@@ -61,9 +61,10 @@ void addIdentity(std::vector<OptionSpec>& all)
                   s.portGiven = true;
               }));
     addOption(all, "id", "ID", "", "node id, unique in the cluster (required)", storeId);
-    addOption(all, "join", "URL", "",
-              "base URL of a member of the cluster that this node is added to; used instead of --peers",
-              text([](NodeSettings& s, const std::string& v) { s.join = v; }));
+    addOption(all, "join", "URL,...", "",
+              "instead of --peers: a member of the cluster that this node is added to, or all nodes, which "
+              "found a cluster only if all answer and are empty",
+              list(text([](NodeSettings& s, const std::string& v) { s.join = v; })));
     addOption(all, "peers", "URL,...", "", "base URLs of the other nodes, comma-separated",
               list(text([](NodeSettings& s, const std::string& v) { s.peers = v; })));
     addOption(all, "advertise", "URL", "http://HOST:PORT",

@@ -85,7 +85,10 @@ Result<void> Node::startUp()
     if (!directory)
         return directory.error();
     directory_ = std::move(*directory);
-    if (!options_.joinUrl.empty()) {
+    // A list that misses this node by mistake must leave no mark: it would keep the founders from ever
+    // forming.
+    const bool joinsOnly = !options_.joinUrls.empty() && !options_.isFounder();
+    if (joinsOnly && options_.joinUrls.size() == 1) {
         if (auto joins = directory_->setJoinsOnly(); !joins)
             return joins.error();
     }
@@ -172,7 +175,8 @@ Result<void> Node::startUp()
     seqs_.follow(applied->state);
 
     raft::Identity identity{directory_->server(), options_.id, options_.advertiseUrl, options_.peerUrls,
-                            directory_->joinsOnly()};
+                            joinsOnly || directory_->joinsOnly()};
+    identity.foundsWithAll = options_.isFounder();
     identity.initialUrls.push_back(options_.advertiseUrl);
     std::ranges::sort(identity.initialUrls);
 
@@ -218,10 +222,11 @@ Result<void> Node::checkBelongs(const raft::Restored& restored, LogIndex applied
                        options_.advertiseUrl + ". Start it with the address it had. " +
                        wayToMove(*configuration, options_));
     }
-    const bool known =
-        options_.peerUrls.empty() || std::ranges::any_of(options_.peerUrls, [&](const std::string& url) {
-            return configuration->findUrl(url) != nullptr;
-        });
+    // A founder may be alone, as after a restore: the other founders join it.
+    const bool known = options_.peerUrls.empty() || options_.isFounder() ||
+                       std::ranges::any_of(options_.peerUrls, [&](const std::string& url) {
+                           return configuration->findUrl(url) != nullptr;
+                       });
     if (!known && own != nullptr && configuration->members.size() == 1) {
         return refused(
             "belongs to a cluster of one node (" + toHex(configuration->cluster) +

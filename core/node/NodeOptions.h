@@ -22,9 +22,11 @@ struct NodeOptions : replica::Settings
     std::uint16_t port = 0;
     std::string advertiseUrl;
     std::vector<std::string> peerUrls; ///< the others, sorted, without the own URL
-    std::string joinUrl; ///< a node of the cluster to be taken into; empty: form one with the peers
+    std::vector<std::string> joinUrls; ///< nodes of the cluster to join; none: form one with the peers
+    /// --join names this node and others, its peers. They found a cluster only if all are empty.
+    bool isFounder() const { return !peerUrls.empty() && !joinUrls.empty(); }
     /// Others hold the data too, so that this node may begin anew when its own is damaged.
-    bool hasOthers() const { return !peerUrls.empty() || !joinUrl.empty(); }
+    bool hasOthers() const { return !peerUrls.empty() || !joinUrls.empty(); }
     QString dataDirectory;
     bool faultInjection = false; ///< /faults is there, and the databases go through a FaultVfs
     messaging::SharedLimits sharedLimits =

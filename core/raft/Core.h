@@ -168,6 +168,9 @@ struct Raft::Impl
     void forgetConfigurations(LogIndex through);
     void noteRemoval();
     bool mayForm() const;
+    /// The nodes of the initial URLs to which no link is up, as a list for people.
+    std::string absentFounders() const;
+    bool lacksFoundingVotes() const;
     void bindSlots();
     std::string formationProblem() const;
     static bool holdsCommands(const Restored& restored);
@@ -275,6 +278,7 @@ struct Raft::Impl
     /// links only seem to be up.
     std::set<ServerId> replaced;
     std::set<std::string> formedPeers; ///< while unformed: URLs whose node said it belongs to a cluster
+    Instant foundsFrom;                ///< with Identity::foundsWithAll, no cluster is formed before this
     bool settled = false;              ///< the Form entry of this log is known to be committed, for ever
     bool foreignCluster = false;       ///< while unformed: a configured peer belongs to a cluster already
     bool wasMember = false;            ///< a committed configuration had this node

@@ -201,6 +201,8 @@ void Raft::Impl::countVotes()
     case VoteResult::Won:
         break;
     }
+    if (lacksFoundingVotes())
+        return;
     if (role == Role::Candidate)
         becomeLeader();
     else if (durability.idle())

@@ -11,6 +11,13 @@
 
 namespace dsmsg::raft {
 
+namespace {
+
+/// Members that were added later are not among the initial URLs, but they dial this node at least every 2 s.
+constexpr Duration callersAwaited = std::chrono::seconds(3);
+
+} // namespace
+
 void Raft::Impl::restoreConfiguration(const Restored& restored)
 {
     Configuration initial = restored.base.configuration;
@@ -25,6 +32,7 @@ void Raft::Impl::restoreConfiguration(const Restored& restored)
                                        {}});
         }
         std::ranges::sort(initial.members, {}, &Member::url);
+        foundsFrom = now + callersAwaited;
     }
     configurations.emplace_back(restored.base.index, std::move(initial));
     for (const EntryPtr& entry : restored.configurationEntries)
@@ -110,8 +118,31 @@ bool Raft::Impl::holdsCommands(const Restored& restored)
     return restored.lastIndex && restored.lastIndex.value + 1 > others;
 }
 
+std::string Raft::Impl::absentFounders() const
+{
+    std::string absent;
+    for (const std::string& url : identity.initialUrls) {
+        if (url != identity.url && !identified.contains(url))
+            absent += (absent.empty() ? "" : ", ") + url;
+    }
+    return absent;
+}
+
+/// A greeting that said "empty" may be stale, and a node announces its cluster only when the Form entry is
+/// committed. A vote is neither: a node with any entry refuses it to a candidate with none.
+bool Raft::Impl::lacksFoundingVotes() const
+{
+    const auto hasGranted = [this](const Member& member) {
+        const auto vote = votes.find(member.server);
+        return vote != votes.end() && vote->second;
+    };
+    return identity.foundsWithAll && !config().formed() && !std::ranges::all_of(config().members, hasGranted);
+}
+
 bool Raft::Impl::mayForm() const
 {
+    if (identity.foundsWithAll && (now < foundsFrom || !absentFounders().empty()))
+        return false;
     const auto& members = config().members;
     const auto answered = static_cast<std::size_t>(std::ranges::count_if(members, &Member::bound));
     return !identity.joinsOnly && !foreignCluster && answered >= majorityOf(members.size());
@@ -132,10 +163,13 @@ void Raft::Impl::on(const PeerIdentified& peer)
     }
     auto& provisional = configurations.back().second;
     const auto slot = std::ranges::find(provisional.members, peer.url, &Member::url);
-    if (slot == provisional.members.end() || peer.server == identity.server)
+    const bool isListed = slot != provisional.members.end();
+    if ((!isListed && !identity.foundsWithAll) || peer.server == identity.server)
         return;
-    slot->server = peer.server;
-    slot->id = peer.id;
+    if (isListed) {
+        slot->server = peer.server;
+        slot->id = peer.id;
+    }
     // Kept when the link goes down: only the same URL may take it back. Wiped nodes must not form anew just
     // because the one that still has the data is away.
     if (peer.cluster.isZero())
@@ -174,6 +208,21 @@ void Raft::Impl::bindSlots()
 
 std::string Raft::Impl::formationProblem() const
 {
+    if (identity.foundsWithAll && foreignCluster) {
+        return "This node has no data, and " + *formedPeers.begin() +
+               " has: it founds no cluster, and waits for the leader of that one to take it in. If this lasts, "
+               "ask that node with dsmsg status why it has no leader.";
+    }
+    if (identity.foundsWithAll && !identity.joinsOnly) {
+        const std::string absent = absentFounders();
+        if (absent.empty())
+            return "All nodes of --join are empty. They found a cluster in a moment, unless a node with data calls.";
+        return "This node has no data, and founds a cluster only when all nodes of --join answer and are empty. "
+               "Not heard from " +
+               absent +
+               ", which may have the data. Start every node, with the same --join and secret; start one empty "
+               "if its data is gone for good.";
+    }
     if (foreignCluster || identity.joinsOnly) {
         return "This node has no data and belongs to a cluster that exists: it does not vote and waits for the "
                "leader to take it in as a learner, because it cannot know what it may have voted before. If the "

@@ -158,8 +158,8 @@ void CorruptionRecovery::examined(const Result<std::optional<std::string>>& dama
         promised_.log = replica::Promised::Log{mark->term, mark->lastIndex, mark->lastTerm};
     for (const std::string& url : options_.peerUrls)
         reports_[url];
-    if (!options_.joinUrl.empty())
-        reports_[options_.joinUrl];
+    for (const std::string& url : options_.joinUrls)
+        reports_[url];
     ask();
 }
 

@@ -9,6 +9,7 @@
 #include <QPointer>
 #include <algorithm>
 #include <chrono>
+#include <utility>
 
 #include "core/base/BreakOff.h"
 #include "core/base/JsonWriter.h"
@@ -32,26 +33,24 @@ QUrl membersUrl(QUrl base)
 
 } // namespace
 
-Joiner::Joiner(node::Gateway& gateway, Self self, NodeCalls calls, const std::string& joinUrl)
+Joiner::Joiner(node::Gateway& gateway, const node::NodeOptions& options, NodeCalls calls)
     : gateway_(gateway)
-    , self_(std::move(self))
+    , self_{options.id, options.advertiseUrl}
     , calls_(std::move(calls))
-    , first_(membersUrl(QUrl(QString::fromStdString(joinUrl))))
-    , next_(first_)
+    , joins_(!options.joinUrls.empty())
     , network_(this)
     , retry_(this)
 {
+    for (const std::string& url : joins_ ? options.joinUrls : options.peerUrls)
+        peers_.append(QString::fromStdString(url));
+    if (joins_ && peers_.size() == 1 && !options.isFounder())
+        first_ = next_ = membersUrl(QUrl(peers_.takeFirst()));
+    else if (joins_ && !options.isFounder())
+        qCInfo(lcJoin, "--join does not name this node, %s, so it founds no cluster.", self_.url.c_str());
     NodeCalls::prepare(network_);
     retry_.setSingleShot(true);
     connect(&retry_, &QTimer::timeout, this, &Joiner::look);
     retry_.start(0);
-}
-
-Joiner::Joiner(node::Gateway& gateway, Self self, NodeCalls calls, const std::vector<std::string>& peerUrls)
-    : Joiner(gateway, std::move(self), std::move(calls), peerUrls.front())
-{
-    for (const std::string& url : peerUrls)
-        peers_.append(QString::fromStdString(url));
 }
 
 /// Already a member? Then there is nothing left to do. A removed node stays out: the administrator who
@@ -74,11 +73,21 @@ void Joiner::look()
         const bool member = members.formed() && members.findUrl(joiner->self_.url) != nullptr;
         if (member)
             qCInfo(lcJoin, "This node is a member of cluster %s.", toHex(members.cluster).c_str());
-        else if (joiner->peers_.isEmpty())
+        else if (joiner->peers_.isEmpty() || joiner->next_ != joiner->first_)
             joiner->ask();
-        else if (!members.formed())
+        else if (!members.formed() || joiner->joins_)
             joiner->lookAtPeers();
+        if (!members.formed())
+            joiner->tellWait(status.raft.explain);
     });
+}
+
+/// Logs why a node with several URLs in --join has no cluster yet, once it has tried all of them.
+void Joiner::tellWait(const std::string& explain)
+{
+    if (joins_ && nextPeer_ > peers_.size() && !explain.empty() &&
+        std::exchange(awaited_, explain) != explain)
+        qCInfo(lcJoin, "%s", explain.c_str());
 }
 
 QNetworkRequest Joiner::requestTo(const QUrl& url) const
@@ -93,23 +102,31 @@ void Joiner::lookAtPeers()
     breakOffAfter(reply, joinedWithin);
     connect(reply, &QNetworkReply::finished, this, [this, reply] {
         reply->deleteLater();
-        if (reply->error() == QNetworkReply::ConnectionRefusedError)
+        const int status = reply->attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();
+        if (status == 0)
             hosts_.notReached(first_);
         calls_.learnFrom(*reply);
+        const bool isRefused = (status == 401 && !calls_.showsOldSecret()) ||
+                               reply->error() == QNetworkReply::SslHandshakeFailedError;
+        if (joins_ && isRefused)
+            complain(first_, obstacleIn(*reply));
         const QByteArray body = reply->isOpen() ? reply->read(membersBytesMax) : QByteArray();
         const QJsonObject told = QJsonDocument::fromJson(body).object();
-        if (!arePeers(told[QLatin1String("members")].toArray()))
+        if (!isMissingFrom(told[QLatin1String("members")].toArray()))
             return retry_.start(retryInterval);
-        qCInfo(lcJoin, "Nodes of --peers are a cluster without this one: asking them to add this node.");
+        if (!joins_)
+            qCInfo(lcJoin, "Nodes of --peers are a cluster without this one: asking them to add this node.");
         ask();
     });
 }
 
-/// If false, the peers are waiting to form a cluster with this node, or know it by another name.
-bool Joiner::arePeers(const QJsonArray& members) const
+/// If false, the peers are waiting to form a cluster with this node, or have it as a member, maybe by another
+/// name.
+bool Joiner::isMissingFrom(const QJsonArray& members) const
 {
     return !members.isEmpty() && std::ranges::all_of(members, [this](const QJsonValue& member) {
-        return peers_.contains(member[QLatin1String("url")].toString());
+        const QString url = member[QLatin1String("url")].toString();
+        return joins_ ? url.toStdString() != self_.url : peers_.contains(url);
     });
 }
 

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // A node started with --join asks the cluster to take it in, again and again until it is a member: the nodes
-// that it knows may be down or without a leader just now. A node started with --peers does the same when a
-// cluster runs without it and all members are among those peers, as after a restore. A removed member does
-// not ask; with an empty directory it is a new node, and asks.
+// that it knows may be down or without a leader just now. If --join names several, it asks them in turn, as
+// soon as one reports a cluster without this node. A node started with --peers asks only if all members of
+// that cluster are among those peers, as after a restore. A removed member does not ask; with an empty
+// directory it is a new node, and asks.
 #pragma once
 
 #include <string>
-#include <vector>
 
 #include <QNetworkAccessManager>
 #include <QObject>
@@ -16,6 +16,7 @@
 
 #include "core/base/HostAddresses.h"
 #include "core/node/Gateway.h"
+#include "core/node/NodeOptions.h"
 #include "core/server/NodeCalls.h"
 
 namespace dsmsg::server {
@@ -25,22 +26,23 @@ class Joiner : public QObject
 {
     Q_OBJECT
 public:
+    /// `gateway` outlives it, and `options` name other nodes. Begins at once.
+    Joiner(node::Gateway& gateway, const node::NodeOptions& options, NodeCalls calls);
+
+private:
     struct Self
     {
         std::string id;
         std::string url;
     };
-    /// `gateway` outlives it. Begins at once.
-    Joiner(node::Gateway& gateway, Self self, NodeCalls calls, const std::string& joinUrl);
-    Joiner(node::Gateway& gateway, Self self, NodeCalls calls, const std::vector<std::string>& peerUrls);
 
-private:
     void look();
+    void tellWait(const std::string& explain);
     void lookAtPeers();
     /// Builds a request for `url`, directed to the current address of its host.
     QNetworkRequest requestTo(const QUrl& url) const;
-    /// Whether `members`, as a peer has reported them, are all among this node's peers.
-    bool arePeers(const QJsonArray& members) const;
+    /// Whether this node is to be added to `members`, as a peer has reported them.
+    bool isMissingFrom(const QJsonArray& members) const;
     void ask();
     void answered(QNetworkReply* reply, const QUrl& asked);
     QString obstacleIn(QNetworkReply& reply) const;
@@ -49,7 +51,8 @@ private:
     node::Gateway& gateway_;
     const Self self_;
     NodeCalls calls_;
-    QStringList peers_; ///< none: started with --join
+    const bool joins_;  ///< started with --join
+    QStringList peers_; ///< none: --join names one node, which is asked at once
     qsizetype nextPeer_ = 0;
     QUrl first_;
     QUrl next_; ///< the leader, when the first node has named it
@@ -57,6 +60,7 @@ private:
     MovedHosts hosts_;
     QTimer retry_;
     QStringList complaints_; ///< the obstacles that were logged last
+    std::string awaited_;    ///< what was logged last of the wait for a cluster
 };
 
 } // namespace dsmsg::server

@@ -145,12 +145,9 @@ Result<void> NodeServer::openFront()
         api_->setTls(options_.node.tls);
         hookCountsFile_ = std::make_unique<HookCountsFile>(node_->directory().path(), api_->hookCounts());
         watchExpiries();
-        const Joiner::Self self{options_.node.id, options_.node.advertiseUrl};
         const NodeCalls calls(options_.node.tls, options_.node);
-        if (!options_.node.joinUrl.empty())
-            joiner_ = std::make_unique<Joiner>(*gateway_, self, calls, options_.node.joinUrl);
-        else if (!options_.node.peerUrls.empty())
-            joiner_ = std::make_unique<Joiner>(*gateway_, self, calls, options_.node.peerUrls);
+        if (options_.node.hasOthers())
+            joiner_ = std::make_unique<Joiner>(*gateway_, options_.node, calls);
         removalWatch_ = std::make_unique<RemovalWatch>(*gateway_, options_.node.advertiseUrl, calls);
         return {};
     });

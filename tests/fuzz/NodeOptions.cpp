@@ -43,7 +43,8 @@ void assertUsable(const app::NodeSettings& settings)
                      node.raft.electionTimeoutMin < node.raft.electionTimeoutMax,
                  "the timeouts do not fit together");
     DSMSG_ASSERT(node.quorum >= 1 && !node.dataDirectory.isEmpty(), "a node has no quorum or no directory");
-    DSMSG_ASSERT(node.joinUrl.empty() || node.peerUrls.empty(), "a node both joins and forms");
+    DSMSG_ASSERT(!node.isFounder() || node.joinUrls == node.peerUrls,
+                 "a node joins some nodes and forms with others");
     for (const std::string& url : node.peerUrls)
         DSMSG_ASSERT(url.starts_with("http://") && url != node.advertiseUrl, "a peer has no base URL");
 }

@@ -40,7 +40,8 @@ Identity identityOf(const Setup& setup)
                       .url = urlOf(1),
                       .initialUrls = {},
                       .joinsOnly = setup.joinsOnly,
-                      .level = setup.level};
+                      .level = setup.level,
+                      .foundsWithAll = setup.foundsWithAll};
     for (std::uint64_t server = 1; server <= setup.voters; ++server)
         identity.initialUrls.push_back(urlOf(server));
     return identity;

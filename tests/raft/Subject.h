@@ -47,6 +47,7 @@ struct Setup
     /// At level 0 a leader adds no entry of its own to those a test counts.
     std::uint8_t level = 0;
     bool joinsOnly = false;
+    bool foundsWithAll = false;
 };
 
 class Subject

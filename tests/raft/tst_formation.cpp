@@ -2,6 +2,7 @@
 //
 // How a cluster comes to be, and how a node without data is kept from doing harm (PROOF.md, pitfall 1).
 #include <QTest>
+#include <algorithm>
 
 #include "tests/raft/Subject.h"
 #include "tests/support/Suite.h"
@@ -13,6 +14,14 @@ using namespace dsmsg::raft::testing;
 namespace {
 
 const Setup unformed{.terms = {}};
+const Setup founder{.terms = {}, .foundsWithAll = true};
+
+void meetEmptyFounders(Subject& node)
+{
+    node.step(met(2));
+    node.step(met(3));
+    node.pause(ms(3000));
+}
 
 } // namespace
 
@@ -190,6 +199,68 @@ private Q_SLOTS:
         node.step(met(3));
         node.pass(ms(600));
         QCOMPARE(node.role(), Role::PreCandidate);
+    }
+
+    /// Two nodes lost their disks, and the third has not answered since.
+    void aFounderWaitsForEveryOther()
+    {
+        Subject node(founder);
+        node.step(met(3));
+        node.step(PeerDisconnected{third});
+        node.step(met(2));
+        node.pass(ms(10'000));
+        QVERIFY(node.messages.empty());
+        QVERIFY(node.status().explain.find("Not heard from " + urlOf(3) + ",") != std::string::npos);
+        node.receive(second, RequestVote{Ballot::Vote, Term(1), {}, {}});
+        node.persist();
+        QVERIFY(!node.sent<RequestVoteReply>(second).back().granted);
+    }
+
+    void foundersThatAreAllEmptyForm()
+    {
+        Subject node(founder);
+        meetEmptyFounders(node);
+        node.win();
+        QVERIFY(std::ranges::all_of(node.raft.configuration().members, &Member::bound));
+        QVERIFY(node.reported(Event::Kind::Formed));
+    }
+
+    /// The third node has greeted as empty, and has a Form entry by now.
+    void aMajorityOfFoundersIsNotEnough()
+    {
+        Subject node(founder);
+        meetEmptyFounders(node);
+        node.step(Tick{});
+        node.receive(second, RequestVoteReply{Ballot::PreVote, Term(1), true});
+        QCOMPARE(node.role(), Role::PreCandidate);
+        node.receive(third, RequestVoteReply{Ballot::PreVote, Term(1), true});
+        node.persist();
+        node.receive(second, RequestVoteReply{Ballot::Vote, Term(1), true});
+        node.receive(third, RequestVoteReply{Ballot::Vote, Term(1), false});
+        QCOMPARE(node.role(), Role::Candidate);
+        QVERIFY(!node.raft.configuration().formed());
+    }
+
+    /// It crashed before it had sent its Form entry, so it announces no cluster.
+    void aFounderThatHadBegunGetsAVote()
+    {
+        Subject node(founder);
+        meetEmptyFounders(node);
+        node.receive(second, RequestVote{Ballot::Vote, Term(2), LogIndex(1), Term(1)});
+        node.persist();
+        QVERIFY(node.sent<RequestVoteReply>(second).back().granted);
+    }
+
+    void aMemberThatWasAddedLaterStopsEmptyFounders()
+    {
+        Subject node(founder);
+        node.step(met(2));
+        node.step(met(3));
+        node.pass(ms(2500));
+        node.step(met(4, clusterOf(5).cluster));
+        node.pass(ms(10'000));
+        QVERIFY(node.messages.empty());
+        QVERIFY(node.status().explain.find(urlOf(4) + " has:") != std::string::npos);
     }
 
     void aRestartKnowsItsCluster()
