@@ -35,6 +35,7 @@ public:
     /// programs send it until their file is replaced. So a shorter overlap is set in a second step.
     int run(QJsonObject body)
     {
+        secret_ = textAt(body, "token").toUtf8();
         if (const int code = prepare(); code != ExitCode::Ok)
             return code;
         const double needed = double(options_.limits.total.count()) / 1000 + marginSeconds;
@@ -86,6 +87,8 @@ private:
         if (const int code = ask(Method::Get, u"/whoami"_s, {}); code != ExitCode::Ok)
             return code;
         isOwn_ = textAt(answer_, "name") == name_;
+        if (line_.isSet("secret-file"))
+            return ExitCode::Ok;
         if (!line_.isSet("out")) {
             secret_ = QByteArray::fromStdString(newSecret());
             return ExitCode::Ok;
@@ -109,6 +112,8 @@ private:
 
     void explainFailure(int code) const
     {
+        if (line_.isSet("secret-file"))
+            return; // the command can be repeated as it is
         if (code == ExitCode::Refused && !(file_ && file_->isResumed)) {
             if (file_)
                 QFile::remove(file_->pending);
@@ -154,13 +159,14 @@ private:
     void report()
     {
         answer_.remove(u"token");
-        if (!file_)
+        const bool isShown = !file_ && !line_.isSet("secret-file");
+        if (isShown)
             answer_[u"token"] = QString::fromLatin1(secret_);
         if (line_.isSet("json"))
             print(compact(answer_));
-        else if (!file_)
+        else if (isShown)
             print(secret_);
-        if (!file_)
+        if (isShown)
             complain(u"keep this token: it is not shown again"_s);
         const QString end = overlapOf(answer_);
         complain(end.isEmpty() ? u"the previous secret is refused from now on"_s

@@ -86,11 +86,11 @@ void showAll(const QJsonObject& answer)
 }
 
 /// Writes the new token to `file` if that is open, else to stdout. The remaining output is for people.
-void handOver(const QByteArray& answer, QFile& file, bool asJson, bool isFirst)
+void handOver(const QByteArray& answer, QFile& file, const CommandLine& line, bool isFirst)
 {
     QJsonObject made = QJsonDocument::fromJson(answer).object();
     const QByteArray token = textAt(made, "token").toLatin1();
-    bool isKept = false;
+    bool isKept = line.isSet("secret-file");
     if (file.isOpen()) {
         isKept = file.write(token + '\n') > 0 && file.flush();
         if (!isKept)
@@ -99,7 +99,7 @@ void handOver(const QByteArray& answer, QFile& file, bool asJson, bool isFirst)
     }
     if (isKept)
         made.remove("token"_L1);
-    if (asJson)
+    if (line.isSet("json"))
         print(compact(made));
     else if (!isKept)
         print(token);
@@ -123,16 +123,15 @@ int create(const CommandLine& line, client::Client::Options options, QJsonObject
 
     // The client chooses the secret, so that it can repeat the request after a lost answer. The first token
     // closes the cluster, so a repeat of its creation needs that token.
-    const std::string secret = newSecret();
+    const std::string secret = line.isSet("secret-file") ? textAt(body, "token").toStdString() : newSecret();
     put(body, "token", QString::fromStdString(secret));
     const bool isFirst = options.access.token.isEmpty();
     if (isFirst)
         options.access.token = QByteArray::fromStdString(secret);
     const Interrupt interrupt([] { QCoreApplication::exit(ExitCode::Interrupted); });
     client::Client client(std::move(options));
-    const int code =
-        runOneRequest(client, {Method::Post, u"/tokens"_s, QString(), compact(body)}, To::Leader,
-                      [&](const QByteArray& answer) { handOver(answer, file, line.isSet("json"), isFirst); });
+    const int code = runOneRequest(client, {Method::Post, u"/tokens"_s, QString(), compact(body)}, To::Leader,
+                                   [&](const QByteArray& answer) { handOver(answer, file, line, isFirst); });
     if (code == ExitCode::Ok)
         return code;
     if (file.isOpen())

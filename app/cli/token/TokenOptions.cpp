@@ -6,6 +6,8 @@
 #include <QJsonArray>
 #include <QRegularExpression>
 
+#include "app/cli/calls/Members.h"
+#include "app/cli/hook/Hook.h"
 #include "app/cli/output/Console.h"
 #include "app/cli/output/Texts.h"
 #include "app/cli/token/TokenText.h"
@@ -50,6 +52,22 @@ bool addTokenDuration(const CommandLine& line, const char* option, QStringView m
     return length.has_value();
 }
 
+bool addGivenSecret(const CommandLine& line, QJsonObject& body)
+{
+    if (!line.isSet("secret-file"))
+        return true;
+    if (line.isSet("out")) {
+        line.wrongUsage(u"--secret-file has the token already; leave --out away"_s);
+        return false;
+    }
+    const auto secret = hookParts::secretIn(line.text("secret-file"));
+    if (secret)
+        put(body, "token", *secret);
+    else
+        line.wrongUsage(printable(filled("--secret-file: %1", secret.error().text)));
+    return secret.ok();
+}
+
 } // namespace
 
 bool addTokenLimits(const CommandLine& line, quint64 least, QJsonObject& body)
@@ -74,7 +92,7 @@ std::optional<QJsonObject> readTokenOptions(const CommandLine& line)
     if (!line.fitsAction(tokenOptions) ||
         !addTokenLimits(line, line.positional().first() == "change"_L1 ? 0 : 1, body) ||
         !addTokenDuration(line, "expires", u"expires_in", body) ||
-        !addTokenDuration(line, "overlap", u"overlap", body))
+        !addTokenDuration(line, "overlap", u"overlap", body) || !addGivenSecret(line, body))
         return std::nullopt;
     if (line.isSet("id-space"))
         body[u"id_space"] = line.text("id-space");

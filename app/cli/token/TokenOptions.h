@@ -21,6 +21,8 @@ inline constexpr CommandLine::Option tokenOptions[] = {
      "create, change: it owns at most N queues and endpoints, and as many inboxes and bridges"},
     {"overlap", "DURATION", "rotate, change: how long the previous secret stays valid from now (1h)"},
     {"out", "FILE", "create, rotate: write the token to this file. Only rotate replaces a file"},
+    {"secret-file", "FILE",
+     "create, rotate: take the secret from this file, instead of making one; -: standard input"},
 };
 /// The options that are given, as members of a request to /tokens. Complains and returns nothing if one is
 /// wrong, or does not belong to the action.

@@ -41,6 +41,19 @@ class TestRotation(ClosedTest):
         self.assertFalse(self.is_valid(previous))
         self.assertTrue(self.is_valid(self.dsmsg("token rotate shop").stdout))
 
+    def test_a_secret_can_be_given_and_is_not_printed(self) -> None:
+        first, second = "1" * 32, "2" * 64
+        (self.folder / "given").write_text(f"\ufeff{first}\r\n")
+        create = "token create shop --allow send --secret-file"
+        self.assertIn("32", self.dsmsg(create, "-", given="short", code=1).stderr)
+        self.assertIn("missing", self.dsmsg(create, "missing", code=2).stderr)
+        self.assertIn("--out", self.dsmsg(create, "given", "--out", "copy", code=2).stderr)
+        self.assertEqual(self.dsmsg(create, "given").stdout, "")
+        self.assertTrue(self.is_valid(first))
+        rotated = self.dsmsg("token rotate shop --overlap 0 --json --secret-file -", given=second)
+        self.assertNotIn(second, rotated.stdout + rotated.stderr)
+        self.assertEqual([self.is_valid(first), self.is_valid(second)], [False, True])
+
     def test_an_administrator_does_not_lock_itself_out(self) -> None:
         self.token("shop", "send")
         previous = self.text("root.token")
