@@ -1,8 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// `dsmsg backup`: writes the state of a running cluster into one file.
+// `dsmsg backup`: writes the state of a running cluster into one file, and rotates such files.
+#include <fcntl.h>
+#include <sys/statvfs.h>
+
+#include <map>
+
 #include <QCoreApplication>
+#include <QDateTime>
+#include <QDir>
 #include <QJsonObject>
+#include <QRegularExpression>
 
 #include "app/backup/Download.h"
 #include "app/cli/Commands.h"
@@ -11,6 +19,7 @@
 #include "app/cli/output/Console.h"
 #include "app/cli/output/Texts.h"
 #include "app/cli/process/Interrupt.h"
+#include "core/storage/directory/SystemFiles.h"
 
 namespace dsmsg::cli {
 
@@ -20,28 +29,102 @@ CommandLine commandLine()
 {
     static constexpr CommandLine::Page page{
         "backup",
-        "FILE [OPTIONS]",
+        "FILE | DIR --keep N [OPTIONS]",
         "Writes the cluster's state into one file, without stopping the cluster. The file has all that was acknowledged\n"
         "before the command began, and goes on to the entry and seq that are printed. It is read again and checked before\n"
         "it gets its name; a backup that fails leaves no file. dsmsg restore starts a new cluster from it.\n\n"
         "Exit codes: 0 done; 1 refused: the file is there already, or an answer was damaged; 2 wrong usage; 3 no answer\n"
         "in time, or the disk is full or failed; 130 interrupted.\n\n"
-        "It never overwrites a file. A backup that is killed leaves FILE.partial, which the next one reuses.",
+        "It never overwrites a file. A backup that is killed leaves FILE.partial, which the next one reuses.\n\n"
+        "With --keep it writes DIR/dsmsg-NUMBER-TIME.backup, and only then removes the oldest beyond N. So the disk needs\n"
+        "space for N + 1. The number decides what is oldest, not the clock. Other files and other clusters' backups stay.",
         "  dsmsg backup monday.backup\n"
+        "  dsmsg backup /srv/backups --keep 7\n"
         "  dsmsg backup monday.backup --node http://10.0.0.1:8000",
         "",
         CommandLine::Operand::Path};
     static constexpr CommandLine::Option options[] = {
+        {"keep", "N", "write a new file into DIR, and keep the newest N"},
+        {"shared-disk", "",
+         "fail rather than take the space that a node on the same disk needs for a snapshot"},
         CommandLine::localOption,
     };
     return CommandLine(page, {options});
 }
 
-int exitCodeOf(const Error& error)
+int failed(const Error& error)
 {
+    complain(printable(QString::fromStdString(error.text)));
     const bool later = error.kind == Error::Kind::Busy || error.kind == Error::Kind::Io ||
                        error.kind == Error::Kind::DiskFull;
     return later ? ExitCode::Unreachable : ExitCode::Refused;
+}
+
+/// The backups of a directory with --keep. They are ordered by their numbers, because a clock may jump.
+struct Series
+{
+    storage::Descriptor lock;
+    std::multimap<qint64, QString, std::greater<>> earlier; ///< the newest first
+    QString next;
+};
+
+/// Also removes what killed backups have left.
+Result<void> openSeries(const QDir& folder, Series& series)
+{
+    if (auto made = storage::createDirectory(folder.absolutePath()); !made)
+        return made;
+    series.lock = storage::Descriptor(folder.path(), O_RDONLY);
+    if (series.lock.lock() != 0 && errno == EWOULDBLOCK)
+        return Error{Error::Kind::Refused,
+                     filled("Another backup is being written to %1", folder.path()).toStdString()};
+    const auto names = storage::namesIn(folder.path());
+    if (!names)
+        return names.error();
+    const QRegularExpression own(uR"(\Adsmsg-(\d{6,15})-\d{8}T\d{6}Z\.backup(\.partial)?\z)"_s);
+    for (const QString& name : *names) {
+        const QRegularExpressionMatch parts = own.match(name);
+        if (parts.hasCaptured(2))
+            QFile::remove(folder.filePath(name));
+        else if (parts.hasMatch())
+            series.earlier.emplace(parts.captured(1).toLongLong(), folder.filePath(name));
+    }
+    const qint64 number = series.earlier.empty() ? 1 : series.earlier.begin()->first + 1;
+    series.next =
+        folder.filePath(filled("dsmsg-%1-%2.backup", QString::number(number).rightJustified(6, u'0'),
+                               QDateTime::currentDateTimeUtc().toString(u"yyyyMMddTHHmmss'Z'")));
+    return {};
+}
+
+/// Spares the backups of other clusters: an empty cluster must not displace those of the one that was lost.
+int removeOldest(const Series& series, quint64 keep)
+{
+    const auto newest = storage::BackupReader::open(series.next);
+    if (!newest)
+        return failed(newest.error());
+    quint64 count = 1;
+    for (const auto& [number, path] : series.earlier) {
+        const QFileInfo file(path);
+        if (file.isSymLink() || !file.isFile())
+            continue;
+        const auto backup = storage::BackupReader::open(path);
+        if (!backup || backup->header().cluster != newest->header().cluster) {
+            complain(filled("%1 is no backup of this cluster, so it stays until you remove it", path));
+        } else if (++count > keep) {
+            if (const auto removed = storage::removeFile(path); !removed)
+                return failed(removed.error());
+        }
+    }
+    return ExitCode::Ok;
+}
+
+/// Whether the whole backup would leave less than its own size, and a reserve, free beside `path`.
+bool crowdsNode(const QString& path, const backup::Download::Progress& progress)
+{
+    constexpr qint64 reserveBytes = qint64{256} << 20;
+    const qint64 size = std::max(progress.expectedBytes, progress.bytes);
+    struct statvfs disk = {};
+    return ::statvfs(QFile::encodeName(QFileInfo(path).path()).constData(), &disk) == 0 &&
+           qint64(disk.f_bavail * disk.f_frsize) < 2 * size - progress.bytes + reserveBytes;
 }
 
 void report(const storage::BackupTotals& totals, const QString& path, bool asJson)
@@ -50,7 +133,8 @@ void report(const storage::BackupTotals& totals, const QString& path, bool asJso
         print(compact(objectWith({{"messages", static_cast<qint64>(totals.state.kept.messages)},
                                   {"last_seq", static_cast<qint64>(totals.state.lastSeq.value)},
                                   {"index", static_cast<qint64>(totals.state.index.value)},
-                                  {"hash", QString::fromStdString(toHex(totals.state.hash))}})));
+                                  {"hash", QString::fromStdString(toHex(totals.state.hash))},
+                                  {"file", path}})));
         return;
     }
     print(filled("%1 messages, everything applied up to entry %2 (seq %3), are in %4",
@@ -61,31 +145,53 @@ void report(const storage::BackupTotals& totals, const QString& path, bool asJso
 int run(const CommandLine& line)
 {
     if (line.positional().size() != 1)
-        return line.wrongUsage(u"takes the file to write"_s);
+        return line.wrongUsage(u"takes the file to write, or a directory with --keep N"_s);
+    const auto keep = line.number("keep", 0, 1, 1'000'000);
     const auto options = line.clientOptions();
-    if (!options)
+    if (!keep || !options)
         return ExitCode::Usage;
-    const QString path = line.positional().first();
+    QString path = line.positional().first();
+    Series series;
+    if (*keep != 0) {
+        if (path.isEmpty())
+            return line.wrongUsage(u"--keep needs the name of a directory"_s);
+        if (line.isSet("local"))
+            return line.wrongUsage(
+                u"with --local a backup may be older than those that --keep removes; write it into a FILE"_s);
+        if (const auto opened = openSeries(QDir(path), series); !opened)
+            return failed(opened.error());
+        path = series.next;
+    }
     const Interrupt interrupt([] { QCoreApplication::exit(ExitCode::Interrupted); });
     std::optional<Result<storage::BackupTotals>> result;
     const auto ended = [&result](const Result<storage::BackupTotals>& totals) {
         result.emplace(totals);
         QCoreApplication::exit(ExitCode::Ok);
     };
-    backup::Download download(*options, path, {ended, [&interrupt] { return interrupt.came(); }});
+    bool isCrowded = false;
+    const auto progressed = [&](const backup::Download::Progress& progress) {
+        isCrowded = isCrowded || (line.isSet("shared-disk") && crowdsNode(path, progress));
+        if (isCrowded)
+            QCoreApplication::exit(ExitCode::Ok);
+    };
+    backup::Download download(*options, path,
+                              {ended, [&] { return isCrowded || interrupt.came(); }, progressed});
     download.start();
     QCoreApplication::exec();
+    if (isCrowded)
+        return failed({Error::Kind::DiskFull,
+                       "The backup would leave the node too little of its disk. Move earlier "
+                       "backups away, or choose another disk"});
     if (result && *result) {
         report(**result, path, line.isSet("json"));
         if (line.isSet("local"))
             complain(
                 u"with --local this is what the first node that answered has; it may lack acknowledged messages"_s);
-        return ExitCode::Ok;
+        return *keep != 0 ? removeOldest(series, *keep) : ExitCode::Ok;
     }
     if (!result || interrupt.came())
         return ExitCode::Interrupted;
-    complain(printable(QString::fromStdString(result->error().text)));
-    return exitCodeOf(result->error());
+    return failed(result->error());
 }
 
 } // namespace backupParts

@@ -1,0 +1,85 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""dsmsg backup DIR --keep N, and the right that suffices for it."""
+
+import fcntl
+import json
+import os
+import unittest
+
+from cluster import PROGRAMS, Cluster, environment_in
+from processes import run, run_cli
+
+
+class Backups(unittest.TestCase):
+    def setUp(self):
+        self.cluster = self.enterContext(Cluster(size=1))
+        self.cluster.leader()
+        self.folder = self.cluster.folder / "kept" / "here"
+
+    def cli(self, *words, **how):
+        return run_cli(self.cluster.folder, *words, **{"nodes": self.cluster.addresses} | how)
+
+    def back_up(self, keep, *more, **how):
+        return self.cli("backup", self.folder, "--keep", keep, *more, **how)
+
+    def numbers(self):
+        return sorted(int(file.name.split("-")[1]) for file in self.folder.iterdir())
+
+    def test_the_newest_stay(self):
+        for _ in range(3):
+            self.cli("send", "--to", "a", "text")
+            told = json.loads(self.back_up(2, "--json").stdout)
+        self.assertEqual(self.numbers(), [2, 3])
+        self.assertRegex(told["file"], r"/dsmsg-000003-\d{8}T\d{6}Z\.backup$")
+        self.assertIn("3 messages", self.cli("verify", told["file"]).stdout)
+        self.assertEqual(self.folder.stat().st_mode & 0o77, 0)
+        self.back_up(1)
+        self.assertEqual(self.numbers(), [4])
+
+    def test_a_clock_that_was_ahead_does_not_protect_a_backup(self):
+        self.back_up(2)
+        next(self.folder.iterdir()).rename(self.folder / "dsmsg-000001-20990101T000000Z.backup")
+        self.back_up(2)
+        self.back_up(2)
+        self.assertEqual(self.numbers(), [2, 3])
+
+    def test_foreign_files_and_the_backups_of_another_cluster_stay(self):
+        with Cluster(size=1) as other:
+            other.leader()
+            self.back_up(1, nodes=other.addresses)
+        self.cli("backup", self.folder / "monday.backup")
+        (self.folder / "dsmsg-000002-20200101T000000Z.backup").write_text("no backup")
+        (self.folder / "dsmsg-000003-20200101T000000Z.backup").symlink_to("monday.backup")
+        (self.folder / "monday.backup.partial").touch()
+        foreign = set(self.folder.iterdir())
+        (self.folder / "dsmsg-000004-20200101T000000Z.backup.partial").touch()
+        self.back_up(1)
+        self.assertIn("no backup of this cluster", self.back_up(1).stderr)
+        self.assertLess(foreign, set(self.folder.iterdir()))
+        self.assertEqual(len(set(self.folder.iterdir()) - foreign), 1)
+
+    def test_a_backup_that_fails_removes_nothing(self):
+        self.back_up(2)
+        self.back_up(2)
+        self.back_up(0, code=2)
+        self.back_up(1, "--local", code=2)
+        held = os.open(self.folder, os.O_RDONLY)
+        fcntl.flock(held, fcntl.LOCK_EX)
+        self.assertIn("Another backup", self.back_up(1, code=1).stderr)
+        os.close(held)
+        self.cluster.kill(0)
+        self.back_up(1, "--timeout", "0.3", code=3)
+        self.assertEqual(self.numbers(), [1, 2])
+
+    def test_a_full_disk_keeps_the_earlier_backup(self):
+        if run("unshare", "--mount", "true", code=None).returncode != 0:
+            self.skipTest("needs root, to mount a small disk")
+        self.cli("send", "--to", "a", input=os.urandom(300_000).hex())
+        script = """mkdir small && mount -t tmpfs -o size=1M tmpfs small && cd small || exit
+            "$0" backup . --keep 1 --shared-disk; echo "crowded $? $(ls)"
+            "$0" backup . --keep 1 >/dev/null; "$0" backup . --keep 1; echo "full $? $(ls)" """
+        variables = environment_in(self.cluster.folder) | {"DSMSG_NODES": self.cluster.addresses}
+        done = run("unshare", "--mount", "sh", "-c", script, PROGRAMS / "dsmsg",
+                   cwd=self.cluster.folder, env=variables)
+        self.assertRegex(done.stdout, r"\Acrowded 3 \nfull 3 dsmsg-000001-\w+\.backup\n\Z")
+        self.assertRegex(done.stderr, "too little of its disk.*\n.*free some space")
