@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-foreach(folder support base program raft signing messaging timesync storage net replica node http client drafts load sim cluster bridge monitor torture requests api limits room teams init webhooks mqtt upgrade remedies flood fuzz bench docs ui packaging)
+foreach(folder support base program raft signing messaging timesync storage net replica node http client drafts load sim cluster bridge monitor torture requests api limits room teams init webhooks mqtt upgrade remedies kubernetes flood fuzz bench docs ui packaging)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
   endif()

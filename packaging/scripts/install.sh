@@ -226,12 +226,19 @@ install_generators() {
     return "$status"
 }
 
-# install_outside_programs: Celery, Django, Kafka and the generators. Each is tried, so that one failure does not cost the suites of the others.
+# install_helm: for tests/kubernetes.
+install_helm() {
+    command -v busybox >/dev/null || install_packages chart
+    find_toolchain helm kubernetes-helm has_version 3.12 helm version --short
+}
+
+# install_outside_programs: Celery, Django, Kafka, Helm and the generators. Each is tried, so that one failure does not cost the suites of the others.
 install_outside_programs() {
     local folder status=0
     (install_packages outside) || status=1
     for folder in celery celery3 servers watched django django5; do (install_from_pypi "$folder") || status=1; done
     (install_from_maven kafka) || status=1
+    (install_helm) || status=1
     install_generators || status=1
     return "$status"
 }

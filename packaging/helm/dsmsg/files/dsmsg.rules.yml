@@ -1,0 +1,1 @@
+../../../prometheus/dsmsg.rules.yml

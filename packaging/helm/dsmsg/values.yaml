@@ -1,0 +1,126 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+#
+# The values of the chart, with their defaults. docs/INSTALL.md, "On Kubernetes", has the steps.
+
+# 3 survive the loss of one node, and 5 the loss of two. Further nodes join by themselves. Before you lower the number, remove the last
+# nodes with `dsmsg cluster remove`; afterwards delete their volumes.
+replicas: 3
+
+# What all objects are named after. Empty: the release, with "dsmsg-" in front unless it begins so. It cannot change later.
+fullnameOverride: ""
+
+# Your copy of packaging/container/Containerfile, of release 1.2 or later.
+image:
+  repository: dsmsg
+  tag: ""
+  pullPolicy: IfNotPresent
+  pullSecrets: [] # names
+
+# The Secret has the keys `cluster` (the nodes' shared secret) and `admin` (a token that may do everything), and for monitoring and the
+# deliverer the tokens `observe` and `deliver`. Each is made by `openssl rand -hex 32`.
+secret:
+  # The name of a Secret of your own. Empty: the chart makes one, which upgrades and `helm uninstall` keep. Argo CD and `helm template` cannot
+  # read it back, so they need your own. The chart's Secret is immutable, so that they fail instead of replacing it.
+  existing: ""
+
+# The volume of each node. Kubernetes lets neither value change later; enlarge the claims themselves.
+storage:
+  size: 10Gi
+  className: "" # empty: the cluster's default
+
+# Options of dsmsg-node without their dashes, such as `write-timeout: 9000`, or `host: "::"` for IPv6.
+settings:
+  log-format: json
+
+service:
+  type: ClusterIP
+  annotations: {}
+
+# Further ports for MQTT alone, such as [1883, 8883]. Port 8000 takes MQTT, too.
+mqtt:
+  ports: []
+
+tls:
+  enabled: false
+  required: true # false: clients may also connect in the clear
+  # A Secret with tls.crt, tls.key and ca.crt. The certificate is for servers and clients, and names NAME and each NAME-N.NAME-nodes.
+  # Every certificate of that authority counts as a node. Empty: cert-manager makes it.
+  existingSecret: ""
+  # For cert-manager, such as {name: internal, kind: ClusterIssuer}. Empty: an authority of this release alone.
+  issuerRef: {}
+  dnsNames: [] # further names, for clients outside
+
+# For the Prometheus operator. It scrapes with the token `observe`, which can only look.
+monitoring:
+  enabled: false
+  alerts: true # they cover all clusters that a Prometheus scrapes, so one release is enough
+  interval: 15s
+  labels: {} # those that your Prometheus selects by
+
+backup:
+  enabled: false
+  schedule: "17 3 * * *"
+  keep: 7
+  existingClaim: "" # empty: the chart makes a claim, which `helm uninstall` keeps
+  size: 50Gi
+  className: ""
+
+# Begins with a backup instead of an empty cluster. All volumes of the nodes must be new. Turn it off when the nodes are ready.
+restore:
+  enabled: false
+  # A file in the claim of the backups, or `latest`, which may be of an empty cluster that ran after the loss. Empty: the first pod waits
+  # for a file from you, and its log says how to send it.
+  file: ""
+  args: [] # for `dsmsg restore`, such as [--without-token, shop]
+
+# Delivers webhooks to the endpoints (docs/ENDPOINTS.md), with the token `deliver`.
+deliverer:
+  enabled: false
+  replicas: 2
+  settings: {} # of its section, such as `allow-networks: 10.0.0.0/8`
+  resources:
+    requests: { cpu: 100m, memory: 128Mi }
+    limits: { memory: 512Mi }
+
+# A node goes on serving for `drainSeconds` while Kubernetes takes it out of the service. Then it hands over and closes its databases.
+stop:
+  drainSeconds: 5
+  graceSeconds: 600
+
+disruptionBudget:
+  enabled: true
+  maxUnavailable: 1
+
+# For the nodes alone.
+resources:
+  requests: { cpu: "1", memory: 512Mi }
+  limits: { memory: 1Gi }
+affinity: {}
+topologySpreadConstraints: [] # empty: over machines, where that is possible; the chart adds a missing labelSelector
+extraEnv: []
+extraVolumes: []
+extraVolumeMounts: []
+
+# For backups, the restore and the setup.
+jobResources:
+  requests: { cpu: 100m, memory: 128Mi }
+  limits: { memory: 1Gi }
+
+# For all pods.
+nodeSelector: {}
+tolerations: []
+priorityClassName: ""
+serviceAccountName: ""
+podLabels: {}
+podAnnotations: {}
+podSecurityContext: # on OpenShift, set the three ids to null
+  runAsNonRoot: true
+  runAsUser: 10001
+  runAsGroup: 10001
+  fsGroup: 10001
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile: { type: RuntimeDefault }
+securityContext:
+  allowPrivilegeEscalation: false
+  readOnlyRootFilesystem: true
+  capabilities: { drop: [ALL] }

@@ -1,0 +1,54 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the chart renders. packaging/helm/check-chart.sh shows it to a real API server."""
+
+import tempfile
+import unittest
+
+from chart import CHART, FULL, MANIFEST, NO_CLUSTER, ROOT, helm, need_helm, render, template_of
+from chart import yaml
+from processes import run
+
+EVERYTHING = (*FULL, "--set", "restore.enabled=true,restore.file=latest")
+
+
+class Chart(unittest.TestCase):
+    def test_lint_finds_nothing(self):
+        for options in ((), EVERYTHING):
+            self.assertIn(" 0 chart(s) failed", helm("lint", "--strict", CHART, *options).stdout)
+
+    def test_the_manifest_is_made_from_the_chart(self):
+        need_helm()
+        with tempfile.NamedTemporaryFile("r") as made:
+            run(ROOT / "packaging/helm/make-manifest.sh", made.name, env=NO_CLUSTER)
+            self.assertEqual(made.read(), MANIFEST.read_text(), "run make-manifest.sh")
+
+    def test_the_alerts_are_the_shipped_ones(self):
+        self.assertEqual(render(*FULL)["PrometheusRule", "dsmsg"]["spec"], yaml.safe_load(
+            (ROOT / "packaging/prometheus/dsmsg.rules.yml").read_text()))
+
+    def test_with_a_secret_of_ones_own_each_rendering_is_the_same(self):
+        own = (*EVERYTHING, "--set", "secret.existing=mine")
+        self.assertEqual(render(*own), render(*own))
+
+    def test_any_release_gets_valid_names_of_its_own(self):
+        taken = set()
+        for release in ("dsmsg", "1", "a.b", "a-b", "x" * 52 + "a", "x" * 52 + "b"):
+            objects = render(*EVERYTHING, "--namespace", "9", release=release)
+            self.assertFalse(taken & objects.keys())
+            taken |= objects.keys()
+            for kind, name in objects:
+                self.assertRegex(name, "^[a-z][a-z0-9-]*[a-z0-9]$")
+                self.assertLessEqual(len(name), 52 if kind in ("StatefulSet", "CronJob") else 63)
+
+    def test_services_and_the_budget_select_only_nodes(self):
+        selected = [kind for (kind, _), each in render(*EVERYTHING).items() if template_of(each)
+                    and template_of(each)["metadata"]["labels"]["app"] == "dsmsg"]
+        self.assertEqual(selected, ["StatefulSet"])
+
+    def test_mistakes_are_refused_by_name(self):
+        for values, said in (("replica=3", "replica"), ("replicas=0", "replicas"),
+                             ("mqtt.ports={80}", "ports"), ("backup.keep=0", "keep"),
+                             ("settings.admin-token-file=", "option admin-token-file itself"),
+                             ("extraEnv[0].name=DSMSG_PEERS", "option peers itself"),
+                             ("restore.file=latest", "restore.enabled")):
+            self.assertIn(said, helm("template", "x", CHART, "--set", values, code=1).stderr)

@@ -1,0 +1,228 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The pods' own commands, through a first start, growth, lost volumes and a restore."""
+
+import http.server
+import json
+import re
+import secrets
+import signal
+import socket
+import threading
+import unittest
+from urllib.parse import urlsplit
+
+from chart import EXAMPLE, FULL, MANIFEST, RELEASED, objects_in, render
+from cluster import await_that
+from pods import Pods, address_of, enter_own_network
+from processes import run_cli
+
+RESTORE = ("--set", "restore.enabled=true")
+
+
+def setUpModule():
+    enter_own_network()
+
+
+class Case(unittest.TestCase):
+    def install(self, objects):
+        self.pods = self.enterContext(Pods(objects))
+        self.pods.secrets.setdefault(
+            self.pods.name, {key: secrets.token_hex(32).encode() for key in ("cluster", "admin")})
+        return self.pods
+
+    def begin(self, *numbers):
+        self.pods.start_nodes(*numbers)
+        self.pods.await_ready()
+        self.send("first")
+
+    def get(self, number, path):
+        def answer():
+            status, text = self.pods.ask(number, "GET", path)
+            return status == 200 and json.loads(text)
+        return await_that(answer, self.pods.nodes[number].logged)
+
+    def send(self, text, recipient="orders"):
+        body = {"recipient": recipient, "payload": text, "msg_id": text}
+        await_that(lambda: self.pods.ask(min(self.pods.nodes), "POST", "/send", body)[0] == 200)
+
+    def assert_all_have(self, *texts):
+        self.pods.await_ready()
+        for number in self.pods.nodes:
+            page = self.get(number, "/messages?recipient=orders&consistency=linearizable")
+            self.assertEqual([message["payload"] for message in page["messages"]], list(texts))
+        await_that(lambda: [member["role"] for member in self.get(0, "/cluster/members")["members"]]
+                   == ["voter"] * len(self.pods.nodes))
+
+    def await_log(self, container, text):
+        await_that(lambda: text in container.logged(), container.logged)
+
+
+class Manifest(Case):
+    def test_pods_of_1_1_upgrade_grow_and_lose_volumes(self):
+        pods = self.install(objects_in(RELEASED.read_text()))
+        self.begin(0, 1, 2)
+        for number in (2, 1, 0):
+            pods.objects = objects_in(RELEASED.read_text())
+            pods.delete(number)
+            pods.objects = objects_in(MANIFEST.read_text())
+            pods.start_nodes(number)
+            self.assert_all_have("first")
+
+        pods.start_nodes(3, 4)  # kubectl scale
+        self.assert_all_have("first")
+        self.send("second")
+        pods.lose_volumes(0, 4)
+        pods.start_nodes(0, 4)
+        self.assert_all_have("first", "second")
+
+    def test_two_lost_volumes_wait_for_the_third_which_is_recovered(self):
+        pods = self.install(objects_in(MANIFEST.read_text()))
+        self.begin(0, 1, 2)
+        self.assert_all_have("first")
+        self.assertEqual(pods.ask(0, "GET", "/messages", token="")[0], 401)
+        pods.kill(2)
+        pods.lose_volumes(0, 1)
+        pods.start_nodes(0, 1)
+        awaited = "Not heard from http://dsmsg-2.dsmsg-nodes:8000, which may have the data"
+        self.await_log(pods.nodes[0], awaited)
+        self.assertIn(awaited, pods.execute(0, "dsmsg", "status", code=3))
+
+        pods.start_nodes(2)
+        await_that(lambda: "dsmsg recover" in self.get(2, "/status")["explain"])
+        self.assertEqual([pods.probe(number) for number in range(3)], [False] * 3)
+        self.assertEqual([pods.probe(number, "liveness") for number in range(3)], [True] * 3)
+        pods.execute(2, "touch", "/var/lib/dsmsg/recover")
+        pods.delete(2)
+        pods.start_nodes(2)
+        self.assert_all_have("first")
+        self.assertNotIn("recover", pods.execute(2, "ls", "/var/lib/dsmsg").split())
+
+    def test_the_scaler_of_the_example_sees_the_queue_and_can_only_look(self):
+        pods = self.install(objects_in(MANIFEST.read_text()))
+        self.begin(0, 1, 2)
+        printed = [pods.execute(0, "sh", "-c", f"{command} 2>/dev/null").strip() for command in
+                   re.findall(r"dsmsg (?:token|queue) create [^#)\n]*", EXAMPLE.read_text())]
+        scaler, worker = printed[-2:]
+        pods.secrets["orders"] = {"worker": worker.encode()}
+        example = objects_in(EXAMPLE.read_text())
+        triggers = example["ScaledObject", "orders-worker"]["spec"]["triggers"]
+
+        def values(number):
+            return [json.loads(pods.ask(number, "GET", urlsplit(asked["url"]).path, token=scaler)[1]
+                               ).get(asked["valueLocation"])
+                    for asked in (trigger["metadata"] for trigger in triggers)]
+
+        self.send("second")
+        for number in range(3):
+            await_that(lambda: values(number) == [2, 0], lambda: str(values(number)))
+        self.assertEqual(pods.ask(0, "POST", "/queue/orders/take", token=scaler)[0], 403)
+        self.assertEqual(pods.ask(0, "POST", "/in/orders", "job", token=scaler)[0], 403)
+        working = pods.start(example["Deployment", "orders-worker"])
+        await_that(lambda: values(0) == [0, 1], working.logged)
+        working.send(signal.SIGTERM)
+        await_that(lambda: not working.runs())
+        self.assertEqual(values(0), [0, 0])
+        self.assertEqual(self.get(0, "/queue/orders")["totals"]["done"], 2)
+
+
+class Receiver(http.server.BaseHTTPRequestHandler):
+    def do_POST(self):
+        self.server.bodies.append(self.rfile.read(int(self.headers["Content-Length"])))
+        self.send_response(204)
+        self.end_headers()
+
+    def log_message(self, *_):
+        pass
+
+
+class Chart(Case):
+    def issue_certificate(self):
+        """As cert-manager would."""
+        spec = self.pods.objects["Certificate", self.pods.name]["spec"]
+        run_cli(self.pods.folder, "certs", "tls", ",".join(spec["dnsNames"]))
+        files = {"ca.crt": "ca", "tls.crt": self.pods.name, "tls.key": f"{self.pods.name}-key"}
+        self.pods.secrets[spec["secretName"]] = {
+            key: (self.pods.folder / f"tls/{file}.pem").read_bytes() for key, file in files.items()}
+
+    def assert_scrapes(self):
+        (endpoint,) = self.pods.workload("ServiceMonitor")["spec"]["endpoints"]
+        token = self.pods.secret(endpoint["authorization"]["credentials"]["key"])
+        await_that(lambda: "dsmsg_raft_serving" in self.pods.ask(
+            2, "GET", endpoint["path"], token=token, scheme=endpoint["scheme"].upper())[1])
+        self.assertEqual(self.pods.ask(0, "POST", "/in/orders", "job", token=token)[0], 403)
+
+    def assert_delivers(self, deliverer):
+        server = self.enterContext(http.server.HTTPServer(("127.0.0.1", 0), Receiver))
+        server.bodies = []
+        threading.Thread(target=server.serve_forever).start()
+        self.addCleanup(server.shutdown)
+        self.pods.execute(0, "dsmsg", "endpoint", "create", "shop", "--filter", "paid",
+                          "--url", f"http://127.0.0.1:{server.server_port}/")
+        self.send("event", "paid")
+        await_that(lambda: server.bodies == [b'"event"'], deliverer.logged)
+        deliverer.send(signal.SIGTERM)
+        deliverer.finish()
+
+    def test_all_parts_work_over_tls_and_come_back_from_a_backup(self):
+        pods = self.install(render(*FULL, release="shop"))
+        self.issue_certificate()
+        setup = pods.start(pods.workload("Job", "setup"))
+        deliverer = pods.start(pods.workload("Deployment"))  # before its token exists
+        self.begin(2, 0, 1)
+        self.assertNotIn(pods.secret("observe"), setup.finish())
+        self.assertEqual(pods.ask(0, "GET", "/status", scheme="HTTP")[0], 400)
+        self.assertIn("DSMSG_MQTT_URGENT=$(DSMSG_ID)/#", pods.execute(0, "env"))
+        for port in (1883, 8883):
+            socket.create_connection((address_of(0), port)).close()
+        self.assert_delivers(deliverer)
+        self.assert_scrapes()
+        pods.secrets[pods.name]["observe"] = secrets.token_hex(32).encode() + b"\n"
+        pods.start(pods.workload("Job", "setup")).finish()
+        pods.secrets[pods.name]["observe"] = pods.secret("observe").strip().encode()
+        self.assert_scrapes()
+
+        for text in ("second", "third", "fourth"):
+            self.send(text)
+            pods.start(pods.workload("CronJob")).finish()
+        self.assertEqual(len(list(pods.claim("dsmsg-shop-backups").glob("*.backup"))), 2)
+
+        pods.objects = render(*FULL, *RESTORE, "--set", "restore.file=latest", release="shop")
+        pods.lose_volumes(0)
+        waiting = pods.prepare(0)
+        self.assertIn("Nothing is restored", pods.start(pods.workload("Job", "restore")).finish(1))
+        pods.lose_volumes(1, 2)
+        pods.start_nodes(1)
+        restore = pods.start(pods.workload("Job", "restore"))
+        self.await_log(restore, "Waiting for https://dsmsg-shop-2")
+        pods.start_nodes(2)
+        restore.finish()
+        waiting.finish()
+        pods.start_nodes(0)
+        self.assert_all_have("first", "second", "third", "fourth")
+        self.assert_scrapes()
+
+    def test_one_replica_is_restored_from_a_file_and_grows(self):
+        pods = self.install(render("--set", "replicas=1"))
+        self.begin(0)
+        self.assertIn("second cluster", pods.prepare(1).finish(1))
+        pods.execute(0, "dsmsg", "backup", "/var/lib/dsmsg/copy")
+        backup = (pods.claim("data-dsmsg-0") / "copy").read_bytes()
+        pods.lose_volumes(0)
+
+        pods.objects = render("--set", "replicas=1", *RESTORE)
+        waiting = pods.prepare(0)
+        self.await_log(waiting, "Waiting for a backup")
+        advised = re.search(r"-c prepare -- (.*) <FILE", waiting.logged())[1].split()
+        pods.prepare(0, advised).finish(1, input=backup[:-20])
+        waiting.send(signal.SIGTERM)
+        waiting.finish(143)
+        pods.prepare(0, advised).finish(input=backup)
+        pods.start_nodes(0)
+        self.assert_all_have("first")
+        for replicas in (3, 5):
+            pods.objects = render("--set", f"replicas={replicas}")
+            pods.start_nodes(replicas - 2, replicas - 1)
+            self.assert_all_have("first")
+        pods.kill(0)
+        pods.start_nodes(0)
+        self.assert_all_have("first")
