@@ -14,13 +14,13 @@ namespace {
 
 constexpr std::array<std::string_view, actCount> actNames{"observe", "send",       "as",      "read",
                                                           "consume", "administer", "publish", "subscribe",
-                                                          "deny",    "endpoint",   "deliver"};
+                                                          "deny",    "endpoint",   "deliver", "backup"};
 constexpr std::string_view replyPrefix = "reply.";
 constexpr std::string_view privateReplyPrefix = "reply.@";
 
 bool hasNames(Act act)
 {
-    return act != Act::Observe && act != Act::Administer && act != Act::Deliver;
+    return act != Act::Observe && act != Act::Administer && act < Act::Deliver;
 }
 
 /// The filter of a grant, with %u and %c filled in. If a value is missing or has a wildcard, a right gets an
@@ -116,11 +116,14 @@ std::optional<std::string_view> ownerOfReplyAddress(std::string_view name)
 
 Need needOf(const std::vector<Grant>& grants)
 {
+    Need need;
     for (const Grant& grant : grants) {
+        if (grant.act == Act::Backup)
+            return {Release::V1_2, "the right backup"};
         if (grant.act > Act::Administer)
-            return {Release::V1_1, grant.hasFilter() ? "a right by filter" : "a right to endpoints"};
+            need = {Release::V1_1, grant.hasFilter() ? "a right by filter" : "a right to endpoints"};
     }
-    return {};
+    return need;
 }
 
 std::string toText(const Grant& grant)
@@ -135,9 +138,10 @@ Result<Grant> readGrant(std::string_view text)
     const std::string_view act = text.substr(0, colon);
     const auto found = std::ranges::find(actNames, act);
     if (found == actNames.end())
-        return Error{Error::Kind::Invalid, "\"" + std::string(act) +
-                                               "\" is no right; there are observe, send, as, read, consume, "
-                                               "administer, publish, subscribe, deny, endpoint and deliver"};
+        return Error{Error::Kind::Invalid,
+                     "\"" + std::string(act) +
+                         "\" is no right; there are observe, send, as, read, consume, "
+                         "administer, publish, subscribe, deny, endpoint, deliver and backup"};
     Grant grant{static_cast<Act>(found - actNames.begin())};
     if (grant.hasFilter()) {
         grant.names = colon == std::string_view::npos ? "#" : text.substr(colon + 1);
@@ -180,7 +184,7 @@ bool Token::may(Act act, std::string_view what, std::string_view client) const
     bool isGranted = false;
     bool hasFilters = false;
     for (const Grant& grant : grants) {
-        if (grant.act == Act::Administer)
+        if (grant.act == Act::Administer || (grant.act == Act::Backup && act == Act::Observe))
             return true;
         isGranted = isGranted || (grant.act == act && grant.reaches(what, name));
         hasFilters = hasFilters || grant.hasFilter();
@@ -203,7 +207,8 @@ bool Token::may(Act act, std::string_view what, std::string_view client) const
 bool Token::maySome(Act act) const
 {
     return std::ranges::any_of(grants, [&](const Grant& grant) {
-        return grant.act == Act::Administer || grant.act == act || grant.act == byFilter(act);
+        return grant.act == Act::Administer || grant.act == act || grant.act == byFilter(act) ||
+               (grant.act == Act::Backup && act == Act::Observe);
     });
 }
 

@@ -62,8 +62,9 @@ enum class Act : std::uint8_t
     Deny,       ///< revokes Send, Read and Consume, by a topic filter
     Endpoint,   ///< to create, change and inspect an endpoint
     Deliver,    ///< the events of all endpoints
+    Backup,     ///< the whole state as a backup; includes Observe
 };
-inline constexpr std::size_t actCount = 11;
+inline constexpr std::size_t actCount = 12;
 
 struct Grant
 {

@@ -75,22 +75,21 @@ private Q_SLOTS:
 
     void everyRouteAsksForItsRight()
     {
-        const std::map<std::string, std::string> tokens = {{"observe", give("o", R"(["observe"])")},
-                                                           {"read", give("r", R"(["read"])")},
-                                                           {"consume", give("c", R"(["consume"])")},
-                                                           {"send", give("s", R"(["send"])")},
-                                                           {"as", give("a", R"(["as"])")},
-                                                           {"endpoint", give("e", R"(["endpoint"])")},
-                                                           {"administer", root_}};
+        const std::map<std::string, std::string> tokens = {
+            {"observe", give("o", R"(["observe"])")}, {"read", give("r", R"(["read"])")},
+            {"consume", give("c", R"(["consume"])")}, {"send", give("s", R"(["send"])")},
+            {"as", give("a", R"(["as"])")},           {"endpoint", give("e", R"(["endpoint"])")},
+            {"backup", give("b", R"(["backup"])")},   {"administer", root_}};
         const std::map<Right, std::set<std::string>> enough = {
-            {Right::Token, {"observe", "read", "consume", "send", "as", "endpoint"}},
-            {Right::Observe, {"observe"}},
+            {Right::Token, {"observe", "read", "consume", "send", "as", "endpoint", "backup"}},
+            {Right::Observe, {"observe", "backup"}},
             {Right::Read, {"read", "consume"}},
-            {Right::List, {"observe", "consume", "endpoint"}},
+            {Right::List, {"observe", "consume", "endpoint", "backup"}},
             {Right::Consume, {"consume"}},
             {Right::Follow, {"consume"}},
             {Right::Endpoint, {"endpoint"}},
             {Right::Send, {"send"}},
+            {Right::Backup, {"backup"}},
             {Right::Join, {}},
             {Right::Administer, {}}};
         for (const api::Route& route : api::allRoutes()) {

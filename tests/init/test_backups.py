@@ -83,3 +83,19 @@ class Backups(unittest.TestCase):
                    cwd=self.cluster.folder, env=variables)
         self.assertRegex(done.stdout, r"\Acrowded 3 \nfull 3 dsmsg-000001-\w+\.backup\n\Z")
         self.assertRegex(done.stderr, "too little of its disk.*\n.*free some space")
+
+    def test_the_right_backup_suffices_and_changes_nothing(self):
+        root = self.cli("token", "create", "root", "--allow", "administer").stdout.strip()
+        copier, viewer = (
+            self.cli("token", "create", right, "--allow", right, token=root).stdout.strip()
+            for right in ("backup", "observe"))
+        self.back_up(1, token=copier)
+        self.assertIn("lacks the right backup", self.back_up(1, token=viewer, code=1).stderr)
+        self.cli("send", "--to", "a", "text", token=copier, code=1)
+        self.cli("token", "create", "more", "--allow", "observe", token=copier, code=1)
+        self.cluster.restart(0)
+        self.back_up(1, token=copier)
+        self.assertEqual(self.numbers(), [2])
+        restored = self.cli("restore", *self.folder.iterdir(), "--data-dir", "new", "--id", "new",
+                            "--url", self.cluster.urls[0])
+        self.assertRegex(restored.stdout + restored.stderr, "backup .*backup")

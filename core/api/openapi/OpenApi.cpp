@@ -57,6 +57,7 @@ Access accessOf(front::Right right)
     case Right::Follow:     return {"consume", "Needs the right `consume`, or both `send` and `read`."};
     case Right::Endpoint:   return {"consume", "Needs the right `endpoint`."};
     case Right::Send:       return {"send", "Needs the right `send`."};
+    case Right::Backup:     return {"administer", "Needs the right `backup`."};
     case Right::Join:
     case Right::Administer: break;
     }

@@ -24,6 +24,7 @@ enum class Right : std::uint8_t
     Follow,   ///< to consume, or to send and read
     Endpoint, ///< without a name: for some endpoint
     Send,
+    Backup,
     Join, ///< to administer, or a node
     Administer,
 };
@@ -40,8 +41,8 @@ struct Operation
 {
     Right right = Right::Administer;
     Effect effect = Effect::Changes;
-    bool aboutNode = false; ///< shows only this node, so that a node that knows no tokens yet may answer
-    bool byLeader = false;  ///< a replica::LeaderRequest
+    bool aboutNode = false;     ///< shows only this node, so that a node that knows no tokens yet may answer
+    bool byLeader = false;      ///< a replica::LeaderRequest
     bool readsMessages = false; ///< refused on a joining or removed node: its state only looks complete
     bool readsSettings = false; ///< refused on a removed node
     bool needsFaults = false;   ///< only on a node with fault injection
@@ -91,7 +92,7 @@ inline constexpr Operation consume{.right = Right::Consume, .effect = Effect::Fl
 inline constexpr Operation manage{.right = Right::Consume, .byLeader = true}; ///< an inbox, a queue or a bridge
 inline constexpr Operation inspectEndpoint{.right = Right::Endpoint, .effect = Effect::Reads, .byLeader = true, .readsMessages = true};
 inline constexpr Operation manageEndpoint{.right = Right::Endpoint, .byLeader = true};
-inline constexpr Operation backUp{.right = Right::Administer, .effect = Effect::Reads, .readsMessages = true};
+inline constexpr Operation backUp{.right = Right::Backup, .effect = Effect::Reads, .readsMessages = true};
 inline constexpr Operation listTokens{.right = Right::Administer, .effect = Effect::Reads};
 inline constexpr Operation listClients{.right = Right::Administer, .effect = Effect::Reads};
 inline constexpr Operation listSessions{.right = Right::Administer, .effect = Effect::Reads, .readsMessages = true};

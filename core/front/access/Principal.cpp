@@ -72,6 +72,8 @@ std::optional<Failure> Principal::refusal(const Operation& operation, std::strin
                             : check(Act::Endpoint);
     case Right::Send:
         return name.empty() ? unless(token_->maySome(Act::Send), Act::Send, {}) : check(Act::Send);
+    case Right::Backup:
+        return check(Act::Backup);
     case Right::Administer:
     case Right::Join:
         return check(Act::Administer);

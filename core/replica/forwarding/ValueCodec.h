@@ -124,7 +124,7 @@ void parts(In& in, std::array<std::uint64_t, Size>& numbers)
 /// The last value of each enumeration.
 inline constexpr std::tuple lastValues{Error::Kind::OverLimit,
                                        messaging::Credential::Kind::Vouched,
-                                       messaging::Act::Deliver,
+                                       messaging::Act::Backup,
                                        messaging::JobState::Cancelled,
                                        messaging::JobStatus::Failed,
                                        messaging::Holder::Kind::Unclaimed,
