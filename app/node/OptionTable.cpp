@@ -84,6 +84,9 @@ void addIdentity(std::vector<OptionSpec>& all)
               "file whose first line is a token that may do everything on this node, whatever tokens the "
               "cluster has",
               text([](NodeSettings& s, const std::string& v) { s.adminTokenFile = v; }));
+    addOption(all, "first-tokens", "NAME:RIGHT:HASH,...", "",
+              "tokens for a cluster that has none, as dsmsg init writes them; the node is then never open",
+              list(storeFirstTokens));
 }
 
 void addReplication(std::vector<OptionSpec>& all)

@@ -5,6 +5,7 @@
 #include <cctype>
 #include <charconv>
 
+#include <QRegularExpression>
 #include <QUrl>
 
 #include "app/program/Sizes.h"
@@ -90,6 +91,29 @@ Result<void> storeId(const std::string& value, NodeSettings& settings)
     if (value.empty() || value.size() > 64 || !plain)
         return invalid("\"" + value + "\" is not a node id: use 1 to 64 letters, digits, '-', '_' or '.'");
     settings.server.node.id = value;
+    return {};
+}
+
+Result<void> storeFirstTokens(const std::string& value, NodeSettings& settings)
+{
+    constexpr std::size_t half = 32; // bytes of the secret's hash, and of the key for tickets
+    const QRegularExpression form(QStringLiteral(R"(\A\s*(\w[\w.-]{0,63}):(\w+):([0-9a-f]{128})\s*\z)"));
+    if (value.empty()) // an empty variable must not open the node
+        return {};
+    const QStringList given = QString::fromStdString(value).split(QLatin1Char(','));
+    std::vector<messaging::Token> tokens(std::size_t(given.size()));
+    for (std::size_t at = 0; at < tokens.size(); ++at) {
+        const QRegularExpressionMatch parts = form.match(given[qsizetype(at)]);
+        const auto grant = messaging::readGrant(parts.captured(2).toStdString());
+        if (!grant || (at == 0 && grant->act != messaging::Act::Administer))
+            return invalid("write it as dsmsg init does: NAME:administer:HASH, then further NAME:RIGHT:HASH");
+        const QByteArray hashes = QByteArray::fromHex(parts.captured(3).toLatin1());
+        tokens[at].name = parts.captured(1).toStdString();
+        tokens[at].secretHash.assign(hashes.constData(), half);
+        tokens[at].ticketKey.assign(hashes.constData() + half, half);
+        tokens[at].grants.push_back(*grant);
+    }
+    settings.server.node.firstTokens = std::move(tokens);
     return {};
 }
 

@@ -25,6 +25,7 @@ inline Store list(Store store)
 
 Result<void> storeId(const std::string& value, NodeSettings& settings);
 Result<void> storeMode(const std::string& value, NodeSettings& settings);
+Result<void> storeFirstTokens(const std::string& value, NodeSettings& settings);
 Result<void> storeRoom(const std::string& value, NodeSettings& settings);
 Result<void> storeOnFollower(const std::string& value, NodeSettings& settings);
 Result<void> storeCorrection(const std::string& value, NodeSettings& settings);

@@ -72,7 +72,7 @@ Replica::Replica(Settings settings, raft::Identity identity, const Found& found,
     , retention_(
           engine_, leadership_, orders_, quotas_, settings_, [this] { return whyRemovalIsLate(); },
           [this] { writes_.forgetsNothing(); }, [this](const RoomLook& look) { roomWatch_.seen(look); })
-    , tokens_(engine_, leadership_, orders_)
+    , tokens_(engine_, leadership_, orders_, settings_)
     , tokenWatch_(engine_, identity_.server, found.log)
     , bridges_(engine_, leadership_, orders_)
     , sessions_(engine_, leadership_, orders_, writes_, queues_.offers(), time_, screening_, settings_)

@@ -5,6 +5,8 @@
 #include <cstdint>
 
 #include "core/base/Clock.h"
+#include "core/base/Constant.h"
+#include "core/messaging/Token.h"
 #include "core/raft/Settings.h"
 #include "core/replica/ApplyPacer.h"
 #include "core/replica/LogGauge.h"
@@ -45,6 +47,8 @@ struct Settings
     TimeOptions time;
     ApplyPacer::Times applying;
     RoomOption firstRoom{};
+    /// The leader gives these to a cluster without tokens. The first one administers.
+    Constant<std::vector<messaging::Token>> firstTokens{};
     Milliseconds writeTimeout{5000};
     std::uint64_t diskReserveBytes = 64u << 20;
     LogGauge::Keep logKept;                            ///< how much of the log a compaction keeps
@@ -54,8 +58,8 @@ struct Settings
     /// How long the messages of MQTT clients stay, and their sessions without a connection.
     Duration mqttKeep = std::chrono::hours(7 * 24);
     Duration sessionTimeout = std::chrono::seconds(6); ///< see ExchangedSessions
-    std::size_t ordersPerEntryMax = 1000;        ///< cursors that one entry moves
-    std::size_t inboxAcksWaitingMax = 16384;     ///< acknowledgements of inboxes without an answer
+    std::size_t ordersPerEntryMax = 1000;              ///< cursors that one entry moves
+    std::size_t inboxAcksWaitingMax = 16384;           ///< acknowledgements of inboxes without an answer
     /// A batch of the queues that hands out this many messages does not delay the next batch.
     std::size_t queueBatchLarge = 100;
     std::size_t queueRequestsWaitingMax = 16384; ///< requests to queues without an answer

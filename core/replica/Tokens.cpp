@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/replica/Tokens.h"
 
+#include "core/replica/Levels.h"
+
 namespace dsmsg::replica {
 
 namespace {
@@ -82,6 +84,20 @@ Result<messaging::SetToken> AmendToken::resolved(const messaging::Access& access
     if (auto why = access.objection(order))
         return std::move(*why);
     return order;
+}
+
+/// A leader that can order has applied all earlier terms, so it brings back no token that was revoked.
+void Tokens::proposeFirst()
+{
+    if (leadership_.cannotOrder())
+        return;
+    std::vector<messaging::Order> orders;
+    for (messaging::Token token : first_) {
+        token.created = engine_.wall();
+        if (!whyNotYet(messaging::needOf(token.grants), engine_))
+            orders.emplace_back(messaging::SetToken{token.name, token});
+    }
+    areFirstProposed_ = leadership_.propose(orders).has_value();
 }
 
 void Tokens::handle(const ChangeToken& change, AnswerTo<ChangeToken> answer)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Tokens are given out, changed and revoked through the log; the state decides whether a change is allowed
-// (messaging/Access.h).
+// (messaging/Access.h). A leader that finds no token proposes Settings::firstTokens.
 #pragma once
 
 #include "core/replica/Orders.h"
@@ -11,10 +11,11 @@ namespace dsmsg::replica {
 class Tokens final : public Part
 {
 public:
-    Tokens(Engine& engine, Leadership& leadership, Orders& orders)
+    Tokens(Engine& engine, Leadership& leadership, Orders& orders, const Settings& settings)
         : engine_(engine)
         , leadership_(leadership)
         , orders_(orders)
+        , first_(*settings.firstTokens)
     {
     }
 
@@ -28,13 +29,22 @@ public:
     const std::shared_ptr<const messaging::Access>& access() const { return access_; }
 
     void applied(const StateReport& report) override { access_ = report.access; }
+    void leadershipChanged() override { areFirstProposed_ = false; }
+    void endTurn() override
+    {
+        if (!first_.empty() && access_->open() && !areFirstProposed_)
+            proposeFirst();
+    }
 
 private:
+    void proposeFirst();
     void carryOut(const Result<messaging::SetToken>& resolved, AnswerTo<ChangeToken> answer);
 
     Engine& engine_;
     Leadership& leadership_;
     Orders& orders_;
+    const std::vector<messaging::Token>& first_;
+    bool areFirstProposed_ = false; ///< in this term
     std::shared_ptr<const messaging::Access> access_ = std::make_shared<const messaging::Access>();
 };
 

@@ -122,6 +122,7 @@ Result<void> NodeServer::openFront()
             return reader.error();
         gateway_ = node_->makeGateway();
         const QString advertised = QUrl(QString::fromStdString(options_.node.advertiseUrl)).host();
+        const std::vector<messaging::Token>& first = *options_.node.firstTokens;
         front_ = std::make_unique<front::Front>(
             front::Front::Parts{*gateway_,
                                 std::move(*reader),
@@ -129,7 +130,8 @@ Result<void> NodeServer::openFront()
                                 options_.http,
                                 options_.node.id,
                                 options_.forwards,
-                                {options_.node.secret, options_.adminToken, options_.node.oldSecret}});
+                                {options_.node.secret, options_.adminToken, options_.node.oldSecret,
+                                 first.empty() ? std::string() : first.front().secretHash}});
         api_ = std::make_unique<api::Api>(
             *front_, gateway_->answerBudget(),
             http::ServerSettings{
@@ -168,7 +170,7 @@ void NodeServer::watchExpiries()
 
 bool NodeServer::isOpen() const
 {
-    return gateway_->access()->open() && options_.adminToken.empty();
+    return gateway_->access()->open() && options_.adminToken.empty() && options_.node.firstTokens->empty();
 }
 
 bool NodeServer::mayStartOver() const

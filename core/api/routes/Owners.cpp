@@ -51,11 +51,14 @@ void revokeToken(const Request& request, const Caller& caller)
     std::optional<messaging::Departure> order;
     if (const auto refusal = readDeparture(*query, order))
         return caller.refuse(*refusal);
+    const bool mayOpen = query->find("open") == "true";
+    if (mayOpen && caller.services.front.authenticator().hasFirstTokens())
+        return caller.refuse({409,
+                              "a cluster with --first-tokens is never open; rotate its last token instead, "
+                              "or restart all nodes without that option"});
     if (!order)
         return caller.administer(request,
-                                 replica::ChangeToken{{request.segment, std::nullopt},
-                                                      std::nullopt,
-                                                      query->find("open") == "true"},
+                                 replica::ChangeToken{{request.segment, std::nullopt}, std::nullopt, mayOpen},
                                  okToRemoval<messaging::SetToken>);
     order->token = request.segment;
     caller.administer(request, replica::RemoveOwner{std::move(*order)}, okToRemoval<messaging::Departure>);

@@ -59,6 +59,7 @@ Authenticator::Authenticator(node::Gateway& gateway, messaging::MessageReader& r
     , clock_(clock)
     , nodeToken_(nodeTokenOf(secrets.cluster))
     , oldNodeToken_(nodeTokenOf(secrets.oldCluster))
+    , firstAdminHash_(secrets.firstAdminHash)
     , own_(secrets.adminToken.empty() ? nullptr : administratorWith(secrets.adminToken))
     , anonymous_(make(Principal::Kind::Anonymous))
     , node_(make(Principal::Kind::Node, {Credential::Kind::Node}))
@@ -119,7 +120,8 @@ PrincipalPtr Authenticator::recognize(const Credential& credential)
 /// Even in an open cluster the principal keeps its credential: the leader may have the first token already.
 PrincipalPtr Authenticator::withoutTokens(const Credential& credential, bool open) const
 {
-    const bool current = knowledge_ == TokenKnowledge::Current;
+    const bool awaitsFirst = hasFirstTokens() && access_->open();
+    const bool current = knowledge_ == TokenKnowledge::Current && !awaitsFirst;
     if (current && open)
         return credential.kind == Credential::Kind::None ? anonymous_
                                                          : make(Principal::Kind::Anonymous, credential);
@@ -129,7 +131,9 @@ PrincipalPtr Authenticator::withoutTokens(const Credential& credential, bool ope
         return node_;
     if (current)
         return nullptr;
-    const bool blank = open && knowledge_ == TokenKnowledge::Blank;
+    // The first administrator may see why no cluster forms.
+    const bool blank = knowledge_ == TokenKnowledge::Blank &&
+                       (awaitsFirst ? sameSecret(*credential.secretHash, firstAdminHash_) : open);
     return make(blank ? Principal::Kind::Deferred : Principal::Kind::Unverified, credential, tokensUnknown);
 }
 

@@ -29,9 +29,11 @@ public:
     /// The secrets that this node is configured with. An empty one is not set.
     struct Secrets
     {
-        std::string cluster;    ///< the secret that the nodes share
-        std::string adminToken; ///< of this node alone; has all rights. If set, the node is not open
+        std::string cluster;      ///< the secret that the nodes share
+        std::string adminToken;   ///< of this node alone; has all rights. If set, the node is not open
         std::string oldCluster{}; ///< the previous secret, during a rotation
+        /// The hash of the administrator among the first tokens. If set, the node is not open.
+        std::string firstAdminHash{};
     };
 
     /// All arguments but the secrets outlive this object.
@@ -57,7 +59,8 @@ public:
     static bool wasRejected(const Principal& principal);
 
     /// Whether every client may do everything.
-    bool isOpen() const { return access_->open() && !own_; }
+    bool isOpen() const { return access_->open() && !own_ && !hasFirstTokens(); }
+    bool hasFirstTokens() const { return !firstAdminHash_.empty(); }
     const messaging::Access& access() const { return *access_; }
     std::uint64_t rejected() const { return rejected_; } ///< wrong credentials, since start
 
@@ -76,6 +79,7 @@ private:
     const Clock& clock_;
     const std::string nodeToken_;
     const std::string oldNodeToken_;
+    const std::string firstAdminHash_;
     const std::shared_ptr<const messaging::Token> own_; ///< the token of Secrets::adminToken
     const PrincipalPtr anonymous_;
     const PrincipalPtr node_;
