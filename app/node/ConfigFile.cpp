@@ -8,6 +8,7 @@
 #include <sstream>
 
 #include <QFile>
+#include <QFileInfo>
 
 #include "core/base/PlainText.h"
 
@@ -55,6 +56,15 @@ std::optional<std::string> textOf(const OptionSpec& option, const toml::node& va
     if (const toml::array* array = value.as_array(); array != nullptr && isList(option))
         return joined(*array);
     return std::nullopt;
+}
+
+/// Other relative paths count from the working directory, as they do on the command line.
+std::string located(std::string value, const QFile& source)
+{
+    constexpr std::string_view folder = "{folder}";
+    if (value.starts_with(folder))
+        value.replace(0, folder.size(), QFileInfo(source).absolutePath().toStdString());
+    return value;
 }
 
 const char* typeWords(const OptionSpec& option)
@@ -133,7 +143,7 @@ ConfigFile readConfigFile(const std::string& path)
             continue;
         }
         if (auto given = textOf(*option, value))
-            file.lines.push_back({option, std::move(*given), origin});
+            file.lines.push_back({option, located(std::move(*given), source), origin});
         else
             file.problems.push_back(origin + ", " + name + ": " + typeWords(*option));
     }
@@ -146,6 +156,7 @@ std::string exampleConfig()
     std::ostringstream out;
     out << "# dsmsg-node: every option with its default, and without # what a new cluster should have. An option on the\n"
            "# command line (--write-timeout 3000) or in the environment (DSMSG_WRITE_TIMEOUT=3000) wins over this file.\n"
+           "# A path that begins with {folder}/ is in the folder of this file.\n"
            "# Check a file with: dsmsg-node --config FILE --check-config\n";
     for (const OptionSpec& option : optionTable()) {
         out << "\n";
