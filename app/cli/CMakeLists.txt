@@ -37,6 +37,7 @@ add_library(dsmsg_cli STATIC
   hook/Hook.cpp hook/Hook.h hook/HookList.cpp hook/HookList.h
   inbox/CommandReader.cpp inbox/CommandReader.h inbox/Cursors.cpp inbox/Cursors.h inbox/Inbox.cpp inbox/InboxRun.cpp inbox/InboxRun.h
   inbox/PipeReader.cpp inbox/PipeReader.h inbox/Reader.h
+  init/Init.cpp init/Machines.cpp init/Machines.h
   messages/GapReport.cpp messages/GapReport.h messages/MessageRemoval.cpp messages/MessageRemoval.h messages/Messages.cpp messages/Tail.cpp
   mqtt/Accounts.cpp mqtt/Accounts.h mqtt/Actions.h mqtt/Admission.cpp mqtt/Admission.h mqtt/BrokerLink.cpp mqtt/BrokerLink.h
   mqtt/Changes.cpp mqtt/Configuration.cpp mqtt/Configuration.h mqtt/Import.cpp mqtt/ImportedUsers.cpp mqtt/ImportedUsers.h mqtt/Lists.cpp
@@ -69,6 +70,8 @@ target_compile_options(dsmsg_cli PRIVATE ${dsmsg_layer_options})
 dsmsg_with_exceptions(arguments/Profiles.cpp)
 # net only for what a base URL is: the one that a node compares its own with.
 target_link_libraries(dsmsg_cli PUBLIC dsmsg_program dsmsg_backup dsmsg_drafts dsmsg_soak dsmsg_bench dsmsg_storage dsmsg_net OpenSSL::Crypto PkgConfig::tomlplusplus)
+# front only for the hashes of the first tokens.
+target_link_libraries(dsmsg_cli PRIVATE dsmsg_front)
 
 add_executable(dsmsg main.cpp)
 target_precompile_headers(dsmsg REUSE_FROM dsmsg_precompiled)

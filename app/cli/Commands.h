@@ -63,6 +63,7 @@ extern const Command verifyCommand;
 extern const Command restoreCommand;
 extern const Command salvageCommand;
 extern const Command recoverCommand;
+extern const Command initCommand;
 extern const Command certsCommand;
 extern const Command tokenCommand;
 extern const Command whoamiCommand;

@@ -22,18 +22,6 @@ Error wrong(const QString& path, const toml::source_region& where, const QString
     return {Error::Kind::Invalid, filled("%1, line %2: %3", path, where.begin.line, what).toStdString()};
 }
 
-Result<toml::table> parse(const QString& path, const QByteArray& content)
-{
-    const auto text = plainText({content.constData(), std::size_t(content.size())});
-    if (!text)
-        return Error{Error::Kind::Invalid, path.toStdString() + ": " + text.error().text};
-    try {
-        return toml::parse(*text);
-    } catch (const toml::parse_error& error) {
-        return wrong(path, error.source(), QString::fromUtf8(error.description()));
-    }
-}
-
 /// A string, or several joined by commas; empty when it is neither.
 QString textOf(const toml::node& value)
 {
@@ -87,38 +75,65 @@ Result<QStringList> namesIn(const toml::table& all, const QString& path)
     return names;
 }
 
+/// Fills `file`, and returns its tables. Unless `isNeeded`, a missing file counts as an empty one.
+Result<toml::table> load(ProfileFile& file, bool isNeeded)
+{
+    const QString home = app::configHome();
+    file.path = home + u"/dsmsg/profiles.toml"_s;
+    QFile source(file.path);
+    const bool exists = !home.isEmpty() && source.exists();
+    if (!exists && !isNeeded)
+        return toml::table();
+    if (!exists || !source.open(QIODevice::ReadOnly))
+        return Error{Error::Kind::Invalid, filled("cannot read the profiles in %1: %2", file.path,
+                                                  exists ? source.errorString() : u"there is no such file"_s)
+                                               .toStdString()};
+    const auto text = plainText(source.readAll().toStdString());
+    if (!text)
+        return Error{Error::Kind::Invalid, file.path.toStdString() + ": " + text.error().text};
+    toml::table all;
+    try {
+        all = toml::parse(*text);
+    } catch (const toml::parse_error& error) {
+        return wrong(file.path, error.source(), QString::fromUtf8(error.description()));
+    }
+    const auto names = namesIn(all, file.path);
+    if (!names)
+        return names.error();
+    file.text = QString::fromStdString(*text);
+    file.names = *names;
+    file.hasDefault = all.contains(byDefault.toStdString());
+    return all;
+}
+
 } // namespace profileParts
+
+Result<ProfileFile> readProfileFile()
+{
+    ProfileFile file;
+    if (const auto all = profileParts::load(file, false); !all)
+        return all.error();
+    return file;
+}
 
 Result<Profile> readProfile(const QString& name)
 {
     using namespace profileParts;
-    const QString home = app::configHome();
-    const QString path = home + u"/dsmsg/profiles.toml"_s;
-    QFile file(path);
-    const bool exists = !home.isEmpty() && file.exists();
-    if (!exists && name.isEmpty())
-        return Profile();
-    if (!exists || !file.open(QIODevice::ReadOnly))
-        return Error{Error::Kind::Invalid, filled("cannot read the profiles in %1: %2", path,
-                                                  exists ? file.errorString() : u"there is no such file"_s)
-                                               .toStdString()};
-    const auto all = parse(path, file.readAll());
+    ProfileFile file;
+    const auto all = load(file, !name.isEmpty());
     if (!all)
         return all.error();
-    const auto names = namesIn(*all, path);
-    if (!names)
-        return names.error();
     const QString chosen =
         !name.isEmpty()
             ? name
             : QString::fromStdString((*all)[byDefault.toStdString()].value_or(std::string("default")));
     if (const toml::table* table = (*all)[chosen.toStdString()].as_table())
-        return readTable(*table, path);
-    if (name.isEmpty() && !all->contains(byDefault.toStdString()))
+        return readTable(*table, file.path);
+    if (name.isEmpty() && !file.hasDefault)
         return Profile();
-    return Error{
-        Error::Kind::Invalid,
-        filled("%1 has no profile '%2', only: %3", path, chosen, names->join(", "_L1)).toStdString()};
+    return Error{Error::Kind::Invalid,
+                 filled("%1 has no profile '%2', only: %3", file.path, chosen, file.names.join(", "_L1))
+                     .toStdString()};
 }
 
 } // namespace dsmsg::cli

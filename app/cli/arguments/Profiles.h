@@ -12,7 +12,7 @@
 // in dsmsg/profiles.toml of the user's configuration directory.
 #pragma once
 
-#include <QString>
+#include <QStringList>
 
 #include "core/base/Result.h"
 
@@ -29,5 +29,15 @@ struct Profile
 /// "default"; without either, or without a file, the profile is empty. An error names the file, the line and
 /// what to write.
 Result<Profile> readProfile(const QString& name);
+
+/// The file of the profiles, for a command that changes it.
+struct ProfileFile
+{
+    QString path;
+    QString text{}; ///< empty if there is no file
+    QStringList names{};
+    bool hasDefault = false;
+};
+Result<ProfileFile> readProfileFile();
 
 } // namespace dsmsg::cli

@@ -18,6 +18,8 @@
 namespace dsmsg::cli {
 
 constexpr int commonNameMax = 64; ///< characters (RFC 5280, appendix A.1)
+constexpr int authorityDays = 3650;
+constexpr quint64 hostDays = 397; ///< the longest validity that browsers accept
 
 /// The contents of the files, in PEM.
 struct Certified

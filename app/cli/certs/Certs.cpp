@@ -16,9 +16,6 @@ namespace dsmsg::cli {
 
 namespace certsParts {
 
-constexpr int authorityDays = 3650;
-constexpr quint64 hostDays = 397; ///< the longest validity that browsers accept
-
 CommandLine commandLine()
 {
     static constexpr CommandLine::Page page{
@@ -39,12 +36,6 @@ CommandLine commandLine()
         {"device", "", "each NAME is an MQTT client; these get their own authority, in DIR/devices"},
     };
     return CommandLine(page, {options}, CommandLine::Subject::Nothing);
-}
-
-QByteArray readFile(const QString& path)
-{
-    QFile file(path);
-    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 
 /// Writes a file that only its owner can read.

@@ -20,6 +20,12 @@ bool isDevice(const QString& path)
 
 } // namespace
 
+QByteArray readFile(const QString& path)
+{
+    QFile file(path);
+    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+}
+
 bool writeFile(const QString& path, const QByteArray& content)
 {
     QFile device(path);
