@@ -175,9 +175,9 @@ has_private_home() {
 }
 
 if command -v systemd-analyze >/dev/null; then
-    for program in dsmsg-node dsmsg-bridge; do
+    for program in dsmsg-node dsmsg-bridge dsmsg-backup; do
         # Its program is where this build has it.
-        sed "s,^ExecStart=[^ ]*,ExecStart=$programs/$program," "$made/$program@.service" >"$folder/$program@.service"
+        sed "s,^ExecStart=[^ ]*/dsmsg,ExecStart=$programs/dsmsg," "$made/$program@.service" >"$folder/$program@.service"
         check "service of $program, verified" systemd-analyze verify --man=no --recursive-errors=no "$folder/$program@one.service"
         check "service of $program, exposed to less than 2.0" little_exposed "$folder/$program@.service"
         check "service of $program, may list addresses" grep -w AF_NETLINK <(setting "$program" RestrictAddressFamilies)
