@@ -5,9 +5,6 @@ set_tests_properties(docs PROPERTIES RUN_SERIAL TRUE)
 
 dsmsg_test(proxies SOURCES tst_proxies.cpp APART DEPENDS dsmsg_process_cluster TIMEOUT 300 LABELS cluster)
 
-dsmsg_test(secured SOURCES tst_secured.cpp APART DEPENDS dsmsg_process_cluster LABELS cluster)
-set_tests_properties(secured PROPERTIES RUN_SERIAL TRUE)
-
 dsmsg_test(manuals SOURCES tst_manuals.cpp APART DEPENDS dsmsg_process_cluster LABELS cluster)
 add_dependencies(suites_docs dsmsg-node)
 

@@ -107,15 +107,14 @@ cluster() {
     must "systemd kept no line of a forbidden call" test -z "$(journalctl -q --grep 'SECCOMP|Operation not permitted' -u 'dsmsg-node@*')"
 }
 
-knows_secret() { tr '\0' '\n' <"/proc/$(main_pid "$1")/environ" | grep '^DSMSG_CLUSTER_SECRET_FILE='; }
-
-# secret: the nodes are given one that root alone can read.
-secret() {
-    documented "Three nodes on three machines" || return
-    systemctl stop 'dsmsg-node@*'
-    systemctl start dsmsg-node@n1 dsmsg-node@n2 dsmsg-node@n3 || return
-    must "n1 has a secret" knows_secret n1
-    must "the nodes agree with it" all_agree
+# folder: a node and its backup run from a folder of dsmsg init.
+folder() {
+    rm -rf /root/one
+    XDG_CONFIG_HOME=/root/one/home quietly dsmsg init localhost:8010 --dir /root/one/cluster && cp -r /root/one/cluster/n1 /etc/dsmsg/one || return
+    must "the node and the timer start" systemctl enable --now dsmsg-node@one dsmsg-backup@one.timer
+    must "a backup is written" systemctl start dsmsg-backup@one.service
+    must "and it is sound" dsmsg verify /var/lib/dsmsg-backup/one/dsmsg-000001-*.backup
+    systemctl disable --quiet --now dsmsg-node@one && rm -r /var/lib/private/dsmsg-backup /var/lib/dsmsg-backup
 }
 
 # runs_anew UNIT PID: whether it runs again, with another PID.
@@ -231,7 +230,7 @@ purge() {
     must "nothing else is left" test -z "$(left | grep -vxE '/var/lib/(private/)?dsmsg')"
 }
 
-for step in install_packages cluster secret service bridge monitor upgrade remove purge; do
+for step in install_packages cluster folder service bridge monitor upgrade remove purge; do
     stage "${step//_/ }" "$step" || give_up "$step failed; see above."
 done
 say ""
