@@ -14,5 +14,4 @@ dsmsg_layer(front HEADERS dsmsg_precompiled_gateway
   APART access/Tickets.cpp # dsmsg init links it, and nothing else of this layer
   COLD GraphPublishing.cpp GraphPublishing.h work/QueueTrends.cpp work/QueueTrends.h work/WorkSurvey.cpp work/WorkSurvey.h
   DEPENDS dsmsg_base dsmsg_messaging dsmsg_state dsmsg_node Qt6::Core)
-set_source_files_properties(access/Tickets.cpp PROPERTIES COMPILE_OPTIONS "${dsmsg_cold_options}")
 target_link_libraries(dsmsg_front PRIVATE OpenSSL::Crypto)
