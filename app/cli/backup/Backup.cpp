@@ -124,7 +124,7 @@ bool crowdsNode(const QString& path, const backup::Download::Progress& progress)
     const qint64 size = std::max(progress.expectedBytes, progress.bytes);
     struct statvfs disk = {};
     return ::statvfs(QFile::encodeName(QFileInfo(path).path()).constData(), &disk) == 0 &&
-           qint64(disk.f_bavail * disk.f_frsize) < 2 * size - progress.bytes + reserveBytes;
+           qint64(disk.f_bavail) * qint64(disk.f_frsize) < 2 * size - progress.bytes + reserveBytes;
 }
 
 void report(const storage::BackupTotals& totals, const QString& path, bool asJson)

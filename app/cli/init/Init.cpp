@@ -244,10 +244,14 @@ bool Setup::planProfile()
     const QString table = filled("[%1]\n%2", profile_, urlsLine("nodes", "https", machines_));
     if (!isNew_) {
         const QRegularExpression before(filled(R"(\[%1\]\s+nodes *= *\[[^\]]*\])", profile_));
-        if (textIn(filled("%1-ca.pem", own_)) == shared_[Ca] && file->text.contains(before))
-            plan("%1", file->path, file->text.replace(before, table));
-        else if (line_.isSet("add"))
-            complain(filled("there is no profile %1 of this cluster; add the new nodes to yours", profile_));
+        if (textIn(filled("%1-ca.pem", own_)) != shared_[Ca] || !file->text.contains(before)) {
+            complain(
+                filled("there is no profile %1 of this cluster; see that yours names all nodes", profile_));
+        } else if (!file->text.contains(table)) {
+            // Before the hosts, so that --add can be repeated if this file cannot be written.
+            files_.prepend(file->text.replace(before, table));
+            files_.prepend(file->path);
+        }
         return true;
     }
     if (app::configHome().isEmpty())
