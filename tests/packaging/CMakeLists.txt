@@ -14,4 +14,4 @@ foreach(subject budget checks deadline skips suites translations)
 endforeach()
 
 dsmsg_suite(layout COMMAND ${DSMSG_PYTHON} -m unittest -v test_layout)
-dsmsg_suite(rolling_restart COMMAND ${DSMSG_PYTHON} -m unittest test_rolling_restart NEEDS dsmsg dsmsg-node TIMEOUT 300 LABELS cluster)
+dsmsg_script_suite(rolling_restart COMMAND ${DSMSG_PYTHON} -m unittest test_rolling_restart TIMEOUT 300)
