@@ -40,7 +40,7 @@ class Files(InFolder):
                  "http://[fd00::3]:9000", "http://xn--bcher-kva.example:8000"]
         for number, url in enumerate(peers, 1):
             config = self.config(f"n{number}")
-            self.assertEqual((config["advertise"], config["peers"]), (url, peers))
+            self.assertEqual((config["advertise"], config["join"]), (url, peers))
             self.assertEqual(config["room"], "auto/2" if "fd00" in url else "auto")
             checked = run(PROGRAMS / "dsmsg-node", "--check-config", "--config",
                           self.folder / f"n{number}/node.toml", env=environment_in(self.home))
@@ -104,7 +104,7 @@ class Files(InFolder):
         self.assertEqual((self.folder / "n1/cert.pem").read_text(), certificate)
         (self.folder / "hosts").write_bytes(b"\xef\xbb\xbfn1 a:8000,public\r\nn3 c:8000\r\n")
         self.assertIn("restart dsmsg-node@n3", self.cli("init", "--renew").stdout)
-        self.assertEqual(self.config("n1")["peers"], ["http://a:8000", "http://c:8000"])
+        self.assertEqual(self.config("n1")["join"], ["http://a:8000", "http://c:8000"])
         self.assertEqual(self.config("n1")["mqtt-port"], 1883)
         self.assertEqual(tomllib.loads(self.profiles.read_text())["cluster"]["nodes"],
                          ["https://a:8000", "https://c:8000"])

@@ -33,7 +33,7 @@ CommandLine commandLine()
         "HOST is the name or address by which the other nodes reach a machine. Further names for its certificate follow\n"
         "after commas. The port is 8000; nodes on localhost get 8000, 8001 and so on.\n\n"
         "Keep the folder: it has the key of the authority, which --add and --renew need. Both follow its file hosts, and\n"
-        "change only the line peers of a node.toml that is there.\n\n"
+        "change only the line join of a node.toml that is there.\n\n"
         "Exit codes: 0 done; 1 something is in the way, or cannot be written; 2 wrong usage.",
         "  dsmsg init 10.0.0.1 10.0.0.2 10.0.0.3\n"
         "  dsmsg init localhost localhost localhost --dir trial\n"
@@ -200,7 +200,7 @@ bool Setup::planMachines()
     const auto authority = Authority::read({shared_[Ca].toLatin1(), shared_[CaKey].toLatin1()});
     if (!authority)
         return refuse(authority.error());
-    const QRegularExpression peers(uR"((?m)^peers *= *\[[^\]]*\])"_s);
+    const QRegularExpression members(uR"((?m)^(join|peers) *= *\[[^\]]*\])"_s);
     std::size_t number = 0;
     for (const Machine& machine : machines_) {
         const QString place = filled("%1/%2", folder_, machine.id);
@@ -213,7 +213,7 @@ bool Setup::planMachines()
         if (isThere && configuration.isEmpty())
             return refuse(filled("cannot read %1; correct or remove it", path));
         plan("%1", path,
-             isThere ? configuration.replace(peers, urlsLine("peers", "http", machines_))
+             isThere ? configuration.replace(members, membersLine(machines_))
                      : nodeConfiguration(machine, machines_, shared_[FirstTokens].trimmed()));
         if (isThere && !line_.isSet("renew"))
             continue;
@@ -324,7 +324,7 @@ void Setup::tellNextSteps() const
         isNew_ ? "%1 has a folder for each machine. Keep it safe: it also has the key of the authority.\n"
                  "Your token root is %2.token, for the profile %3.\n\nNext:\n"
         : line_.isSet("add")
-            ? "The peers of each node.toml in %1 have changed. A node needs them once it loses its data, so copy\n"
+            ? "The line join of each node.toml in %1 has changed. A node needs it once it loses its data, so copy\n"
               "these files to their machines, too; no restart is needed.\n\nNext:\n"
             : "%1 has new certificates. A service reads them when it starts, other nodes within seconds.\n\nNext:\n",
         folder_, own_, profile_);

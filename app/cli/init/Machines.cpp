@@ -16,7 +16,7 @@ namespace machineParts {
 
 constexpr int usualPort = 8000;
 
-/// %1 id, %2 address to bind, %3 port, %4 HOST:PORT, %5 the line of the peers, %6 room, %7 first tokens
+/// %1 id, %2 address to bind, %3 port, %4 HOST:PORT, %5 the line of the members, %6 room, %7 first tokens
 constexpr const char* configuration =
     R"(# Written by dsmsg init. dsmsg-node --example-config shows all options.
 id = "%1"
@@ -147,13 +147,18 @@ QString urlsLine(const char* key, const char* scheme, const Machines& machines)
     return filled("%1 = [%2]", key, urls.join(", "_L1));
 }
 
+QString membersLine(const Machines& all)
+{
+    return urlsLine(all.size() > 1 ? "join" : "peers", "http", all);
+}
+
 QString nodeConfiguration(const Machine& machine, const Machines& all, const QString& firstTokens)
 {
     const auto onDisk = std::ranges::count_if(
         all, [&](const Machine& other) { return machineParts::shareHost(machine, other); });
     // Every address, because the public one of a cloud machine or a container is on none of its interfaces.
     return filled(machineParts::configuration, machine.id, machine.isLocal ? machine.names.first() : u"::"_s,
-                  machine.port, machine.address(), urlsLine("peers", "http", all),
+                  machine.port, machine.address(), membersLine(all),
                   filled(onDisk > 1 ? "auto/%1" : "auto", onDisk), firstTokens);
 }
 

@@ -32,6 +32,8 @@ Result<Machines> readHostsFile(const QString& text);
 
 /// The line `key = ["SCHEME://HOST:PORT", ...]` of TOML, without its end.
 QString urlsLine(const char* key, const char* scheme, const Machines& machines);
+/// With join, empty nodes never replace a cluster that has data. A single node has nobody to join.
+QString membersLine(const Machines& all);
 /// The node.toml of `machine`, which is one of `all`.
 QString nodeConfiguration(const Machine& machine, const Machines& all, const QString& firstTokens);
 /// The variables with which dsmsg-backup@.service finds the node of its machine.
