@@ -90,6 +90,9 @@ public:
     bool isForwarded() const;
     /// A copy of this client whose requests are always forwarded, for protocols without redirects.
     Client forwarded() const;
+    /// A copy of this client whose requests for the leader are checked as usual, and then given to `judge`
+    /// instead. They are neither audited nor answered.
+    Client rehearsing(std::function<void(const replica::LeaderRequest&)> judge) const;
     /// Becomes true when the connection has closed.
     queues::Cancellation cancellation() const;
 
@@ -212,6 +215,11 @@ public:
         });
     }
     void describeNode(Then<NodeInfo> then) const;
+    /// Reports on what the client's token owns. The client must have one.
+    void findOwned(Then<replica::FindOwners::Answer> then) const
+    {
+        requests().ask(replica::FindOwners{.token = principal_->token()->name, .limit = 1}, std::move(then));
+    }
     /// Needs no token. Fails with the reason why this node is not ready.
     void checkReady(Readiness wanted, Then<Done> then) const;
     /// The queues with the oldest jobs. Fails unless this node leads.
@@ -294,7 +302,8 @@ private:
     {
         AuditEntry entry;
         Effect effect;
-        mutable std::string refusal{}; ///< see noted()
+        mutable std::string refusal{};                              ///< see noted()
+        std::function<void(const replica::LeaderRequest&)> judge{}; ///< see rehearsing()
     };
     std::shared_ptr<const Audited> audit_;
 };

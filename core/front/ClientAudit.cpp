@@ -19,9 +19,16 @@ void Client::beginAudit(const Operation& operation, std::string did, std::string
                 operation.effect});
 }
 
+Client Client::rehearsing(std::function<void(const replica::LeaderRequest&)> judge) const
+{
+    Client client = *this;
+    client.audit_ = std::make_shared<const Audited>(Audited{{}, Effect::Reads, {}, std::move(judge)});
+    return client;
+}
+
 void Client::endAudit(int status, Decision decision) const
 {
-    if (!audit_)
+    if (!audit_ || audit_->judge)
         return;
     AuditEntry entry = audit_->entry;
     entry.status = status;

@@ -98,6 +98,8 @@ void Client::toLeader(replica::LeaderRequest request, Then<replica::LeaderAnswer
     }
     if (failure)
         return then(std::move(*failure));
+    if (audit_ && audit_->judge)
+        return audit_->judge(request);
     if (!hold(isOrder(request) ? Resource::Orders : Resource::LeaderRequests, then))
         return;
     if (account_ && account_->token->limits.queues > 0) { // the leader checks this limit; audit its refusal

@@ -23,7 +23,7 @@ _NOT_AUDITED = {
     "POST /queue/{name}/take", "POST /queue/{name}/settle", "POST /inbox/{recipient}/ack",
     "PUT /bridges/{name}", "POST /sync", "POST /ticket", "POST /time/sync", "POST /time/correct",
     "POST /cluster/retention/preview", "POST /retained", "POST /mqtt/publish",
-    "POST /cluster/room/preview", "POST /send/graph",
+    "POST /cluster/room/preview", "POST /send/graph", "POST /settings/check",
 }
 _REFUSALS_AT_ONCE = 10  # per token; the audit records further refusals later
 

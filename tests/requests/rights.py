@@ -73,7 +73,7 @@ RAFT = {"POST /request_vote": "vote_granted", "POST /append_entries": "success"}
 SIGNED = ("POST /hooks/{name}", "GET /hooks/{name}")
 _ANY_TOKEN = (
     "GET /whoami", "POST /ticket", "GET /heartbeat", "GET /time", "GET /cluster/members", "GET /ws",
-    "frame credit", "frame unsub", "frame sub",
+    "GET /settings", "frame credit", "frame unsub", "frame sub",
 )
 _OBSERVING = (
     "GET /status", "GET /concerns", "GET /metrics", "GET /observe", "GET /observe/history",
@@ -108,6 +108,8 @@ def may_use(caller, operation, segment=""):
         return caller.may_some("send")
     if name in ("GET /inboxes", "GET /queues", "GET /workers"):
         return caller.may_some("consume", "observe")
+    if name == "POST /settings/check":  # its sample is about a queue
+        return caller.may("consume", segment)
     if operation.path.startswith("/bridges/{"):  # its name is not that of a recipient
         return caller.has("consume", segment)
     is_viewer = caller.may_some("observe") and caller.may("read", segment)

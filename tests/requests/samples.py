@@ -197,6 +197,7 @@ class Samples:
             "POST /cluster/transfer": lambda: {"body": {"to": self._cluster.followers()[0].name}},
             "POST /cluster/room": lambda: {"body": {"bytes": 2**30}},
             "POST /cluster/room/preview": lambda: {"body": {"bytes": 2**20}},
+            "POST /settings/check": lambda: {"body": {"route": "PUT /queue/{name}", "name": name}},
             "POST /cluster/retention": lambda: {"body": rule},
             "POST /cluster/retention/preview": lambda: {"body": rule},
             "DELETE /cluster/retention": lambda: {"query": {

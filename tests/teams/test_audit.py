@@ -20,7 +20,7 @@ FLOW_OF_MESSAGES = {
     "PUT /bridges/{name}", "POST /request_vote", "POST /append_entries", "POST /retained",
     "POST /mqtt/publish"}
 READS = {"POST /sync", "POST /ticket", "POST /time/correct", "POST /time/sync",
-         "POST /cluster/retention/preview", "POST /cluster/room/preview"}
+         "POST /cluster/retention/preview", "POST /cluster/room/preview", "POST /settings/check"}
 REFUSALS_AT_ONCE = 10
 FULL = os.environ.get("DSMSG_TEST_FULL") == "1"
 

@@ -98,6 +98,9 @@ def _samples(to: Target) -> dict[str, list[Any]]:
         "POST /time/correct": [{"timestamp": time.time()}],
         "POST /cluster/room": [{"bytes": 2**30}],
         "POST /cluster/room/preview": [{"bytes": 2**20}],
+        "POST /settings/check": [
+            {"route": "PUT /queue/{name}", "name": to.name, "body": {"filter": None}},
+            {"route": "PUT /endpoints/{name}", "name": to.name}],
         "POST /cluster/retention": [rule],
         "POST /cluster/retention/preview": [rule, {"max_messages": 1}],
         "DELETE /cluster/retention": [f"recipient={to.name}"],

@@ -146,6 +146,8 @@ void listQueues(const Request& request, const Caller& caller)
         for (const queues::QueueSummary& queue : report.queues) {
             json.beginObject();
             writeSummary(json, queue);
+            if (!queue.exists)
+                json.field("implied", true);
             json.endObject();
         }
         json.endArray().field("count", report.matching).field("more", report.more);

@@ -105,10 +105,7 @@ Result<QueueSummary> QueueInspector::summary(const TrackedQueue& queue, std::siz
         summary.oldestAge = std::max(time_.stamp - *queue.oldestDue, Duration::zero());
     summary.idle = idle(queue);
     const QueueHead* head = queues_.ledger().find(queue.name);
-    summary.exists =
-        head != nullptr || std::ranges::any_of(machine_.access()->hooks(), [&](const auto& hook) {
-            return hook.second->grants.front().names == queue.name;
-        });
+    summary.exists = head != nullptr;
     if (head != nullptr) {
         summary.rule = head->rule;
         summary.totals = head->totals;
@@ -166,6 +163,9 @@ Result<QueueInspector::Shown<ShowQueues>> QueueInspector::answer(const ShowQueue
         auto one = summary(queue, shows ? request.detail : 0);
         if (!one)
             return one.error();
+        one->exists = one->exists || std::ranges::any_of(machine_.access()->hooks(), [&](const auto& hook) {
+                          return hook.second->grants.front().names == queue.name;
+                      });
         addNames({&*one, 1}, request);
         return Shown<ShowQueues>{
             QueueReport{{*one}, 1, one->dead, false, time_.stamp, machine_.applied().index}, one->counted};

@@ -38,14 +38,25 @@ messaging::Draft draftOf(const SetSchedule& operation, const Schedule& schedule,
 
 } // namespace
 
+Result<Schedule> scheduleOf(const NewSchedule& given)
+{
+    if (given.message.hasPredecessors())
+        return Error{Error::Kind::Invalid,
+                     "the job of a schedule cannot wait for others; let its worker send the graph"};
+    Schedule schedule = given.settings;
+    schedule.message = messageOf(messaging::Draft(given.message), {}, {});
+    schedule.message.msgId = "schedule"; // each tick gets its own
+    if (messaging::contentBytes(schedule.message) > messaging::scheduleBytesMax)
+        return Error{Error::Kind::Invalid, "the message of a schedule may have " +
+                                               std::to_string(messaging::scheduleBytesMax) +
+                                               " bytes; make it smaller"};
+    return schedule;
+}
+
 std::optional<Error> Scheduler::noRoomFor(const SetSchedule& operation) const
 {
     const auto& others = batch_.state().schedules().of(operation.queue);
     std::size_t bytes = operation.schedule ? messaging::contentBytes(operation.schedule->message) : 0;
-    if (bytes > messaging::scheduleBytesMax)
-        return Error{Error::Kind::Invalid, "the message of a schedule may have " +
-                                               std::to_string(messaging::scheduleBytesMax) +
-                                               " bytes; make it smaller"};
     for (const auto& [name, known] : others)
         bytes += name != operation.name ? known.bytes : 0;
     const bool isNew = !others.contains(operation.name);
@@ -70,10 +81,9 @@ std::optional<Error> Scheduler::noRoomFor(const SetSchedule& operation) const
 
 Result<Reply> Scheduler::serve(const ChangeSchedule& request)
 {
-    if (request.schedule && request.schedule->message.hasPredecessors())
-        return Reply{When::Now,
-                     Error{Error::Kind::Invalid,
-                           "the job of a schedule cannot wait for others; let its worker send the graph"}};
+    auto wanted = request.schedule ? scheduleOf(*request.schedule) : Schedule();
+    if (!wanted)
+        return Reply{When::Now, wanted.error()};
     Decision& decision = batch_.decision(request.queue);
     if (!decision.isUndisturbed() || !batch_.hasRoom())
         return Reply{When::NextBatch};
@@ -90,13 +100,11 @@ Result<Reply> Scheduler::serve(const ChangeSchedule& request)
                     decision.rule().filter
                         ? "the message of the schedule needs a recipient that the filter of the queue matches"
                         : "the queue has no filter, so it gets only messages to its name; leave recipient out"}};
-        Schedule schedule = request.schedule->settings;
+        Schedule schedule = std::move(*wanted);
         schedule.created = batch_.time().stamp;
         const auto ticks = ScheduleTicks::of(schedule);
         if (!ticks)
             return Reply{When::Now, ticks.error()};
-        schedule.message = messageOf(messaging::Draft(request.schedule->message), {}, {});
-        schedule.message.msgId = "schedule"; // each tick gets its own
         if (before && before->last && !isFromWrongClock(*before->last, batch_.time().stamp))
             schedule.last = before->last;
         // A program that sets its schedules at each start must neither lose a tick nor get it twice.

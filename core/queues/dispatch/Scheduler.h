@@ -8,6 +8,9 @@
 
 namespace dsmsg::queues {
 
+/// The schedule with its message and without its times, or why a schedule cannot have that message.
+Result<Schedule> scheduleOf(const NewSchedule& given);
+
 class Scheduler
 {
 public:

@@ -58,6 +58,7 @@ Settled = {status: 'ok'|'partial', queue: text,
 LeaseLost = {status: 'lost', code reason message queue: text, results: SettledJob[], messages?: Job[], ...Release}
 
 QueueSummary = {queue: text, paused: bool, ...QueueCounts, endpoint?: EndpointState,
+    implied?: bool "in a list: a hook sends to it, but it has had no take and no settings",
     awaiting: int "the blocked jobs that wait for their predecessors",
     held: int "of those, the ones with a predecessor that has ended without success"}
 QueueCounts = {ready leased delayed dead blocked: int,

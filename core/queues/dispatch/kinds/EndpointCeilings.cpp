@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/queues/dispatch/kinds/EndpointCeilings.h"
 
+#include "core/queues/QueueRights.h"
+
 namespace dsmsg::queues {
 
 namespace {
@@ -24,6 +26,31 @@ Error imposed(const std::string& what)
 }
 
 } // namespace
+
+std::optional<Error> whyNotSetEndpoint(const messaging::TokenPtr& principal, const QueueRule& known,
+                                       const messaging::Endpoint& before, const QueueRule& rule,
+                                       const messaging::Endpoint& endpoint)
+{
+    if (std::string flaw = messaging::flawOf(endpoint, rule); !flaw.empty())
+        return Error{Error::Kind::Invalid, std::move(flaw)};
+    if (!principal || principal->administers())
+        return std::nullopt;
+    if (std::string why = whyNotReadJobs(*principal, rule); !why.empty())
+        return Error{Error::Kind::Forbidden, std::move(why)};
+    if (rule.backoff != known.backoff &&
+        std::ranges::any_of(rule.backoff, [](Duration pause) { return pause < std::chrono::seconds(1); }))
+        return Error{Error::Kind::Forbidden, "a backoff below a second needs the right administer"};
+    const bool moves = endpoint.url != before.url && endpoint.receiver() != before.receiver();
+    if (endpoint.isHeld && (!rule.paused || moves))
+        return imposed("paused this endpoint");
+    if (exceedsConcurrency(rule, endpoint))
+        return imposed("limited the concurrency of this endpoint to " +
+                       std::to_string(endpoint.concurrencyMax));
+    if (exceedsRate(rule, endpoint))
+        return imposed("limited the rate of this endpoint to " + std::to_string(endpoint.rateMax) + " in " +
+                       std::to_string(endpoint.ratePeriod / Milliseconds(1)) + " ms");
+    return std::nullopt;
+}
 
 std::set<std::string>& EndpointCeilings::restrictedOf(const std::string& owner)
 {
@@ -90,15 +117,6 @@ std::optional<Error> EndpointCeilings::whyNotRemove(const QueueHead& head)
 std::optional<Error> EndpointCeilings::enforce(const std::string& queue, const messaging::Endpoint& before,
                                                messaging::Endpoint& endpoint, QueueRule& rule)
 {
-    const bool moves = endpoint.url != before.url && endpoint.receiver() != before.receiver();
-    if (endpoint.isHeld && (!rule.paused || moves))
-        return imposed("paused this endpoint");
-    if (exceedsConcurrency(rule, endpoint))
-        return imposed("limited the concurrency of this endpoint to " +
-                       std::to_string(endpoint.concurrencyMax));
-    if (exceedsRate(rule, endpoint))
-        return imposed("limited the rate of this endpoint to " + std::to_string(endpoint.rateMax) + " in " +
-                       std::to_string(endpoint.ratePeriod / Milliseconds(1)) + " ms");
     const auto twin =
         endpoint.url != before.url && !endpoint.isHeld ? restrictedTwin(queue, endpoint) : std::nullopt;
     if (twin && twin->isHeld)

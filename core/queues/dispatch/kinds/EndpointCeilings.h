@@ -8,6 +8,12 @@
 
 namespace dsmsg::queues {
 
+/// Why `principal` may not change an endpoint from `known` and `before` to `rule` and `endpoint`, whatever
+/// its other endpoints are; none: it may.
+std::optional<Error> whyNotSetEndpoint(const messaging::TokenPtr& principal, const QueueRule& known,
+                                       const messaging::Endpoint& before, const QueueRule& rule,
+                                       const messaging::Endpoint& endpoint);
+
 class EndpointCeilings
 {
 public:
@@ -18,8 +24,8 @@ public:
 
     /// Notes in `endpoint` what an administrator's request sets. `rule` is the result of that request.
     void impose(const ChangeQueue& request, const QueueRule& rule, messaging::Endpoint& endpoint);
-    /// Why a customer may not make that change; none: it may. If `endpoint` is new to a restricted receiver,
-    /// it gets the same ceilings, and `rule` is lowered to them.
+    /// Why the other endpoints of a customer forbid that change; none: they do not. If `endpoint` is new to a
+    /// restricted receiver, it gets the same ceilings, and `rule` is lowered to them.
     std::optional<Error> enforce(const std::string& queue, const messaging::Endpoint& before,
                                  messaging::Endpoint& endpoint, QueueRule& rule);
     /// Why a customer may not remove the endpoint; none: it may.

@@ -41,14 +41,9 @@ Result<QueueRule> EndpointChanges::ruleOfEndpoint(const Decision& decision, cons
                                 : Endpoint{.secret = change.firstSecret, .created = batch_.time().stamp};
     QueueRule rule = request.rule.appliedTo(creates ? messaging::usualEndpointRule(request.queue) : known);
     Endpoint endpoint = change.settings.appliedTo(before);
-    if (std::string flaw = messaging::flawOf(endpoint, rule); !flaw.empty())
-        return Error{Error::Kind::Invalid, std::move(flaw)};
+    if (auto why = whyNotSetEndpoint(batch_.principal(), known, before, rule, endpoint))
+        return std::move(*why);
     const bool isLimited = batch_.principal() && !batch_.principal()->administers();
-    if (std::string why = isLimited ? whyNotReadJobs(*batch_.principal(), rule) : ""; !why.empty())
-        return Error{Error::Kind::Forbidden, std::move(why)};
-    if (isLimited && rule.backoff != known.backoff &&
-        std::ranges::any_of(rule.backoff, [](Duration pause) { return pause < std::chrono::seconds(1); }))
-        return Error{Error::Kind::Forbidden, "a backoff below a second needs the right administer"};
     if (!rule.paused)
         rule.disabled.clear();
     if (!creates)
