@@ -15,7 +15,7 @@ add_library(dsmsg_cli STATIC
   # What all commands share.
   Commands.cpp Commands.h
   arguments/CommandLine.cpp arguments/CommandLine.h arguments/Destination.cpp arguments/Destination.h arguments/ListOptions.cpp
-  arguments/ListOptions.h arguments/Profiles.cpp arguments/Profiles.h arguments/When.cpp arguments/When.h
+  arguments/ListOptions.h arguments/Profiles.cpp arguments/Profiles.h arguments/Toml.cpp arguments/Toml.h arguments/When.cpp arguments/When.h
   calls/EachNode.cpp calls/EachNode.h calls/Follow.cpp calls/Follow.h calls/Members.cpp calls/Members.h calls/NodePoller.cpp
   calls/NodePoller.h calls/OneRequest.cpp calls/OneRequest.h
   output/Confirm.cpp output/Confirm.h output/Console.cpp output/Console.h output/JsonTable.cpp output/JsonTable.h output/MessageText.cpp
@@ -67,7 +67,7 @@ target_precompile_headers(dsmsg_cli REUSE_FROM dsmsg_precompiled)
 dsmsg_merge(dsmsg_cli BATCH 72)
 dsmsg_cold(dsmsg_cli)
 target_compile_options(dsmsg_cli PRIVATE ${dsmsg_layer_options})
-dsmsg_with_exceptions(arguments/Profiles.cpp)
+dsmsg_with_exceptions(arguments/Toml.cpp)
 # net only for what a base URL is: the one that a node compares its own with.
 target_link_libraries(dsmsg_cli PUBLIC dsmsg_program dsmsg_backup dsmsg_drafts dsmsg_soak dsmsg_bench dsmsg_storage dsmsg_net OpenSSL::Crypto PkgConfig::tomlplusplus)
 # front only for the hashes of the first tokens.
