@@ -24,6 +24,7 @@ add_library(dsmsg_cli STATIC
   process/UserCommand.cpp process/UserCommand.h process/Warden.cpp process/Warden.h
   words/Forms.cpp words/Forms.h words/Names.cpp words/Names.h words/Rephrase.cpp words/Rephrase.h words/Suggest.cpp words/Suggest.h
   # A folder for each command, or for a few related ones.
+  apply/Apply.cpp apply/Export.cpp apply/File.cpp apply/File.h apply/Plan.cpp apply/Plan.h apply/Target.cpp apply/Target.h apply/Things.cpp apply/Things.h
   backup/Backup.cpp backup/NewDirectory.h backup/Recover.cpp backup/Restore.cpp backup/Salvage.cpp backup/Verify.cpp
   bench/Bench.cpp bench/Report.cpp bench/Report.h bench/Settings.cpp bench/Settings.h
   bridges/BridgeText.cpp bridges/BridgeText.h bridges/Bridges.cpp

@@ -16,6 +16,7 @@ std::vector<CommandGroup> commandGroups()
         {"Running a cluster",
          {&initCommand, &statusCommand, &watchCommand, &doctorCommand, &clusterCommand, &roomCommand,
           &retentionCommand, &timeCommand, &orderingCommand}},
+        {"Settings as a file", {&applyCommand, &exportCommand}},
         {"Access", {&tokenCommand, &whoamiCommand, &certsCommand}},
         {"Backup and repair",
          {&backupCommand, &verifyCommand, &restoreCommand, &recoverCommand, &salvageCommand}},

@@ -56,6 +56,8 @@ extern const Command benchCommand;
 extern const Command clusterCommand;
 extern const Command roomCommand;
 extern const Command retentionCommand;
+extern const Command applyCommand;
+extern const Command exportCommand;
 extern const Command timeCommand;
 extern const Command orderingCommand;
 extern const Command backupCommand;

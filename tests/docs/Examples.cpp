@@ -9,6 +9,16 @@
 
 namespace dsmsg::test {
 
+namespace {
+
+/// Whether the next line belongs to the command: after a backslash, or within a here-document.
+bool goesOn(const QString& command)
+{
+    return command.endsWith(u'\\') || (command.contains(u"<<'END'") && !command.endsWith(u"\nEND"));
+}
+
+} // namespace
+
 std::vector<Example> readExamples(const QString& document)
 {
     std::vector<Example> examples;
@@ -20,7 +30,7 @@ std::vector<Example> readExamples(const QString& document)
             inSession = !inSession && line == QStringLiteral("```console");
         else if (inSession && line.startsWith(QStringLiteral("$ ")))
             examples.push_back({number, line.mid(2), {}});
-        else if (inSession && !examples.empty() && examples.back().command.endsWith(QLatin1Char('\\')))
+        else if (inSession && !examples.empty() && goesOn(examples.back().command))
             examples.back().command += QLatin1Char('\n') + line;
         else if (inSession && !examples.empty())
             examples.back().output << line;

@@ -69,6 +69,7 @@ private Q_SLOTS:
         QTest::newRow("CLI.md") << 4;
         QTest::newRow("ENDPOINTS.md") << 3;
         QTest::newRow("MQTT.md") << 6;
+        QTest::newRow("OPERATIONS.md") << 3;
         QTest::newRow("QUEUES.md") << 15;
         QTest::newRow("TUTORIAL.md") << 12;
         QTest::newRow("WEBHOOKS.md") << 6;

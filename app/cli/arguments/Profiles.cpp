@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/arguments/Profiles.h"
 
-#include <utility>
-
 #include <QFile>
 #include <QMap>
 

@@ -1,0 +1,225 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`dsmsg apply` and `dsmsg export` against real nodes."""
+
+import pty
+import re
+import signal
+import subprocess
+import tomllib
+import unittest
+import urllib.error
+
+from applying import EVERYTHING, PAYLOAD, ROOT, Site
+from cluster import PROGRAMS, await_that, environment_in
+from processes import spawn
+
+
+def titles(changes):
+    return [" ".join([one["action"], one["kind"], *one["names"]]) for one in changes]
+
+
+class ApplyTest(unittest.TestCase):
+    def test_a_repeat_writes_nothing_and_an_export_makes_an_equal_cluster(self):
+        site = Site(self, size=3)
+        planned = site.apply(EVERYTHING, "--check", code=1).stdout
+        self.assertIn('+ queue orders\n    backoff = [0.5, "10s", "90m"]\n', planned)
+        self.assertEqual((site.token("root"), site.get("/queues")["count"]), ("", 0))
+        self.assertEqual(site.apply(EVERYTHING).stdout, planned)
+        self.assertEqual((site.folder / "bank.token").stat().st_mode & 0o777, 0o600)
+        self.assertEqual(site.get("/whoami", by="bank")["limits"]["queues"], 3)
+        self.assertIn(PAYLOAD, site.dsmsg("schedule list orders --json").stdout)
+        self.assertEqual(site.get("/cluster/retention")["quotas"][0]["max_bytes"], 10 << 20)
+
+        index = site.log_index()
+        exported = site.dsmsg("export").stdout
+        for text in (EVERYTHING, exported):
+            self.assertEqual(site.apply(text, "--prune").stdout, "nothing to change\n")
+        self.assertEqual(site.log_index(), index)
+
+        other = Site(self)
+        self.assertIn("there is no file ./hook-pay.secret", other.apply(exported, code=2).stderr)
+        for name in re.findall('file = "((?:hook|endpoint).*?)"', exported):
+            source = {"secret": "pay", "url": "url"}.get(name.rsplit(".")[-1], "header")
+            other.write(name, (site.folder / "secrets" / source).read_text())
+        for name in ("root", "bank"):
+            other.write(f"{name}.token", site.token(name))
+            other.write(f"token-{name}.secret", site.token(name))
+        other.apply(exported)
+        self.assertEqual(other.dsmsg("export").stdout, exported)
+        self.assertEqual(other.changes(EVERYTHING), [])
+
+    def test_all_mistakes_are_named_with_their_lines_and_nothing_changes(self):
+        site = Site(self)
+        site.apply(ROOT)
+        index = site.log_index()
+        secret = 'secret = { file = "secrets/pay" }'
+        lines = [
+            ("[queue.good]", None), ("lease = 5", None),
+            ("[queue.bad]", None), ("atempts = 3", "did you mean 'attempts'"),
+            ('lease = "soon"', "no duration"), ("rate = -1", "rate must be"),
+            ('on_dead = "x"', "on_dead must be"),
+            ("[queue.a.b]", 'needs quotes, as in "a.b"'), ("[queues.c]", "did you mean 'queue'"),
+            ("[queue.all]", "every inbox"), ('[queue."$endpoint/x"]', "not allowed"),
+            ("[schedule.q.a]", None), ('cron = "61 * * * *"', "61"),
+            ("[schedule.q.b]", None), ("every = 60", None),
+            ('timezone = "Mars/Base"', "Mars/Base"),
+            ("[schedule.q.c]", None), ("every = 5", None), ('message.recipient = "r"', "no filter"),
+            ("[endpoint.e]", None), (secret, None), ('filters = ["a"]', None),
+            ('url = "ftp://x"', "url must be"),
+            ("[hook.h]", None), ('from = "github"', None), ('secret = "hush"', "do not belong"),
+            ("[hook.i]", None), ('from = "github"', None),
+            ('secret = { env = "UNSET" }', "UNSET is not set"),
+            ("[[rule]]", None), ('max_bytes = "1,5G"', "no size"),
+            ("[token.root]", None), ('allow = ["observe"]', "administer"),
+            ("[token.t]", None), ('secret = { file = "t.token" }', None),
+            ('allow = ["sned:x"]', "sned")]
+        said = site.apply("\n".join(line for line, _ in lines), code=2).stderr
+        found = re.findall(r"c\.toml, line (\d+): (.*)", said)
+        expected = {str(at): words for at, (_, words) in enumerate(lines, 1) if words}
+        self.assertEqual({at for at, _ in found} - {"32"}, set(expected), said)
+        for at, words in expected.items():
+            self.assertIn(words, " ".join(text for line, text in found if line == at))
+        self.assertEqual((site.log_index(), site.token("t")), (index, ""))
+
+    def test_what_is_left_out_is_reset_except_a_pause(self):
+        site = Site(self)
+        site.apply('[queue.q]\nlease = 5\nkeep_done = "1d"\n[schedule.q.s]\nevery = "1h"')
+        site.dsmsg("queue pause q")
+        due = site.get("/queue/q/schedules")["schedules"][0]["next"]
+        self.assertEqual(
+            site.apply('[queue.q]\n[schedule.q.s]\nevery = "1h"\nmessage.key = "k"').stdout,
+            '~ queue q\n    keep_done: "1d" -> (none)\n    lease: "5s" -> "30s"\n'
+            '~ schedule q.s\n    message.key: (none) -> "k"\n')
+        self.assertTrue(site.get("/queue/q")["paused"])
+        self.assertEqual(site.get("/queue/q/schedules")["schedules"][0]["next"], due)
+        self.assertIn("has the schedule q.s", site.apply('[queue.q]\nfilter = "a"', code=2).stderr)
+        site.apply("[queue.q]\npaused = false")
+        self.assertFalse(site.get("/queue/q")["paused"])
+
+    def test_a_changed_secret_is_rotated_once(self):
+        site = Site(self)
+        site.apply(EVERYTHING)
+        site.write("old.token", site.token("bank"))
+        site.write("bank.token", "b" * 40)
+        site.write("secrets/pay", "whsec_" + "b3RoZXIh" * 5)
+        site.write("secrets/header", "Bearer hush2")
+        changed = {one["names"][0]: list(one["after"]) for one in site.changes(EVERYTHING)}
+        self.assertEqual(changed, {"crm": ["headers", "secret"], "pay": ["secret"],
+                                   "chat": ["secret", "verify_token"], "bank": ["secret"]})
+        self.assertEqual(site.changes(EVERYTHING), [])
+        for name in ("old", "bank"):
+            self.assertEqual(site.get("/whoami", by=name)["name"], "bank")
+
+    def test_only_prune_removes_and_it_spares_jobs_and_the_caller(self):
+        site = Site(self)
+        site.apply(EVERYTHING)
+        site.dsmsg("send --to orders job")
+        site.dsmsg("token create guest --allow observe --expires 1h")
+        self.assertEqual(site.changes(""), [])
+        self.assertIn("is empty", site.apply("# nothing", "--prune --yes", code=2).stderr)
+        self.assertIn("--yes", site.apply("[queue]", "--prune", code=2).stderr)
+        site.dsmsg("send --to shop/x event")
+        self.assertIn("has jobs", site.apply("[queue]", "--prune --yes", code=2).stderr)
+        site.dsmsg("queue purge events --yes")
+        ours, theirs = (self.enterContext(open(end, "r+b", 0)) for end in pty.openpty())
+        ours.write(b"n\n")
+        asked = subprocess.run(
+            [PROGRAMS / "dsmsg", "apply", "c.toml", "--prune", "--node", site.url,
+             "--token-file", "root.token"], cwd=site.folder, env=environment_in(site.folder),
+            stdin=theirs, stderr=theirs, timeout=90, check=False)
+        self.assertEqual(asked.returncode, 1)
+        changes = site.changes("[queue]", "--prune --yes")
+        self.assertIn("gives up 1 undelivered events", [one["note"] for one in changes])
+        self.assertEqual(site.get("/queue/orders")["ready"], 1)
+        self.assertEqual([one["name"] for one in site.get("/tokens")["tokens"]], ["guest", "root"])
+        left = tomllib.loads(site.dsmsg("export").stdout)
+        self.assertEqual((sorted(left), left["queue"]["orders"]), (["queue", "room", "token"], {}))
+        self.assertEqual(site.changes("[queue]", "--prune"), [])
+
+    def test_a_hook_alone_makes_no_queue(self):
+        site = Site(self)
+        text = '[hook.pay]\nfrom = "github"\nsecret.file = "secrets/pay"\n'
+        site.apply(text)
+        self.assertNotIn("[queue", site.dsmsg("export").stdout)
+        self.assertEqual(titles(site.changes(text + "[queue.pay]")), ["create queue pay"])
+        self.assertIn("[queue.pay]", site.dsmsg("export").stdout)
+
+    def test_a_rule_says_what_it_removes(self):
+        site = Site(self)
+        site.dsmsg("send --to bob --repeat 5 hello")
+        await_that(lambda: "! removes 3 messages now" in site.apply(
+            '[[rule]]\nrecipient = "bob"\nmax_messages = 2', "--dry-run").stdout)
+
+    def test_an_open_cluster_is_closed_only_with_an_administrator(self):
+        site = Site(self)
+        said = site.apply('[token.t]\nallow = ["observe"]\nsecret.file = "t.token"', code=2).stderr
+        self.assertIn('needs a token with allow = ["administer"]', said)
+
+    def test_a_team_applies_and_prunes_only_its_own(self):
+        site = Site(self)
+        site.apply(EVERYTHING + '[queue."bank.old"]\nkeep_done = "1d"')
+        own = site.dsmsg("export", by="bank").stdout
+        self.assertEqual(tomllib.loads(own), {"queue": {"bank.old": {"keep_done": "1d"}}})
+        own += 'lease = 9\n[queue."bank.new"]\nlease = 7\n'
+        self.assertEqual(len(site.changes(own, by="bank")), 2)
+        index = site.log_index()
+        self.assertEqual(site.changes(own, "--prune", by="bank"), [])
+        for more, words in (
+                ("[queue.orders]\nlease = 1", "consume:orders"),
+                ("[[rule]]\nmax_age = 1", "administer"),
+                ('[endpoint."bank.e"]\nurl = "https://a.example"\nfilters = ["#"]\n'
+                 'secret.file = "secrets/pay"', "lacks the right read"),
+                ("".join(f'[queue."bank.{n}"]\nlease = 1\n' for n in range(3)), "limit of queues")):
+            self.assertIn(words, site.apply(own + more, code=2, by="bank").stderr)
+        self.assertEqual(site.log_index(), index)
+        self.assertEqual(titles(site.changes("[queue]", "--prune --yes", by="bank")),
+                         ["remove queue bank.new", "remove queue bank.old"])
+        self.assertEqual(site.changes(EVERYTHING), [])
+
+    def test_files_as_editors_save_them(self):
+        site = Site(self)
+        text = '[queue."größe"]\nmax-time = "1 hour"\n'
+        site.dsmsg("apply -", input=text)
+        self.assertEqual(site.get("/queue/gr%C3%B6%C3%9Fe")["settings"]["max_time"], 3600)
+        for encoding in ("utf-8-sig", "utf-16", "utf-16-be"):
+            (site.folder / "c.toml").write_bytes(text.replace("\n", "\r\n").encode(encoding))
+            site.dsmsg("apply c.toml --check")
+        (site.folder / "c.toml").write_bytes(text.encode("latin-1"))
+        self.assertIn("line 1 is not UTF-8", site.dsmsg("apply c.toml", code=2).stderr)
+
+    def begin(self, site, text, nodes):
+        """Returns the process when it has made its first change."""
+        site.write("c.toml", text)
+        run = spawn(self, PROGRAMS / "dsmsg", "apply", "c.toml", "--json", "--node", nodes,
+                    cwd=site.folder, env=environment_in(site.folder), text=True,
+                    stdout=subprocess.PIPE, stderr=subprocess.PIPE)
+        run.stdout.readline()
+        return run
+
+    def test_a_run_that_is_interrupted_says_what_it_did_and_a_repeat_finishes(self):
+        site = Site(self)
+        count = 1100  # more than a page
+        text = "".join(f"[queue.q{n}]\nattempts = 9\n" for n in range(count))
+        run = self.begin(site, text, site.url)
+        run.send_signal(signal.SIGINT)
+        done = 1 + len(run.stdout.readlines())
+        self.assertIn(f"after {done} of {count} changes", run.stderr.read())
+        self.assertEqual((run.wait(), site.get("/queues")["count"]), (130, done))
+        self.assertEqual(len(site.changes(text)), count - done)
+        self.assertEqual(len(tomllib.loads(site.dsmsg("export").stdout)["queue"]), count)
+
+    def test_a_run_goes_on_through_an_election(self):
+        site = Site(self, size=3)
+        text = "".join(f'[hook.h{n}]\nfrom = "github"\nsecret.file = "secrets/pay"\n'
+                       for n in range(100))
+        run = self.begin(site, text, site.cluster.addresses)
+        site.cluster.kill(site.cluster.leader())
+        self.assertEqual((len(run.stdout.readlines()), run.stderr.read(), run.wait()), (99, "", 0))
+        self.assertEqual(site.changes(text), [])
+
+    def test_a_check_takes_no_other_route(self):
+        site = Site(self)
+        with self.assertRaises(urllib.error.HTTPError) as refused:
+            site.get("/settings/check", {"route": "POST /send", "body": {"payload": 1}})
+        with refused.exception as answer:
+            self.assertEqual((answer.code, site.get("/messages")["messages"]), (400, []))
