@@ -14,7 +14,7 @@ dsmsg_layer(api HEADERS dsmsg_precompiled_gateway
           ws/Subscription.h ws/WebSocketConnection.cpp ws/WebSocketConnection.h ws/WebSocketFront.cpp ws/WebSocketFront.h
   COLD Expiries.cpp Expiries.h RoomNames.h
        concerns/Bounds.cpp concerns/Bounds.h concerns/ClusterJudgement.cpp concerns/ClusterJudgement.h concerns/ConcernOutput.cpp concerns/ConcernOutput.h
-       concerns/Concern.cpp concerns/Concern.h concerns/Judgement.cpp concerns/Judgement.h
+       concerns/Concern.cpp concerns/Concern.h concerns/Judgement.cpp concerns/Judgement.h routes/Concerns.cpp
        concerns/RoomJudgement.cpp concerns/RoomJudgement.h
        json/BridgeJson.cpp json/BridgeJson.h json/MemberChanges.cpp json/MemberChanges.h json/ObserveJson.cpp json/ObserveJson.h
        json/OkJson.h json/OrderingJson.cpp json/OrderingJson.h json/StatusJson.cpp json/StatusJson.h json/TimeJson.cpp json/TimeJson.h
@@ -30,7 +30,7 @@ dsmsg_layer(api HEADERS dsmsg_precompiled_gateway
        routes/Bridges.cpp routes/Clock.cpp routes/Cluster.cpp routes/FaultOrder.cpp routes/FaultOrder.h routes/Faults.cpp
        hooks/HookCounts.cpp routes/Health.cpp routes/History.cpp routes/Hooks.cpp routes/InboxList.cpp routes/Jobs.cpp routes/Mqtt.cpp routes/Ordering.cpp
        routes/EndpointEvents.cpp routes/Endpoints.cpp routes/MqttSessions.cpp routes/MqttUsers.cpp routes/Paging.h routes/Retaining.cpp
-       routes/Queues.cpp routes/RaftJson.cpp routes/Retention.cpp routes/Room.cpp routes/Schedules.cpp routes/State.cpp
+       routes/Queues.cpp routes/RaftJson.cpp routes/Removal.cpp routes/Retention.cpp routes/Room.cpp routes/Schedules.cpp routes/State.cpp
        metrics/QueueMetrics.cpp metrics/QueueMetrics.h routes/JobSweeps.cpp routes/QueueFigures.cpp
        routes/Groups.cpp routes/Find.cpp routes/Rehearsal.cpp routes/Settings.cpp routes/Sync.cpp routes/Time.cpp routes/Tokens.cpp routes/Trace.cpp
        streams/ObserveStream.cpp streams/ObserveStream.h streams/Observers.cpp streams/Observers.h

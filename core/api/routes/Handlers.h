@@ -42,6 +42,9 @@ void publishMqtt(const Request& request, const Caller& caller);
 void setRetained(const Request& request, const Caller& caller);
 void clearRetained(const Request& request, const Caller& caller);
 
+// Removal.cpp
+void removeMessage(const Request& request, const Caller& caller);
+
 // Inboxes.cpp
 void listInboxes(const Request& request, const Caller& caller);
 void readInbox(const Request& request, const Caller& caller);
@@ -101,6 +104,9 @@ void streamEvents(const Request& request, const Caller& caller);
 void openWebSocket(const Request& request, const Caller& caller);
 void observe(const Request& request, const Caller& caller);
 
+// Concerns.cpp
+void listConcerns(const Request& request, const Caller& caller);
+
 // Health.cpp, State.cpp, History.cpp, Trace.cpp
 void introduce(const Request& request, const Caller& caller);
 void sayAlive(const Request& request, const Caller& caller);
@@ -109,7 +115,6 @@ void sayLeading(const Request& request, const Caller& caller);
 void describe(const Request& request, const Caller& caller);
 void heartbeat(const Request& request, const Caller& caller);
 void showStatus(const Request& request, const Caller& caller);
-void listConcerns(const Request& request, const Caller& caller);
 void showMetrics(const Request& request, const Caller& caller);
 void showHistory(const Request& request, const Caller& caller);
 void traceMessage(const Request& request, const Caller& caller);
@@ -159,7 +164,6 @@ void showOrphans(const Request& request, const Caller& caller);
 void removeOrphans(const Request& request, const Caller& caller);
 
 // Retention.cpp
-void removeMessage(const Request& request, const Caller& caller);
 void showRetention(const Request& request, const Caller& caller);
 void setRetention(const Request& request, const Caller& caller);
 void previewRetention(const Request& request, const Caller& caller);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The retention rules (docs/reference/keeping.md), and the removal of one message by hand. The leader carries
-// out changes and previews.
+// The retention rules (docs/reference/keeping.md). The leader carries out changes and previews.
 #include <array>
 
 #include "core/api/QueryFlag.h"
@@ -256,23 +255,6 @@ void clearRetention(const Request& request, const Caller& caller)
         return caller.refuse(*flaw);
     caller.administer(request, replica::SetRetention{std::move(rule)},
                       [](const RetentionRule& cleared) { return ruleResponse(cleared, {}); });
-}
-
-/// Idempotent: a client that has lost the answer asks again, and gets the same answer.
-void removeMessage(const Request& request, const Caller& caller)
-{
-    if (const auto refusal = changeRefusal(request, caller))
-        return caller.refuse(*refusal);
-    const Seq seq(decodeCounter(request.segment).value_or(0));
-    if (!seq)
-        return caller.refuse({400, "say which message by its seq: DELETE /messages/12"});
-    using Outcome = replica::RemoveMessage::Outcome;
-    const auto answer = [seq](Outcome outcome) {
-        OkJson json;
-        json.field("seq", seq).field("already_removed", outcome == Outcome::AlreadyRemoved);
-        return json.finish();
-    };
-    caller.administer(request, replica::RemoveMessage{seq}, answer);
 }
 
 } // namespace dsmsg::api

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A node's status: in short, in full, as concerns, and for Prometheus.
+// A node's status: in short, in full, and for Prometheus.
 #include "core/api/Expiries.h"
-#include "core/api/concerns/ConcernOutput.h"
 #include "core/api/concerns/Judgement.h"
 #include "core/api/json/OkJson.h"
 #include "core/api/json/StatusJson.h"
@@ -109,15 +108,6 @@ void showMetrics(const Request&, const Caller& caller)
                           caller.answer(std::move(response));
                       });
             });
-    }));
-}
-
-void listConcerns(const Request&, const Caller& caller)
-{
-    caller.client.ask(node::GetStatus{}, caller.then([caller](const node::NodeStatus& status) {
-        judge(caller, status, boundsOf(status, caller), caller.answerWith([caller](const Concerns& concerns) {
-            return Response{.body = concernsJson(caller.services.nodeId, concerns)};
-        }));
     }));
 }
 
