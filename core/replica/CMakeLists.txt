@@ -13,8 +13,8 @@ dsmsg_layer(replica WITHOUT_MOC HEADERS dsmsg_precompiled_gateway
           TokenWatch.h Tokens.cpp Tokens.h Writes.cpp Writes.h
           FirstRoom.cpp FirstRoom.h
           compat/RecordPlaces.h
-          forwarding/Codec.h forwarding/Forwarding.cpp forwarding/Forwarding.h forwarding/LeaderRequest.h forwarding/PeerMessage.cpp
-          forwarding/PeerMessage.h forwarding/RequestCodec.h forwarding/RequestForwarding.cpp forwarding/RequestForwarding.h
+          forwarding/Codec.h forwarding/Forwarding.cpp forwarding/Forwarding.h forwarding/LeaderRequest.cpp forwarding/LeaderRequest.h
+          forwarding/PeerMessage.cpp forwarding/PeerMessage.h forwarding/RequestCodec.h forwarding/RequestForwarding.cpp forwarding/RequestForwarding.h
           forwarding/RequestServing.cpp forwarding/RequestServing.h forwarding/ValueCodec.h
           queues/Graphs.cpp queues/Graphs.h
           queues/BatchLinger.h queues/JobWaits.cpp queues/JobWaits.h queues/Offering.h queues/QueueBatcher.cpp queues/QueueBatcher.h

@@ -12,20 +12,39 @@
 namespace dsmsg::replica {
 
 // Nodes send an alternative of LeaderRequest or LeaderAnswer as its position. New ones go to the end.
-using LeaderRequest =
-    std::variant<queues::TakeJobs, queues::SettleJobs, queues::ChangeQueue, queues::PurgeQueue,
-                 queues::ReviveJobs, queues::ShowQueues, queues::ShowJobs, AckInbox, SetInbox, SetRetention,
-                 PreviewRetention, RemoveMessage, ChangeToken, NoteBridge, ForceDelivery, ChangeMembers,
-                 TransferLeadership, queues::ShowJob, queues::ChangeJob, queues::ShowSchedules,
-                 queues::ChangeSchedule, AmendToken, ChangeHook, ExchangeSessions, ChangeUsers, SetRoom,
-                 ShowRoom, RemoveOwner, queues::ChangeJobs, SendGraph>;
-using LeaderAnswer =
-    std::variant<Redirected, Error, queues::TakenJobs, queues::SettledJobs, messaging::QueueRule,
-                 queues::JobCount, queues::QueueReport, queues::JobPage, Seq, messaging::RetentionRule,
-                 messaging::RetentionEffect, RemoveMessage::Outcome, messaging::SetToken,
-                 messaging::SetBridge, ForcedDelivery, raft::Configuration, queues::JobReport,
-                 queues::Schedules, ExchangedSessions, ChangeUsers::Count, messaging::Room,
-                 messaging::RoomReport, messaging::Departure, SentGraph>;
+// Both declare their special members, so that only one unit compiles those of all alternatives.
+struct LeaderRequest
+    : std::variant<queues::TakeJobs, queues::SettleJobs, queues::ChangeQueue, queues::PurgeQueue,
+                   queues::ReviveJobs, queues::ShowQueues, queues::ShowJobs, AckInbox, SetInbox, SetRetention,
+                   PreviewRetention, RemoveMessage, ChangeToken, NoteBridge, ForceDelivery, ChangeMembers,
+                   TransferLeadership, queues::ShowJob, queues::ChangeJob, queues::ShowSchedules,
+                   queues::ChangeSchedule, AmendToken, ChangeHook, ExchangeSessions, ChangeUsers, SetRoom,
+                   ShowRoom, RemoveOwner, queues::ChangeJobs, SendGraph>
+{
+    using variant::variant;
+    LeaderRequest();
+    LeaderRequest(const LeaderRequest&);
+    LeaderRequest(LeaderRequest&&) noexcept;
+    LeaderRequest& operator=(const LeaderRequest&);
+    LeaderRequest& operator=(LeaderRequest&&) noexcept;
+    ~LeaderRequest();
+};
+struct LeaderAnswer
+    : std::variant<Redirected, Error, queues::TakenJobs, queues::SettledJobs, messaging::QueueRule,
+                   queues::JobCount, queues::QueueReport, queues::JobPage, Seq, messaging::RetentionRule,
+                   messaging::RetentionEffect, RemoveMessage::Outcome, messaging::SetToken,
+                   messaging::SetBridge, ForcedDelivery, raft::Configuration, queues::JobReport,
+                   queues::Schedules, ExchangedSessions, ChangeUsers::Count, messaging::Room,
+                   messaging::RoomReport, messaging::Departure, SentGraph>
+{
+    using variant::variant;
+    LeaderAnswer();
+    LeaderAnswer(const LeaderAnswer&);
+    LeaderAnswer(LeaderAnswer&&) noexcept;
+    LeaderAnswer& operator=(const LeaderAnswer&);
+    LeaderAnswer& operator=(LeaderAnswer&&) noexcept;
+    ~LeaderAnswer();
+};
 
 /// The answer to such a request when it succeeds.
 template <class Request>

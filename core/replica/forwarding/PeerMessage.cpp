@@ -141,6 +141,14 @@ void parts(auto& io, A<Returned> auto& returned)
     items(io, returned.outcomes);
 }
 
+template <class Derived>
+requires A<Derived, LeaderRequest> || A<Derived, LeaderAnswer>
+void parts(auto& io, Derived& value)
+{
+    using Variant = typename Derived::variant;
+    io.item(static_cast<std::conditional_t<std::is_const_v<Derived>, const Variant, Variant>&>(value));
+}
+
 void parts(auto& io, A<ForwardedRequest> auto& forwarded)
 {
     record(io, forwarded.id, forwarded.request, forwarded.requester);
