@@ -19,7 +19,8 @@ constexpr auto concernWords = std::to_array<Concern::Words>({
     {"failed_storage", "critical", "node", "the node {name} has stopped writing",
      "check its disk and the kernel's log, then restart it"},
     {"other_cluster", "critical", "node", "the node {name} and its peers belong to different clusters",
-     "save the messages of the node that has strayed, empty its directory, and start it with peers or join"},
+     "choose the cluster to keep; after a restore, that of the restored node. Back up the other one, stop all its "
+     "nodes, empty their directories, and start them with peers or join"},
     {"no_redundancy", "warning", "cluster", "the next failure of a node stops the cluster",
      "restart no node now; bring back or replace what is missing; two voters need a third"},
     {"low_redundancy", "warning", "cluster", "the cluster survives only {more failure|more failures}",
