@@ -179,7 +179,8 @@ class Running(InFolder):
         own = self.home / "dsmsg/cluster.token"
         first = [own.read_text().strip(), (self.folder / "backup.token").read_text().strip()]
         self.cli("token", "revoke", "backup")
-        self.cli("token", "rotate", "root", "--overlap", "0", "--out", own)
+        rotated = self.cli("token", "rotate", "root", "--overlap", "0", "--out", own)
+        self.assertIn("make a new backup", rotated.stderr)
         self.assertIn("never open", self.cli("token", "revoke", "root", "--open", code=1).stderr)
         self.cli("token", "revoke", "root", "--purge", code=1)
         nodes[0].kill()

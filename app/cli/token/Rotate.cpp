@@ -171,6 +171,9 @@ private:
         const QString end = overlapOf(answer_);
         complain(end.isEmpty() ? u"the previous secret is refused from now on"_s
                                : "the previous secret is valid until "_L1 + end);
+        if (isOwn_)
+            complain(
+                u"a restore of an earlier backup brings back only the previous secret, so make a new backup"_s);
     }
 
     const CommandLine& line_;
