@@ -58,10 +58,10 @@ class RollingRestart(unittest.TestCase):
             places = "".join(f"{kind}_temp_path {folder}/{kind};" for kind in kinds)
             text = (f"daemon off; master_process off; pid {folder}/pid; events {{}}\n"
                     f"http {{ access_log off; {places}\n{text}}}")
-        (folder / "proxy.conf").write_text(text)
-        self.log = folder / "proxy.log"
+        (folder / f"{name}.conf").write_text(text)
+        self.log = folder / f"{name}.log"
         with self.log.open("w") as log:
-            spawn(self, program, *ARGUMENTS[name].split(), folder / "proxy.conf",
+            spawn(self, program, *ARGUMENTS[name].split(), folder / f"{name}.conf",
                   env={"HOME": str(folder)}, stdout=log, stderr=subprocess.STDOUT)
         await_that(lambda: listens(port), self.log.read_text)
         return port
@@ -116,6 +116,23 @@ class RollingRestart(unittest.TestCase):
         stored = all_messages(lambda path: link.ask("GET", path).body, "&recipient=orders")
         self.assertEqual(len(list(stored)), len(served["message"]))
         return cluster
+
+    def test_a_node_that_hangs_holds_up_few_requests(self):
+        cluster = self.enterContext(Cluster("--on-follower", "forward"))
+        ports = {name: self.start_proxy(name, cluster, None) for name in ARGUMENTS}
+        for node in cluster.nodes:
+            node.await_ready()
+        cluster.nodes[cluster.leader() - 1].pause()
+        for name, port in ports.items():
+            held = []
+            for _ in range(30):
+                link = Link(port, {}, timeout=2)
+                self.addCleanup(link.close)
+                try:
+                    link.begin("GET", "/livez").answer()
+                except TimeoutError:
+                    held.append(link)
+            self.assertLessEqual(len(held), 3, name)
 
     def test_nginx(self):
         self.restart_behind("nginx")
