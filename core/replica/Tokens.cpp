@@ -8,6 +8,8 @@ namespace dsmsg::replica {
 namespace {
 
 constexpr const char* secretInUse = "another token has this secret; leave token out to get a new one";
+constexpr const char* secretReplaced =
+    "a rotation has replaced this secret, and it cannot come back; use the token's present secret, or a new one";
 
 /// Rotates the secret, or changes the overlap. A rotation never extends the life of the previous secret.
 void rotate(messaging::Token& token, const messaging::Token& before, const AmendToken& amend, UnixTime now)
@@ -67,8 +69,8 @@ Result<messaging::SetToken> AmendToken::resolved(const messaging::Access& access
     if (known && secret && secret->hash == known->secretHash) { // the first answer was lost
         order.token = *known;
     } else if (known) {
-        if (secret && access.withHash(secret->hash))
-            return Error{Error::Kind::Refused, secretInUse};
+        if (const auto twin = secret ? access.withHash(secret->hash) : nullptr)
+            return Error{Error::Kind::Refused, twin->name == name ? secretReplaced : secretInUse};
         order.token = appliedTo(*known, now);
         rotate(*order.token, *known, *this, now);
         if (secret && order.token->hasEnded(now))

@@ -103,12 +103,66 @@ class ApplyTest(unittest.TestCase):
         site.write("bank.token", "b" * 40)
         site.write("secrets/pay", "whsec_" + "b3RoZXIh" * 5)
         site.write("secrets/header", "Bearer hush2")
-        changed = {one["names"][0]: list(one["after"]) for one in site.changes(EVERYTHING)}
+        changed = {one["names"][0]: list(one["after"])
+                   for one in site.changes(EVERYTHING, "--rotate")}
         self.assertEqual(changed, {"crm": ["headers", "secret"], "pay": ["secret"],
                                    "chat": ["secret", "verify_token"], "bank": ["secret"]})
         self.assertEqual(site.changes(EVERYTHING), [])
         for name in ("old", "bank"):
             self.assertEqual(site.get("/whoami", by=name)["name"], "bank")
+
+    def test_an_old_file_does_not_undo_a_rotation(self):
+        site = Site(self)
+        site.apply(EVERYTHING)
+        site.dsmsg("token rotate bank --overlap 0 --out new.token")
+        for options in ("", "--rotate"):
+            self.assertIn("token bank: a rotation has replaced this secret",
+                          site.apply(EVERYTHING, options, code=2).stderr)
+        site.dsmsg("token rotate bank --overlap 0 --out new.token")
+        site.write("other", "whsec_" + "b3RoZXIh" * 5)
+        site.dsmsg("hook rotate pay --secret-file other")
+        site.dsmsg("endpoint rotate crm")
+        index = site.log_index()
+        said = site.apply(EVERYTHING + "[queue.more]", code=1).stderr
+        self.assertEqual(re.findall(r"(\w+ \w+): the cluster has another secret.*--rotate", said),
+                         ["endpoint crm", "hook pay", "token bank"])
+        self.assertEqual(titles(site.changes(EVERYTHING, "--check", code=1)),
+                         ["change endpoint crm", "change hook pay", "change token bank"])
+        self.assertEqual(site.log_index(), index)
+        site.dsmsg("whoami", by="bank", code=1)
+
+        site.write("bank.token", site.token("new"))
+        self.assertEqual(len(site.changes(EVERYTHING, "--rotate")), 2)
+        site.write("secrets/header", "Bearer hush2")
+        self.assertIn("hook chat: the cluster has", site.apply(EVERYTHING, code=1).stderr)
+        endpoint = re.search(r"(?s)\[endpoint.*?(?=\[\[rule)", EVERYTHING)[0]
+        self.assertEqual(titles(site.changes(endpoint)), ["change endpoint crm"])
+
+    def test_an_old_file_does_not_undo_a_revocation(self):
+        site = Site(self, size=3)
+        name = "pröm/%41?"
+        text = ROOT + f'[token."{name}"]\nallow = ["observe"]\nsecret.file = "prom.token"\n'
+        site.write("prom.token", "p" * 40)
+        self.assertIn("! takes the existing secret in ./prom.token", site.apply(text).stdout)
+        site.apply("".join(f"[queue.q{n}]\nlease = 9\n" for n in range(1001)))  # a page of audit
+        site.dsmsg(f"token revoke {name}")
+        self.assertRegex(site.apply(text, code=1).stderr, "it was revoked.*--rotate")
+        self.assertIn("+ token", site.apply(text, "--check", code=1).stdout)
+        site.dsmsg("whoami", by="prom", code=1)
+        site.apply(text, "--rotate")
+        site.dsmsg("whoami", by="prom")
+
+        site.dsmsg(f"token revoke {name} --to root")
+        self.assertIn("it was revoked", site.apply(text, code=1).stderr)
+        (site.folder / "prom.token").unlink()
+        site.apply(text)
+        self.assertNotEqual(site.token("prom"), "p" * 40)
+        self.assertEqual(site.changes(text), [])
+
+        hook = '[hook.pay]\nfrom = "github"\nsecret.file = "secrets/pay"\n'
+        site.apply(hook)
+        site.dsmsg("hook remove pay")
+        self.assertIn("hook pay: it was removed", site.apply(hook, code=1).stderr)
 
     def test_only_prune_removes_and_it_spares_jobs_and_the_caller(self):
         site = Site(self)

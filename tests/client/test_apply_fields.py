@@ -83,11 +83,11 @@ class EveryFieldTest(unittest.TestCase):
         # The kind of a hook and the scope of a rule cannot change, so such a sample is a new thing.
         is_new = len(samples[0]) > 1 and kind in ("hook", "rule")
         before = ROOT if is_new else self.file(kind, base)
-        site.apply(before, "--prune --yes")
+        site.apply(before, "--prune --yes --rotate")
         text = next(text for text in (self.file(kind, base | one) for one in samples)
-                    if site.changes(text))
+                    if site.changes(text, "--rotate"))
         exported = site.dsmsg("export").stdout
         self.assertRegex(exported, f"(?m)^{re.escape(key)}(_json)? = ")
         self.assertEqual(site.changes(text) + site.changes(exported), [])
-        self.assertNotEqual(site.changes(before, "--prune --yes"), [])
+        self.assertNotEqual(site.changes(before, "--prune --yes --rotate"), [])
         self.assertEqual(site.changes(before, "--prune"), [])

@@ -27,7 +27,8 @@ CommandLine commandLine()
         "and [token.NAME]. Their keys are those of the HTTP API. A setting that is left out gets its default,\n"
         "except paused and secrets. Write a payload with null or very large numbers as message.payload_json.\n\n"
         "A secret is { file = \"FILE\" }, relative to the TOML file, or { env = \"VARIABLE\" }. With optional = true, the\n"
-        "present secret stays if that is missing. A new token's file is created if it is missing.\n\n"
+        "present secret stays if that is missing. A new token's file is created if it is missing.\n"
+        "Only --rotate replaces a secret, or gives an existing secret to a token or hook that was revoked or removed.\n\n"
         "A node judges all changes before the first one is made. --prune removes only what your token may change.\n"
         "It spares that token, tokens that expire, and the room. A queue that has had jobs stays, with default settings.\n\n"
         "Exit codes: 0 done; 1 refused, not confirmed, or --check has found a difference; 2 wrong usage, or a mistake\n"
@@ -40,6 +41,8 @@ CommandLine commandLine()
     static constexpr CommandLine::Option options[] = {
         {"dry-run", "", "only show what would change"},
         {"check", "", "as --dry-run, with exit code 1 if anything would change"},
+        {"rotate", "",
+         "put the file's secrets in force, also where the cluster has replaced or revoked them"},
         {"prune", "", "also remove what the file does not have"},
         {"yes", "", "remove without asking"},
     };
@@ -202,10 +205,21 @@ int run(const CommandLine& line)
     }
     if (steps.empty() && !line.isSet("json"))
         print(u"nothing to change"_s);
+    bool lacksRotate = false;
+    for (const Step& step : steps) {
+        if (step.needsRotate != nullptr && !line.isSet("rotate")) {
+            complain(printable(filled("%1: %2", step.thing.title(), step.needsRotate)));
+            lacksRotate = true;
+        }
+    }
     if (line.isSet("dry-run") || line.isSet("check")) {
         for (const Step& step : steps)
             show(step, target, line);
         return line.isSet("check") && !steps.empty() ? ExitCode::Refused : ExitCode::Ok;
+    }
+    if (lacksRotate) {
+        complain(u"nothing was changed"_s);
+        return ExitCode::Refused;
     }
     const auto refused = withoutConsent(steps, target, line);
     return refused ? *refused : take(steps, target, line);

@@ -232,6 +232,8 @@ private:
             thing_.missing.push_back(source);
             return {};
         }
+        if (key == u"secret")
+            thing_.source = variable.isEmpty() ? source.file : filled("the variable %1", variable);
         if (!variable.isEmpty())
             return inQuotes(inVariable);
         if (thing_.kind->is("token")) {

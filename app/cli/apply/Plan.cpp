@@ -15,6 +15,16 @@ namespace {
 
 using Action = Step::Action;
 
+constexpr const char* secretDiffers =
+    "the cluster has another secret than the file, perhaps after a rotation. Give the file the present secret, or "
+    "add --rotate to replace the cluster's";
+constexpr const char* tokenWasRevoked =
+    "it was revoked, and its secret may be the revoked one. Remove the token from the file, delete its secret's "
+    "file to get a new secret, or add --rotate to make this secret valid";
+constexpr const char* hookWasRemoved =
+    "it was removed, and its secret may be the former one. Remove the hook from the file, or add --rotate to make "
+    "this secret valid";
+
 bool administers(const Thing& token)
 {
     const QStringList rights = elementsOf(token["allow"]);
@@ -174,6 +184,12 @@ private:
         step.newSecretFile = newSecretFile;
         if (!newSecretFile.isEmpty())
             step.note = filled("its secret goes to %1", newSecretFile);
+        // An endpoint's secret gives no access to the cluster.
+        if (!thing.source.isEmpty() && !kind.is("endpoint")) {
+            step.note = filled("takes the existing secret in %1", thing.source);
+            if (mistakes_.empty() && target_.wasRemoved(thing))
+                step.needsRotate = kind.is("token") ? tokenWasRevoked : hookWasRemoved;
+        }
         add(step);
     }
 
@@ -231,6 +247,8 @@ private:
                 body.remove(key);
                 continue;
             }
+            if (types.at(key) == u"secret") // headers are of the type "secrets", and open only the receiver
+                step.needsRotate = secretDiffers;
             step.before.put(key, before);
             step.after.put(key, after);
         }
@@ -248,9 +266,12 @@ private:
         Settings body;
         body.set("secret", secret);
         const Request request = requestFor(token, "POST /tokens/{name}/rotate", body);
-        if (!elementsOf(judge(token, request).at("differing")).isEmpty())
-            add({Action::Change, token, request, body, body,
-                 u"the previous secret stays valid for an hour"_s});
+        if (elementsOf(judge(token, request).at("differing")).isEmpty())
+            return;
+        Step step{Action::Change, token, request,
+                  body,           body,  u"the previous secret stays valid for an hour"_s};
+        step.needsRotate = secretDiffers;
+        add(step);
     }
 
     /// Hides the secrets of the step, and notes the messages that it removes.

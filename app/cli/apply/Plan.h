@@ -24,6 +24,7 @@ struct Step
     QString newSecretFile{}; ///< gets a new secret, which becomes the member `token` of the request
     bool prunes = false;     ///< the file does not have the thing
     bool losesMessages = false;
+    const char* needsRotate = nullptr; ///< why: the step may bring back a secret that has leaked
 };
 
 using Steps = std::list<Step>;

@@ -138,6 +138,30 @@ QStringList Target::list(const char* path, const QString& name, const char* memb
     }
 }
 
+bool Target::wasRemoved(const Thing& thing)
+{
+    if (!removals_) {
+        removals_.emplace();
+        for (QString after = u"0"_s, before; after != before && ok();) {
+            const Settings page =
+                ask({u"GET /messages"_s,
+                     {},
+                     filled("recipient=dsmsg.audit&advance=true&limit=1000&after=%1", after)});
+            for (const QString& message : elementsOf(page.at("messages"))) {
+                const Settings entry = membersOf(membersOf(message).at("payload"));
+                const QString did = unquoted(entry.at("did"));
+                // A request that has ended with 503 may have taken effect.
+                if (did.startsWith(u"DELETE ") && !entry.at("status").startsWith(u'4'))
+                    removals_->append(did + u'?');
+            }
+            before = std::exchange(after, page.at("next_after"));
+        }
+    }
+    // The audit has the decoded path, and then the query.
+    const QString removal = texts::of(thing.kind->remove).replace("{name}"_L1, thing.names.first()) + u'?';
+    return std::ranges::any_of(*removals_, [&](const QString& did) { return did.startsWith(removal); });
+}
+
 void Target::addThings(Things& all, const Kind& kind, const QString& queue)
 {
     for (const QString& entry : list(kind.list, queue, kind.lists)) {

@@ -5,6 +5,7 @@
 
 #include <array>
 #include <memory>
+#include <optional>
 
 #include "app/cli/apply/Things.h"
 #include "app/cli/process/ExitCode.h"
@@ -44,6 +45,9 @@ public:
     /// The things that the token may change: all, or at least those that `wanted` depends on.
     Things inventory(const Things& wanted, Extent extent);
 
+    /// Whether the audit has a removal of the thing. Only an administrator may ask.
+    bool wasRemoved(const Thing& thing);
+
     /// The types of the kind's settings, without quotes.
     const Settings& typesOf(const Kind& kind) const { return types_.at(kind.index()); }
     /// The defaults of all settings that the cluster shows, except the thing's names and whether it is
@@ -68,6 +72,7 @@ private:
     std::array<Settings, kindCount> types_;
     std::array<Settings, kindCount> defaults_;
     messaging::Token token_;
+    std::optional<QStringList> removals_; ///< as in "DELETE /tokens/a?"; none: the audit is not read yet
     bool isOpen_ = false;
     qint64 spareQueues_ = -1;
 };

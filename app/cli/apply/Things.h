@@ -68,6 +68,7 @@ struct Thing
     int line = 0;
     QMap<QString, int> lines{};
     QStringList hidden{}; ///< the settings that come from files or variables
+    QString source{};     ///< the file or variable that the setting `secret` was read from
     std::list<MissingSecret> missing{};
     bool hasMistake = false; ///< so `settings` is incomplete
 

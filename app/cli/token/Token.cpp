@@ -48,6 +48,7 @@ CommandLine commandLine()
         "Without :NAME a right is for all names. publish:FILTER, subscribe:FILTER and deny:FILTER take a topic filter.\n"
         "endpoint:NAME manages that webhook endpoint, for topics that the token may read. deliver is for the bridge\n"
         "that serves all endpoints, and sees their events and secrets. backup is for dsmsg backup, and includes observe.\n\n"
+        "After revoke or rotate, update the file for dsmsg apply, if you have one: remove the token, or renew its secret.\n\n"
         "With change, 0 removes a limit, --expires 0 the end, and --id-space '' the id space.\n\n"
         "Until the first token exists, everybody may do everything. The first one must administer and must not expire. Once\n"
         "it exists, the cluster refuses requests without a token.\n\n"
