@@ -190,6 +190,19 @@ class ApplyTest(unittest.TestCase):
         self.assertEqual((sorted(left), left["queue"]["orders"]), (["queue", "room", "token"], {}))
         self.assertEqual(site.changes("[queue]", "--prune"), [])
 
+    def test_prune_leaves_the_tokens_that_operate_the_cluster_and_says_so(self):
+        site = Site(self)
+        site.apply(ROOT)
+        for name, rights in (("anna", "administer"), ("nightly", "send:log,backup"),
+                             ("chart-observe", "observe"), ("charter", "observe")):
+            site.dsmsg(f"token create {name} --allow {rights} --out {name}.token")
+        done = site.apply("[queue]", "--prune --yes", by="anna")
+        left = ["anna", "chart-observe", "nightly", "root"]
+        self.assertEqual(re.findall(r"leaves the token (\S+),.*token revoke", done.stderr), left)
+        self.assertEqual([one["name"] for one in site.get("/tokens")["tokens"]], left)
+        site.apply("[queue]", "--prune --check")
+        self.assertEqual(site.apply("[queue]").stderr, "")
+
     def test_a_hook_alone_makes_no_queue(self):
         site = Site(self)
         text = '[hook.pay]\nfrom = "github"\nsecret.file = "secrets/pay"\n'

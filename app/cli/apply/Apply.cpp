@@ -30,7 +30,8 @@ CommandLine commandLine()
         "present secret stays if that is missing. A new token's file is created if it is missing.\n"
         "Only --rotate replaces a secret, or gives an existing secret to a token or hook that was revoked or removed.\n\n"
         "A node judges all changes before the first one is made. --prune removes only what your token may change.\n"
-        "It spares that token, tokens that expire, and the room. A queue that has had jobs stays, with default settings.\n\n"
+        "It spares the room, and tokens that expire, administer, have the right backup or are named chart-*.\n"
+        "A queue that has had jobs stays, with default settings.\n\n"
         "Exit codes: 0 done; 1 refused, not confirmed, or --check has found a difference; 2 wrong usage, or a mistake\n"
         "in the file; 3 no answer in time; 4 no answer to a change; 130 interrupted.",
         "  dsmsg apply cluster.toml --dry-run\n"

@@ -25,13 +25,25 @@ constexpr const char* hookWasRemoved =
     "it was removed, and its secret may be the former one. Remove the hook from the file, or add --rotate to make "
     "this secret valid";
 
-bool administers(const Thing& token)
+bool hasRight(const Thing& token, messaging::Act act)
 {
     const QStringList rights = elementsOf(token["allow"]);
-    return std::ranges::any_of(rights, [](const QString& right) {
+    return std::ranges::any_of(rights, [act](const QString& right) {
         const auto grant = messaging::readGrant(unquoted(right).toStdString());
-        return grant && grant->act == messaging::Act::Administer;
+        return grant && grant->act == act;
     });
+}
+
+bool administers(const Thing& token)
+{
+    return hasRight(token, messaging::Act::Administer);
+}
+
+/// Whether it is a token that operates the cluster. `dsmsg init` and the Helm chart make those, not a file.
+bool operates(const Thing& thing)
+{
+    return thing.kind->is("token") && (administers(thing) || hasRight(thing, messaging::Act::Backup) ||
+                                       thing.names.first().startsWith(u"chart-"));
 }
 
 /// The setting of the file that a refusal is about; empty: none. With `isStrict`, it must begin with it.
@@ -303,6 +315,13 @@ private:
         for (auto at = present_.cbegin(); prunes_ && at != present_.cend(); ++at) {
             if (at->kind != &kind || wanted_.contains(at.key()) || isSpared(*at))
                 continue;
+            if (operates(*at)) {
+                complain(printable(
+                    filled("--prune leaves the %1, because it administers, makes backups or is the Helm "
+                           "chart's. To remove it, use dsmsg token revoke",
+                           at.key())));
+                continue;
+            }
             // A queue that is removed would hand out its done jobs again.
             if (kind.is("group") || (kind.is("queue") && ((*at)["totals.sent"] != u"0" ||
                                                           usedQueues_.contains(at->names.first()))))
@@ -317,7 +336,7 @@ private:
     {
         if (thing.kind->is("queue"))
             return isDefault(thing);
-        return thing.kind->is("room") || !thing.settings.is("expires", "null") || isCaller(thing);
+        return thing.kind->is("room") || !thing.settings.is("expires", "null");
     }
 
     bool isCaller(const Thing& thing) const
@@ -409,7 +428,7 @@ private:
         }
         for (const Thing& thing : present_) {
             hasKeeper = hasKeeper || (administers(thing) && thing.settings.is("expires", "null") &&
-                                      !wanted_.contains(thing.title()) && (!prunes_ || isSpared(thing)));
+                                      !wanted_.contains(thing.title()));
         }
         if (!hasKeeper && target_.token().administers())
             mistakes_.emplace(0, u"the cluster needs a token with allow = [\"administer\"]; add one"_s);
