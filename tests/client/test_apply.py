@@ -243,6 +243,18 @@ class ApplyTest(unittest.TestCase):
                          ["remove queue bank.new", "remove queue bank.old"])
         self.assertEqual(site.changes(EVERYTHING), [])
 
+    def test_an_export_replaces_a_file_only_on_request(self):
+        site = Site(self)
+        text = "# by hand\n[queue.q]\n"
+        site.apply(text)
+        self.assertIn("--force", site.dsmsg("export -o c.toml", code=1).stderr)
+        self.assertEqual((site.folder / "c.toml").read_text(), text)
+        site.write("empty.toml", "")
+        exported = site.dsmsg("export --out /dev/stdout").stdout
+        for name, options in (("c.toml", "--force"), ("new.toml", ""), ("empty.toml", "")):
+            site.dsmsg(f"export --out {name} {options}")
+            self.assertEqual((site.folder / name).read_text(), exported)
+
     def test_files_as_editors_save_them(self):
         site = Site(self)
         text = '[queue."größe"]\nmax-time = "1 hour"\n'

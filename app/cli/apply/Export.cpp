@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // `dsmsg export`: writes the file for `dsmsg apply`.
+#include <QFileInfo>
 #include <QRegularExpression>
 
 #include "app/cli/Commands.h"
@@ -25,7 +26,10 @@ CommandLine commandLine()
         "Exit codes: 0 done; 1 refused; 2 wrong usage; 3 no answer in time.",
         "  dsmsg export\n"
         "  dsmsg export --out cluster.toml"};
-    static constexpr CommandLine::Option options[] = {{"out", "FILE", "write to this file"}};
+    static constexpr CommandLine::Option options[] = {
+        {"out", "FILE", "write to this file"},
+        {"force", "", "with --out: replace a file that is there"},
+    };
     return CommandLine(page, {options});
 }
 
@@ -74,6 +78,11 @@ int run(const CommandLine& line)
     const auto options = line.clientOptions();
     if (!options)
         return ExitCode::Usage;
+    if (const QFileInfo out(line.text("out")); out.isFile() && out.size() > 0 && !line.isSet("force")) {
+        complain(printable(
+            filled("%1 is there already; name another file, or add --force to replace it", out.filePath())));
+        return ExitCode::Refused;
+    }
     Target target(*options);
     const Things things = target.inventory({}, Target::Extent::All);
     if (!target.ok())
