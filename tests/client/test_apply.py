@@ -243,6 +243,26 @@ class ApplyTest(unittest.TestCase):
                          ["remove queue bank.new", "remove queue bank.old"])
         self.assertEqual(site.changes(EVERYTHING), [])
 
+    def test_a_narrow_token_is_told_which_right_it_lacks(self):
+        site = Site(self)
+        site.apply(EVERYTHING + '[queue."bank.q"]\n[token.prom]\nallow = ["observe"]\n'
+                   'secret.file = "prom.token"')
+        whole = site.dsmsg("export")
+        text = whole.stdout.replace('[queue.events]\nfilter = "shop/#"', "")
+        said = site.apply(text, "--check", code=2, by="prom").stderr
+        lacked = dict(re.findall(r"line \d+: (.*): your token lacks the right (.*), so", said))
+        self.assertEqual(len(lacked), said.count(", line "), said)
+        self.assertEqual(
+            [lacked[title] for title in ("token prom", "room", "endpoint crm", "queue orders",
+                                         "schedule events.often")],
+            ["administer", "administer", "endpoint:crm", "consume:orders", "consume:events"])
+
+        said = site.dsmsg("export --out none.toml", code=1, by="prom").stderr
+        self.assertIn("nothing to export: your token lacks the right administer", said)
+        self.assertFalse((site.folder / "none.toml").exists())
+        self.assertIn("the export is incomplete", site.dsmsg("export", by="bank").stderr)
+        self.assertEqual(whole.stderr, "")
+
     def test_an_export_replaces_a_file_only_on_request(self):
         site = Site(self)
         text = "# by hand\n[queue.q]\n"

@@ -22,6 +22,7 @@ CommandLine commandLine()
         "export", "[OPTIONS]",
         "Prints the settings that your token may change, as a file for dsmsg apply. It leaves out defaults, pauses,\n"
         "and tokens that expire. For each secret it names a file, which only a cluster that lacks the secret needs.\n"
+        "Without the right administer the file is incomplete, and the command is refused if it would be empty.\n"
         "To copy messages, see dsmsg messages and dsmsg backup.\n\n"
         "Exit codes: 0 done; 1 refused; 2 wrong usage; 3 no answer in time.",
         "  dsmsg export\n"
@@ -87,6 +88,14 @@ int run(const CommandLine& line)
     const Things things = target.inventory({}, Target::Extent::All);
     if (!target.ok())
         return target.exitCode();
+    if (!target.token().administers()) {
+        complain(filled(
+            "%1: your token lacks the right administer, which hooks, rules, the room and tokens need. A queue "
+            "needs consume:NAME, and an endpoint needs endpoint:NAME",
+            things.isEmpty() ? "there is nothing to export" : "the export is incomplete"));
+        if (things.isEmpty())
+            return ExitCode::Refused;
+    }
     QString text = u"# Settings for dsmsg apply."_s;
     for (const Kind& kind : kinds()) {
         for (const Thing& thing : things) {

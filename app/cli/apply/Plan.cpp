@@ -147,8 +147,28 @@ private:
         return request;
     }
 
+    /// The right that the token lacks to see and change the thing; empty: none.
+    QString lackedRight(const Thing& thing) const
+    {
+        using enum messaging::Act;
+        const bool isNamed = thing.kind->isOfQueue() || thing.kind->is("endpoint");
+        const messaging::Grant right{!isNamed                  ? Administer
+                                     : thing.kind->isOfQueue() ? Consume
+                                                               : Endpoint,
+                                     thing.names.value(0).toStdString()};
+        if (isNamed ? target_.token().may(right.act, right.names) : target_.token().administers())
+            return {};
+        return texts::of(messaging::toText(right));
+    }
+
     void match(Thing thing)
     {
+        if (const QString right = lackedRight(thing); !right.isEmpty())
+            return wrong(
+                thing, {},
+                filled(
+                    "your token lacks the right %1, so it can neither compare nor change this; use another token",
+                    right));
         const Kind& kind = *thing.kind;
         Thing present = present_.value(thing.title());
         if (kind.is("group") && present.kind == nullptr) {
@@ -383,7 +403,7 @@ private:
     {
         for (const Things* things : {&present_, &wanted_}) {
             for (const Thing& schedule : *things) {
-                if (!schedule.kind->is("schedule"))
+                if (!schedule.kind->is("schedule") || !lackedRight(schedule).isEmpty())
                     continue;
                 const Thing queue{kinds().data(), schedule.names.first(1)};
                 const QString filter = finalFilter(queue);
@@ -430,7 +450,7 @@ private:
             hasKeeper = hasKeeper || (administers(thing) && thing.settings.is("expires", "null") &&
                                       !wanted_.contains(thing.title()));
         }
-        if (!hasKeeper && target_.token().administers())
+        if (!hasKeeper)
             mistakes_.emplace(0, u"the cluster needs a token with allow = [\"administer\"]; add one"_s);
     }
 
