@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`dsmsg apply` and `dsmsg export` against real nodes."""
 
+import os
 import pty
 import re
 import signal
@@ -8,8 +9,9 @@ import subprocess
 import tomllib
 import unittest
 import urllib.error
+from unittest import mock
 
-from applying import EVERYTHING, PAYLOAD, ROOT, Site
+from applying import EVERYTHING, PAYLOAD, ROOT, SECRET, Site
 from cluster import PROGRAMS, await_that, environment_in
 from processes import spawn
 
@@ -110,6 +112,19 @@ class ApplyTest(unittest.TestCase):
         self.assertEqual(site.changes(EVERYTHING), [])
         for name in ("old", "bank"):
             self.assertEqual(site.get("/whoami", by=name)["name"], "bank")
+
+    def test_a_secret_comes_from_a_variable(self):
+        site = Site(self)
+        text = ROOT + ('[token.bank]\nallow = ["observe"]\nsecret.env = "BANK"\n'
+                       '[hook.pay]\nfrom = "github"\nsecret.env = "PAY"\n')
+        site.write("bank.token", "b" * 40)
+        with mock.patch.dict(os.environ, BANK="b" * 40 + "\r\n", PAY=SECRET):
+            self.assertIn("takes the existing secret in the variable BANK", site.apply(text).stdout)
+            self.assertEqual(site.changes(text), [])
+        self.assertEqual(site.get("/whoami", by="bank")["name"], "bank")
+        from_files = text.replace('env = "PAY"', 'file = "secrets/pay"')
+        self.assertEqual(
+            site.changes(from_files.replace('env = "BANK"', 'file = "bank.token"')), [])
 
     def test_an_old_file_does_not_undo_a_rotation(self):
         site = Site(self)
