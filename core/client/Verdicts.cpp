@@ -50,8 +50,8 @@ QString inWords(const HttpReply& reply)
     if (reply.status == 404 && reason.isEmpty())
         return nameOf(reply.url) + QLatin1String(" does not know this path; is it a dsmsg node?");
     return QStringLiteral("%1: %2 (HTTP %3)")
-        .arg(nameOf(reply.url), reason.isEmpty() ? QStringLiteral("no reason given") : reason)
-        .arg(reply.status);
+        .arg(nameOf(reply.url), reason.isEmpty() ? QStringLiteral("no reason given") : reason,
+             QString::number(reply.status));
 }
 
 Code codeOf(const HttpReply& reply)

@@ -331,6 +331,12 @@ class ApplyTest(unittest.TestCase):
         self.assertEqual((len(run.stdout.readlines()), run.stderr.read(), run.wait()), (99, "", 0))
         self.assertEqual(site.changes(text), [])
 
+    def test_a_refusal_shows_a_name_with_a_percent_sign_as_it_is(self):
+        site = Site(self)
+        site.apply(EVERYTHING)
+        said = site.dsmsg("queue pause a%2Fb", code=1, by="bank").stderr
+        self.assertIn("consume:a%2Fb (HTTP 403)", said)
+
     def test_a_check_takes_no_other_route(self):
         site = Site(self)
         with self.assertRaises(urllib.error.HTTPError) as refused:
