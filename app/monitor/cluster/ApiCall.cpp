@@ -47,8 +47,8 @@ QString ApiCall::errorOf(const client::HttpReply& reply)
         return ApiCall::tr("%1 did not answer: %2.").arg(where, reply.problem);
     const QString reason = client::readReason(reply.body);
     if (!reason.isEmpty())
-        return ApiCall::tr("%1 says: %2 (HTTP %3)").arg(where, reason).arg(reply.status);
-    return ApiCall::tr("%1 answered with HTTP %2.").arg(where).arg(reply.status);
+        return ApiCall::tr("%1 says: %2 (HTTP %3)").arg(where, reason, QString::number(reply.status));
+    return ApiCall::tr("%1 answered with HTTP %2.").arg(where, QString::number(reply.status));
 }
 
 ApiCall::ApiCall(QObject* parent)
