@@ -83,10 +83,13 @@ Request Client::compose()
 
 void Client::makeJob(replica::Draft& message)
 {
-    constexpr std::string_view longTail = " that the index shortens";
+    const auto drawName = [this](std::string_view stem, std::uint64_t count) {
+        const std::string_view tail = random_.chance(1, 8) ? " that the index shortens" : "";
+        return text(stem, random_.below(count), tail);
+    };
     message.recipient = JobWorker::queueName(random_.below(JobWorker::queues));
     if (random_.chance(1, 2))
-        message.key = text("key", random_.below(4), random_.chance(1, 8) ? longTail : "");
+        message.key = drawName("key", 4);
     if (random_.chance(1, 3))
         message.priority = static_cast<std::int8_t>(random_.chance(1, 2) ? -9 : random_.between(1, 3));
     if (random_.chance(1, 2))
@@ -97,14 +100,14 @@ void Client::makeJob(replica::Draft& message)
         message.delay = Duration(random_.between(0, 3000000));
     messaging::JobOptions job;
     if (random_.chance(1, 2)) {
-        job.name = text("kind", random_.below(3), random_.chance(1, 8) ? longTail : "");
+        job.name = drawName("kind", 3);
         job.ref = text("ref", random_.below(5));
         message.job = job;
     }
     if (random_.chance(2, 3))
         return;
     if (random_.chance(3, 4)) {
-        job.unique = text("name", random_.below(3), random_.chance(1, 8) ? longTail : "");
+        job.unique = drawName("name", 3);
         job.replace = random_.chance(1, 2);
     }
     if (job.unique.empty() || random_.chance(1, 4))

@@ -55,7 +55,8 @@ void Consumer::received(const InboxView& page)
 {
     if (!finishing_ && random_.chance(1, 30)) {
         const Seq anywhere(random_.below(page.through.value + 1));
-        return setCursor(random_.chance(1, 3) ? std::nullopt : std::optional(anywhere), choose(leader_));
+        const int slot = choose(leader_);
+        return setCursor(random_.chance(1, 3) ? std::nullopt : std::optional(anywhere), slot);
     }
     Seq seq = page.through;
     if (random_.chance(1, 8) && !page.messages.empty())

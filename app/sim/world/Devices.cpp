@@ -14,7 +14,8 @@ std::string Devices::newId()
 
 std::string Devices::topic()
 {
-    return text("room/", random_.below(3), random_.chance(1, 2) ? "/lamp" : "");
+    const char* const device = random_.chance(1, 2) ? "/lamp" : "";
+    return text("room/", random_.below(3), device);
 }
 
 void Devices::tick()

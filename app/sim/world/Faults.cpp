@@ -35,7 +35,8 @@ void FaultPlan::powerCut()
 /// Waits for a write to be under way, then strikes while the disk works on it.
 void FaultPlan::crashMidWrite()
 {
-    lab_.events.after(Duration(random_.between(50, 500)), [this, &each = victim()] {
+    SimNode& each = victim();
+    lab_.events.after(Duration(random_.between(50, 500)), [this, &each] {
         if (healed_ || !each.up())
             return;
         if (each.disk().idle()) {

@@ -36,7 +36,8 @@ void RetentionClient::next()
     lab_.events.after(Duration(random_.between(1, 2 * pace_.count())), [this] {
         if (finished_)
             return;
-        send(draw(), static_cast<int>(random_.below(static_cast<std::uint64_t>(nodes_))));
+        const auto slot = static_cast<int>(random_.below(static_cast<std::uint64_t>(nodes_)));
+        send(draw(), slot);
         next();
     });
 }

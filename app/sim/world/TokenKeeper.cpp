@@ -34,7 +34,8 @@ void TokenKeeper::next()
 {
     if (finished_)
         return;
-    send(draw(), static_cast<int>(random_.below(static_cast<std::uint64_t>(nodes_))));
+    const auto slot = static_cast<int>(random_.below(static_cast<std::uint64_t>(nodes_)));
+    send(draw(), slot);
     lab_.events.after(Duration(random_.between(1, 2 * pace_.count())), [this] { next(); });
 }
 
