@@ -1,5 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
+if(NOT DSMSG_MONITOR)
+  foreach(folder support base raft signing messaging timesync storage net replica node http client sim mqtt)
+    add_subdirectory(${folder})
+  endforeach()
+  return()
+endif()
+
 foreach(folder support base program raft signing messaging timesync storage net replica node http client drafts load sim cluster bridge monitor torture requests api limits room teams init webhooks mqtt upgrade remedies kubernetes flood fuzz bench docs ui packaging)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})

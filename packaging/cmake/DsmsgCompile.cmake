@@ -29,6 +29,12 @@ target_compile_options(dsmsg_compile INTERFACE $<$<CXX_COMPILER_ID:Clang>:-Wno-d
 # Qt asks for -fPIC, with which a call of an exported function could not be inlined, even within one source.
 target_compile_options(dsmsg_compile INTERFACE -fno-semantic-interposition)
 
+# Replicas and seeds must give the same results on every processor. On ARM64 a char is unsigned, and the compiler fuses a multiplication
+# with an addition, which rounds once instead of twice. The notes about a change of the ABI in GCC 10 concern nothing here.
+if(NOT CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
+  target_compile_options(dsmsg_compile INTERFACE -fsigned-char -ffp-contract=off -Wno-psabi)
+endif()
+
 # Nothing throws across a layer, and the code that would clean up after it takes a sixth of the compiler's time. A target that catches
 # has the property DSMSG_EXCEPTIONS, a single source dsmsg_with_exceptions(). Neither can use precompiled headers.
 target_compile_options(dsmsg_compile INTERFACE $<$<NOT:$<BOOL:$<TARGET_PROPERTY:DSMSG_EXCEPTIONS>>>:-fno-exceptions>)
@@ -71,9 +77,9 @@ target_compile_options(dsmsg_compile INTERFACE $<$<CONFIG:RelWithDebInfo>:-g1>)
 # GCC looks for memory to give back from 128 MB on, which takes a twentieth of its time and saves a fifth of the memory.
 target_compile_options(dsmsg_compile INTERFACE $<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=2000000>)
 
-# It links in half the time that ld.bfd takes. Debian 13 has no gold by default.
+# It links in half the time that ld.bfd takes. Debian 13 has no gold by default. Cross compilers may lack it, too.
 find_program(DSMSG_GOLD ld.gold)
-if(DSMSG_GOLD AND NOT DSMSG_SANITIZE AND NOT DSMSG_FUZZ)
+if(DSMSG_GOLD AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64" AND NOT DSMSG_SANITIZE AND NOT DSMSG_FUZZ)
   add_link_options(-fuse-ld=gold)
 endif()
 

@@ -48,7 +48,6 @@ dsmsg_install_program(dsmsg-node node)
 dsmsg_install_program(dsmsg cli)
 dsmsg_install_program(dsmsg-sim cli)
 dsmsg_install_program(dsmsg-bridge bridge)
-dsmsg_install_program(dsmsg-monitor monitor)
 
 # The services name the programs where this installation has them.
 foreach(component node bridge)
@@ -87,6 +86,10 @@ install(FILES ${dsmsg_made}/dsmsg.zsh RENAME _dsmsg
 install(FILES ${dsmsg_made}/dsmsg.fish
   DESTINATION ${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d COMPONENT cli)
 
+if(NOT DSMSG_MONITOR)
+  return()
+endif()
+dsmsg_install_program(dsmsg-monitor monitor)
 set(dsmsg_app_id org.dsmsg.Monitor)
 install(FILES ${dsmsg_packaging}/desktop/${dsmsg_app_id}.desktop
   DESTINATION ${CMAKE_INSTALL_DATADIR}/applications COMPONENT monitor)

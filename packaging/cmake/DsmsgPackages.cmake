@@ -23,6 +23,9 @@ set(CPACK_PACKAGE_INSTALL_DIRECTORY dsmsg)
 set(CPACK_STRIP_FILES ON)
 set(CPACK_PACKAGE_DIRECTORY ${CMAKE_BINARY_DIR}/packages)
 set(CPACK_COMPONENTS_ALL node cli bridge monitor client)
+if(NOT DSMSG_MONITOR)
+  list(REMOVE_ITEM CPACK_COMPONENTS_ALL monitor)
+endif()
 set(CPACK_COMPONENTS_GROUPING IGNORE)
 set(CPACK_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS
   OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE WORLD_READ WORLD_EXECUTE)
@@ -103,6 +106,13 @@ foreach(script postinst prerm postrm)
   list(APPEND CPACK_DEBIAN_BRIDGE_PACKAGE_CONTROL_EXTRA ${dsmsg_packaging}/debian/bridge/${script})
 endforeach()
 
+if(CMAKE_CROSSCOMPILING) # Arm64.cmake; packaging/build.sh shows dpkg-shlibdeps the packages of the sysroot
+  set(CPACK_DEBIAN_PACKAGE_ARCHITECTURE arm64)
+  set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS_PRIVATE_DIRS ${CMAKE_SYSROOT}/usr/lib/${CMAKE_LIBRARY_ARCHITECTURE})
+  set(CPACK_RPM_PACKAGE_ARCHITECTURE ${CMAKE_SYSTEM_PROCESSOR})
+  set(CPACK_RPM_SPEC_MORE_DEFINE "%define __strip ${CMAKE_STRIP}\n%define __objdump ${CMAKE_OBJDUMP}")
+endif()
+
 # Fedora: what is loaded by name comes with these packages there.
 set(CPACK_RPM_COMPONENT_INSTALL ON)
 set(CPACK_RPM_FILE_NAME RPM-DEFAULT)
@@ -163,8 +173,10 @@ foreach(component IN LISTS CPACK_COMPONENTS_ALL)
   endif()
 endforeach()
 if(DSMSG_PACKAGE_KIND STREQUAL "rpm")
-  install(FILES ${CMAKE_SOURCE_DIR}/resources/icons/LICENSE RENAME LICENSE.icons
-    DESTINATION ${CMAKE_INSTALL_DATADIR}/licenses/dsmsg-monitor COMPONENT monitor)
+  if(DSMSG_MONITOR)
+    install(FILES ${CMAKE_SOURCE_DIR}/resources/icons/LICENSE RENAME LICENSE.icons
+      DESTINATION ${CMAKE_INSTALL_DATADIR}/licenses/dsmsg-monitor COMPONENT monitor)
+  endif()
 elseif(DSMSG_PACKAGE_KIND STREQUAL "tar")
   cmake_host_system_information(RESULT dsmsg_built_on QUERY DISTRIB_PRETTY_NAME)
   configure_file(${dsmsg_packaging}/tar/README.md.in ${dsmsg_made}/README.md @ONLY)

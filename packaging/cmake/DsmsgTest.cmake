@@ -18,6 +18,17 @@ if(DSMSG_PYTHON)
   file(CREATE_LINK ${DSMSG_PYTHON} ${CMAKE_BINARY_DIR}/python/python3 SYMBOLIC)
 endif()
 
+# Where suites start programs. For another processor, that folder has scripts that run them in the emulator.
+set(dsmsg_programs ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+if(CMAKE_CROSSCOMPILING)
+  set(dsmsg_programs ${CMAKE_BINARY_DIR}/emulated)
+  list(JOIN CMAKE_CROSSCOMPILING_EMULATOR "' '" dsmsg_emulator)
+  foreach(program dsmsg dsmsg-bridge dsmsg-node dsmsg-sim tst_data_directory)
+    file(GENERATE OUTPUT ${dsmsg_programs}/${program} CONTENT "#!/bin/sh\nexec '${dsmsg_emulator}' '${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/${program}' \"$@\"\n"
+      FILE_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE)
+  endforeach()
+endif()
+
 # Without the macros that name each test's folders: they would void the precompiled headers, and the cache of another clone.
 set_property(TARGET Qt6::Test PROPERTY INTERFACE_COMPILE_DEFINITIONS QT_TESTLIB_LIB)
 
@@ -72,7 +83,7 @@ function(dsmsg_suite name)
     set(ARG_TIMEOUT 120)
   endif()
   math(EXPR timeout "5 * ${ARG_TIMEOUT}")
-  if(DSMSG_SANITIZE) # what only computes takes ten times as long
+  if(DSMSG_SANITIZE OR CMAKE_CROSSCOMPILING) # what only computes takes ten times as long
     math(EXPR timeout "10 * ${timeout}")
   endif()
   file(RELATIVE_PATH folder ${CMAKE_SOURCE_DIR}/tests ${CMAKE_CURRENT_SOURCE_DIR})
@@ -122,7 +133,7 @@ function(dsmsg_script_suite name)
   list(TRANSFORM modules PREPEND ${CMAKE_SOURCE_DIR}/)
   list(JOIN modules : modules)
   dsmsg_suite(${name} ${ARGN} NEEDS dsmsg dsmsg-node LABELS cluster
-    ENVIRONMENT PYTHONPATH=${modules} DSMSG_PROGRAMS=${CMAKE_RUNTIME_OUTPUT_DIRECTORY} DSMSG_PYTHON=${DSMSG_PYTHON}
+    ENVIRONMENT PYTHONPATH=${modules} DSMSG_PROGRAMS=${dsmsg_programs} DSMSG_PYTHON=${DSMSG_PYTHON}
       DSMSG_GENERATOR=${CMAKE_SOURCE_DIR}/build/generator DSMSG_SENDERS=${CMAKE_SOURCE_DIR}/build/senders
       DSMSG_NODES= DSMSG_CA= DSMSG_TOKEN= XDG_CONFIG_HOME=/nonexistent)
 endfunction()

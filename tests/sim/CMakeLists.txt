@@ -22,7 +22,7 @@ dsmsg_suite(mutations_runner COMMAND ${DSMSG_PYTHON} -m unittest -v test_mutatio
 # all other tests. Among dsmsg_busy_tests, those would wait.
 file(STRINGS malloc-tunables.txt tunables)
 function(dsmsg_simulation name seeds)
-  dsmsg_suite(simulation_${name} COMMAND nice $<TARGET_FILE:dsmsg-sim> --seeds ${seeds} --jobs 2 NEEDS dsmsg-sim TIMEOUT 1440 LABELS sim
+  dsmsg_suite(simulation_${name} COMMAND nice ${dsmsg_programs}/dsmsg-sim --seeds ${seeds} --jobs 2 NEEDS dsmsg-sim TIMEOUT 1440 LABELS sim
     ENVIRONMENT GLIBC_TUNABLES=${tunables})
 endfunction()
 dsmsg_simulation(50 1..50)

@@ -14,6 +14,7 @@
 #include "core/storage/directory/SystemFiles.h"
 #include "tests/storage/StorageFixtures.h"
 #include "tests/support/Files.h"
+#include "tests/support/Paths.h"
 
 using namespace dsmsg;
 using namespace dsmsg::storage;
@@ -88,7 +89,7 @@ private Q_SLOTS:
         auto holder = DataDirectory::open(path_, "n1").value();
         const auto runOther = [&] {
             QProcess other;
-            other.start(QCoreApplication::applicationFilePath(), {QStringLiteral("--open"), path_});
+            other.start(test::programPath("tst_data_directory"), {QStringLiteral("--open"), path_});
             other.waitForFinished();
             return other.exitCode();
         };

@@ -15,7 +15,7 @@ QString buildPath(QAnyStringView path)
 
 QString programPath(QAnyStringView name)
 {
-    return buildPath("bin/") + name.toString();
+    return QStringLiteral(DSMSG_PROGRAMS_DIR "/") + name.toString();
 }
 
 } // namespace dsmsg::test
