@@ -16,7 +16,7 @@ export interface TestNode {
 }
 
 /**
- * Starts an empty node on a free port. The program is `dsmsg-node`, from the PATH or from the folder DSMSG_PROGRAMS.
- * `options` are for its command line.
+ * Starts an empty node on a free port. The program is `dsmsg-node`, from the folder DSMSG_PROGRAMS, else from .venv/bin or venv/bin in
+ * the working directory, else from the PATH. `options` are for its command line.
  */
 export function startNode(...options: string[]): Promise<TestNode>;

@@ -2,7 +2,7 @@
 //
 // For the tests of an application: a node that lives as long as a test. testing.d.ts describes it.
 import { spawn } from "node:child_process";
-import { mkdtempSync } from "node:fs";
+import { existsSync, mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Client } from "./index.js";
@@ -27,7 +27,9 @@ export async function startNode(...options) {
     // A node reads its options from such variables, and these are meant for another cluster.
     const others = Object.fromEntries(Object.entries(env).filter(([name]) => !name.startsWith("DSMSG_")));
     const own = ["--id", "test", "--port", "0", "--data-dir", join(folder, "data")];
-    const program = join(env.DSMSG_PROGRAMS ?? "", "dsmsg-node");
+    // The wheel dsmsg-programs may be in the project's environment of Python, which is on the PATH only while it is activated.
+    const installed = [".venv/bin", "venv/bin"].find((place) => existsSync(join(place, "dsmsg-node")));
+    const program = join(env.DSMSG_PROGRAMS ?? installed ?? "", "dsmsg-node");
     const words = ["-c", supervisor, "sh", folder, program, ...own, ...options];
     // Detached, the script outlives Ctrl+C.
     const child = spawn("/bin/sh", words, { env: others, stdio: ["pipe", "ignore", "pipe"], detached: true });

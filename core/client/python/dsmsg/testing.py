@@ -9,6 +9,7 @@ import subprocess
 import time
 from contextlib import closing, suppress
 from http.client import HTTPConnection, HTTPException
+from importlib import metadata
 from pathlib import Path
 from tempfile import mkdtemp
 
@@ -18,12 +19,25 @@ from ._clock import monotonic
 START_SECONDS = 30
 
 
+def _programs() -> str | None:
+    """The folder that has dsmsg-node; None for the PATH."""
+    if (named := os.getenv("DSMSG_PROGRAMS")) is not None:
+        return named
+    # An environment that is not activated is not on the PATH.
+    with suppress(metadata.PackageNotFoundError):
+        for file in metadata.files("dsmsg-programs") or ():
+            if file.parts[-2:] == ("bin", "dsmsg-node") and os.access(file.locate(), os.X_OK):
+                return os.path.dirname(file.locate())
+    return None
+
+
 class Node:
-    """Starts an empty node on a free port. The program is `dsmsg-node`, from the PATH or from the
-    folder DSMSG_PROGRAMS. `options` are for its command line."""
+    """Starts an empty node on a free port. The program is `dsmsg-node`, from the folder
+    DSMSG_PROGRAMS, else from the wheel dsmsg-programs, else from the PATH. `options` are for its
+    command line."""
 
     def __init__(self, *options: str):
-        program = shutil.which("dsmsg-node", path=os.getenv("DSMSG_PROGRAMS"))
+        program = shutil.which("dsmsg-node", path=_programs())
         if not program:
             raise RuntimeError("dsmsg-node is not found; install it, or set DSMSG_PROGRAMS")
         self._folder = Path(mkdtemp(prefix="dsmsg-test-"))
