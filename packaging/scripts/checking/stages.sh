@@ -3,7 +3,10 @@
 #
 # The stages of ./test.sh --full, a function stage_NAME each. Sourced by test.sh, whose choose and run_chosen they use.
 
-all_stages=(german tsan asan simulation requests queues day fuzzing analyzer)
+# shellcheck source=packaging/scripts/packaging/sysroot.sh
+. "$DSMSG_ROOT/packaging/scripts/packaging/sysroot.sh"
+
+all_stages=(german tsan asan simulation requests queues day archive arm64 fuzzing analyzer)
 stages_help="              german      every text of the monitor is translated, as a release requires
               tsan        the suites of base, raft, messaging and the simulator under ThreadSanitizer
               asan        all suites under AddressSanitizer and UBSan; tests that kill at intervals go on for two minutes
@@ -11,6 +14,8 @@ stages_help="              german      every text of the monitor is translated, 
               requests    the long form of the generated requests
               queues      queues with millions of jobs
               day         an hour of all three jobs on installed nodes, with an upgrade from 1.1, faults and backups
+              archive     the archive, the wheel and the monitor's folder in roots without libraries; needs root
+              arm64       the quick suites of core for ARM64 in an emulator, and a cluster of both processors
               fuzzing     five minutes of each fuzzer
               analyzer    clang-tidy's analyzer on all sources"
 
@@ -55,6 +60,27 @@ stage_day() {
         cmake --install build/release --component "$component" --prefix "$DSMSG_ROOT/build/day" >/dev/null || return
     done
     build/release/bin/dsmsg-torture --day --minutes 60 --programs build/day/bin --older "build/older/$release/build/bin"
+}
+
+stage_archive() {
+    if [ "$(id -u)" -ne 0 ]; then
+        not_run+=(--also "it needs root" "the stage archive")
+        return
+    fi
+    packaging/build.sh --preset release archive wheel monitor && packaging/check-archive.sh build/release/packages
+}
+
+# The suites of the command line and of the other clients test nothing of core.
+stage_arm64() {
+    if [ "$(uname -m)" = aarch64 ]; then
+        not_run+=(--also "every suite runs on ARM64 here" "the stage arm64")
+        return
+    fi
+    install_packages cross && make_sysroot arm64 && configure release-arm64 -DDSMSG_MONITOR=OFF || return
+    choose release-arm64 --quick --ctest -E '^(cli$|cli_|client_behaviours_|mutations_)'
+    run_chosen release-arm64 tests || return
+    build release-arm64 dsmsg dsmsg-node dsmsg-sim && build release dsmsg dsmsg-node dsmsg-sim &&
+        packaging/check-mixed.sh build/release/bin build/release-arm64/emulated
 }
 
 stage_fuzzing() { tests/fuzz/run.sh --seconds "${DSMSG_FUZZ_SECONDS:-300}"; }
