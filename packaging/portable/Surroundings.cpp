@@ -158,6 +158,7 @@ char* keepLocale(int category, const char* /*locale*/)
 
 int openFile(const char* path, int flags, mode_t mode)
 {
+    // NOLINTNEXTLINE(clang-analyzer-core.NonNullParamChecker): a caller's null is passed on, for its EFAULT
     return withPath(path, [&](const char* real) { return ::openat64(AT_FDCWD, real, flags, mode); });
 }
 
