@@ -91,6 +91,9 @@ function(dsmsg_suite name)
   set(labels ${ARG_LABELS} in:${folder} ${ARG_NEEDS})
   set(environment QT_QPA_PLATFORM=offscreen QTEST_FUNCTION_TIMEOUT=3600000 PYTHONDONTWRITEBYTECODE=1 http_proxy= https_proxy=
     TSAN_OPTIONS=suppressions=${CMAKE_SOURCE_DIR}/tests/support/tsan.supp ${ARG_ENVIRONMENT})
+  if(CMAKE_CROSSCOMPILING)
+    list(APPEND environment DSMSG_TEST_EMULATED=1)
+  endif()
   set(programs ${CMAKE_SOURCE_DIR}/build/tools/node_modules/.bin ${CMAKE_BINARY_DIR}/python)
   list(TRANSFORM programs PREPEND PATH=path_list_prepend:)
   # The longest begin first, or the last of them would run alone.

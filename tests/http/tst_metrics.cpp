@@ -66,6 +66,8 @@ private Q_SLOTS:
 
     void aRealParserReadsIt()
     {
+        if (qEnvironmentVariableIsSet("DSMSG_TEST_EMULATED"))
+            QSKIP("QEMU refuses the clone() of QProcess.");
         const Answer answer = ask(*server_, request("GET", "/metrics"));
         QProcess python;
         python.start(
@@ -103,8 +105,10 @@ private Q_SLOTS:
         QCOMPARE(text.value("dsmsg_clock_bound_seconds"), std::optional(0.0015));
         // What is not known is not there: this peer was never pinged.
         QVERIFY(!text.value("dsmsg_peer_round_trip_seconds{peer=\"n2\"}"));
-        QVERIFY(*text.value("process_resident_memory_bytes") > 1e6);
         QVERIFY(*text.value("process_open_fds") > 3);
+        if (qEnvironmentVariableIsSet("DSMSG_TEST_EMULATED"))
+            QSKIP("QEMU shows no figures of the process in /proc/self/stat.");
+        QVERIFY(*text.value("process_resident_memory_bytes") > 1e6);
         QVERIFY(*text.value("process_start_time_seconds") > 1.6e9);
     }
 

@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Filters over HTTP: pages, streams, queues, inboxes, retention and rights."""
 
+import os
 import threading
+import unittest
 
 from cluster import await_that
 from dsmsg import Client, Draft
@@ -95,6 +97,7 @@ class TopicsTest(TeamsTest):
         self.assertNotIn("filter", settings["settings"])
         self.assertEqual(self.finish("billing", 1), ["billing"])
 
+    @unittest.skipIf(os.getenv("DSMSG_TEST_EMULATED"), "QEMU refuses the clone() of QProcess.")
     def test_two_queues_send_their_own_successors_of_one_message(self):
         for queue in ("left", "right"):
             self.root.ok("PUT", f"/queue/{queue}", {"filter": "both/#"})

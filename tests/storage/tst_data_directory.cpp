@@ -2,12 +2,16 @@
 //
 // A data directory belongs to one node and to one process at a time. The program runs itself as the second
 // process.
+#include <array>
 #include <cstdio>
+
+#include <spawn.h>
+#include <sys/wait.h>
+#include <unistd.h>
 
 #include <QCoreApplication>
 #include <QFile>
 #include <QFileInfo>
-#include <QProcess>
 #include <QTest>
 
 #include "core/storage/directory/DataDirectory.h"
@@ -88,10 +92,17 @@ private Q_SLOTS:
     {
         auto holder = DataDirectory::open(path_, "n1").value();
         const auto runOther = [&] {
-            QProcess other;
-            other.start(test::programPath("tst_data_directory"), {QStringLiteral("--open"), path_});
-            other.waitForFinished();
-            return other.exitCode();
+            // Not by QProcess, whose clone() QEMU refuses.
+            QByteArray program = test::programPath("tst_data_directory").toLocal8Bit();
+            QByteArray option = "--open";
+            QByteArray path = path_.toLocal8Bit();
+            const std::array<char*, 4> words{program.data(), option.data(), path.data(), nullptr};
+            pid_t other = 0;
+            int status = 0;
+            const bool ended =
+                ::posix_spawn(&other, words[0], nullptr, nullptr, words.data(), environ) == 0 &&
+                ::waitpid(other, &status, 0) == other && WIFEXITED(status);
+            return ended ? WEXITSTATUS(status) : -1;
         };
         QCOMPARE(runOther(), int(Error::Kind::Refused));
         holder.reset();
