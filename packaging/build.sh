@@ -91,7 +91,8 @@ check_rpms() {
     local left_out='^#'
     [ "$monitor" = yes ] || left_out+='|[Mm]onitor'
     diff -u --label packaging/rpm/files --label packages <(grep -vE "$left_out" "$DSMSG_ROOT/packaging/rpm/files") \
-        <(rpm -qpl "$packages"/*.rpm | grep -vE '^/usr/lib/\.build-id|^/usr/share/icons/hicolor/[0-9]|^/usr/include/dsmsg/core/' | LC_ALL=C sort)
+        <(rpm -qpl "$packages"/*.rpm | grep -vE '^/usr/lib/\.build-id|^/usr/share/icons/hicolor/[0-9]|^/usr/include/dsmsg/core/' |
+            sed 's/Targets-release/Targets-relwithdebinfo/' | LC_ALL=C sort)
 }
 
 # The suites expect the installation by hand.
