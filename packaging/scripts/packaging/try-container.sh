@@ -13,20 +13,13 @@ set -u -o pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/../common.sh"
 # shellcheck source=packaging/scripts/packaging/containers.sh
 . "$DSMSG_ROOT/packaging/scripts/packaging/containers.sh"
+# shellcheck source=packaging/scripts/packaging/trials.sh
+. "$DSMSG_ROOT/packaging/scripts/packaging/trials.sh"
 
 file=$1 work=$2 image_root=$3 health=$4
 image_variables=("${@:5}")
 nodes=()
 declare -A settings
-
-# must WHAT COMMAND...: it must succeed. When it does not, shows what it said, and the ends of the logs.
-must() {
-    local what=$1 said
-    shift
-    said=$("$@" 2>&1) && say "- $what" && return
-    tail -n 10 "$work"/logs/* >&2
-    fail "$what: not so. $* said:"$'\n'"$said"
-}
 
 # start NODE: starts it with the settings from FILE.
 start() {
@@ -40,14 +33,6 @@ client() {
     local IFS=, access=()
     [[ "${settings[$1]}" != *DSMSG_ADMIN_TOKEN_FILE* ]] || access=("DSMSG_TOKEN=$(cat "$work/secrets/admin")")
     inside_container "$1" "DSMSG_NODES=${nodes[*]/%/:8000}" "${access[@]}" dsmsg "${@:2}"
-}
-
-# has TEXT COMMAND...: whether the command's output contains TEXT.
-has() {
-    local said
-    said=$("${@:2}" 2>&1)
-    say "$said"
-    [[ "$said" == *"$1"* ]]
 }
 
 # prepare: a network and two secrets for the nodes.
