@@ -62,8 +62,9 @@ void report(const storage::RestoredCluster& restored, const QString& directory, 
                  directory));
     print(filled("the new cluster is %1", cluster));
     printTokens(restored.tokens, u"at the time of the backup"_s, u"remove the directory and restore again"_s);
-    print(u"Before you start this node, stop all others and empty their directories. If they have run since the "
-          "loss, they have a cluster of their own."_s);
+    print(
+        u"Before you start this node, stop all others and empty their directories. If they have run since the "
+        "loss, they have a cluster of their own."_s);
 }
 
 int run(const CommandLine& line)
