@@ -147,6 +147,9 @@ spec:
               drop:
               - ALL
             readOnlyRootFilesystem: true
+          command: # the node refuses an unknown argument, but would ignore an unknown variable
+            - dsmsg-node
+            - "--log-format=json"
           env:
             - { name: DSMSG_ID, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
             - { name: DSMSG_ADVERTISE, value: "http://$(DSMSG_ID).dsmsg-nodes:8000" }
@@ -154,7 +157,6 @@ spec:
             - { name: DSMSG_JOIN, value: "http://dsmsg-0.dsmsg-nodes:8000,http://dsmsg-1.dsmsg-nodes:8000,http://dsmsg-2.dsmsg-nodes:8000" }
             - { name: DSMSG_CLUSTER_SECRET_FILE, value: /run/secrets/dsmsg/cluster }
             - { name: DSMSG_ADMIN_TOKEN_FILE, value: /run/secrets/dsmsg/admin }
-            - { name: DSMSG_LOG_FORMAT, value: "json" }
             # For `kubectl exec dsmsg-0 -- dsmsg status`.
             - { name: DSMSG_NODES, value: "http://dsmsg-0.dsmsg-nodes:8000,http://dsmsg-1.dsmsg-nodes:8000,http://dsmsg-2.dsmsg-nodes:8000" }
             - { name: DSMSG_TOKEN, valueFrom: { secretKeyRef: { name: "dsmsg", key: admin } } }

@@ -46,6 +46,12 @@ def address_of(number):
     return f"127.0.1.{number + 1}"
 
 
+def _expanded(text, variables):
+    """As Kubernetes does with variables and commands."""
+    return re.sub(r"\$\$|\$\((\w+)\)",
+                  lambda at: variables.get(at[1], at[0]) if at[1] else "$", text)
+
+
 class Container:
     def __init__(self, command, environment, log):
         self.log = log
@@ -66,11 +72,17 @@ class Container:
             raise Stuck(f"{self.log.name} ended with {self._process.returncode}:\n{self.logged()}")
         return self.logged()
 
+    def _first_processes(self):
+        own = self._process.pid
+        return Path(f"/proc/{own}/task/{own}/children").read_text().split()
+
+    def arguments(self):
+        return Path(f"/proc/{self._first_processes()[0]}/cmdline").read_text().split("\0")
+
     def send(self, number):
         """To its first process."""
-        own = self._process.pid
         with contextlib.suppress(OSError):
-            for child in Path(f"/proc/{own}/task/{own}/children").read_text().split():
+            for child in self._first_processes():
                 os.kill(int(child), number)
 
     def kill(self):
@@ -157,15 +169,16 @@ class Pods:
             if key := entry.get("valueFrom", {}).get("secretKeyRef"):
                 found[entry["name"]] = self.secrets[key["name"]][key["key"]].decode()
             else:  # the only other source is the name of the pod
-                found[entry["name"]] = re.sub(
-                    r"\$\$|\$\((\w+)\)", lambda at: found.get(at[1], at[0]) if at[1] else "$",
-                    entry.get("value", pod))
+                found[entry["name"]] = _expanded(entry.get("value", pod), found)
         return found
 
     def start(self, workload, pod="", *, kind="containers", command=None, **more):
         """`command` stands for kubectl exec."""
         spec = template_of(workload)["spec"]
         (container,) = spec[kind]
+        variables = self._variables(container, pod)
+        command = command or [
+            _expanded(word, variables) for word in container.get("command", ["dsmsg-node"])]
         root = self.folder / f"root-{len(self._started)}"
         shutil.copytree(self.folder / "image", root, symlinks=True)
         mounts = [(self._volume(spec, each["name"], pod), each["mountPath"], each.get("readOnly"))
@@ -179,13 +192,12 @@ class Pods:
             steps += [["mount", "-o", "remount,bind,ro", f"{root}{target}"]] if read_only else []
         steps += [["mount", "-t", "proc", "proc", root / "proc"],
                   ["mount", "-o", "remount,bind,ro", root],
-                  ["exec", "chroot", root, "/image/env", "PATH=/image",
-                   *(command or container.get("command", ["dsmsg-node"]))]]
+                  ["exec", "chroot", root, "/image/env", "PATH=/image", *command]]
         script = " && ".join(shlex.join(map(str, step)) for step in steps)
         image = {"LANG": "C.UTF-8", "HOME": "/tmp", "DSMSG_CONFIG": "/etc/dsmsg/node.toml"}
         self._started.append(Container(
             ["unshare", "--mount", "--pid", "--kill-child", "sh", "-c", script],
-            {"PATH": "/usr/sbin:/usr/bin"} | image | self._variables(container, pod) | more,
+            {"PATH": "/usr/sbin:/usr/bin"} | image | variables | more,
             self.folder / f"{pod or container['name']}-{len(self._started)}.log"))
         return self._started[-1]
 

@@ -171,7 +171,7 @@ class Chart(Case):
         self.begin(2, 0, 1)
         self.assertNotIn(pods.secret("observe"), setup.finish())
         self.assertEqual(pods.ask(0, "GET", "/status", scheme="HTTP")[0], 400)
-        self.assertIn("DSMSG_MQTT_URGENT=$(DSMSG_ID)/#", pods.execute(0, "env"))
+        self.assertIn("--mqtt-urgent=$(DSMSG_ID)/#", pods.nodes[0].arguments())
         for port in (1883, 8883):
             socket.create_connection((address_of(0), port)).close()
         self.assert_delivers(deliverer)
@@ -200,6 +200,11 @@ class Chart(Case):
         pods.start_nodes(0)
         self.assert_all_have("first", "second", "third", "fourth")
         self.assert_scrapes()
+
+    def test_the_node_checks_the_settings(self):
+        pods = self.install(render("--set", "settings.write-timeout=soon"))
+        node = pods.start(pods.workload("StatefulSet"), "dsmsg-0")
+        self.assertIn('--write-timeout: "soon"', node.finish(2))
 
     def test_one_replica_is_restored_from_a_file_and_grows(self):
         pods = self.install(render("--set", "replicas=1"))

@@ -28,7 +28,7 @@ storage:
   size: 10Gi
   className: "" # empty: the cluster's default
 
-# Options of dsmsg-node without their dashes, such as `write-timeout: 9000`, or `host: "::"` for IPv6.
+# Options of dsmsg-node without their dashes, such as `write-timeout: 9000`, or `host: "::"` for IPv6. Helm refuses an unknown one.
 settings:
   log-format: json
 

@@ -6,7 +6,14 @@ The nodes. Nothing that may change with a release or a value stands in the selec
 {{- $own := list "id" "advertise" "peers" "join" "port" "data-dir" "cluster-secret-file" "admin-token-file" "mqtt-port" "tls" "tls-ca" "tls-cert" "tls-key" }}
 {{- $given := keys .Values.settings }}
 {{- range .Values.extraEnv }}{{ if hasPrefix "DSMSG_" .name }}{{ $given = append $given (trimPrefix "DSMSG_" .name | lower | replace "_" "-") }}{{ end }}{{ end }}
-{{- range $given }}{{ if has . $own }}{{ fail (printf "The chart sets the option %s itself. Remove it from settings and extraEnv." .) }}{{ end }}{{ end -}}
+{{- range $given }}{{ if has . $own }}{{ fail (printf "The chart sets the option %s itself. Remove it from settings and extraEnv." .) }}{{ end }}{{ end }}
+{{- /* The reference is generated from the node's table of options. */}}
+{{- $help := .Files.Get "files/options.md" | regexFind "(?s)Usage: dsmsg-node .*?\n  --config " }}
+{{- range keys .Values.settings }}
+{{- if not (contains (printf "\n  --%s " .) $help) }}
+{{- fail (printf "settings.%s is no option of dsmsg-node. docs/reference/options.md lists them." .) }}
+{{- end }}
+{{- end -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {{- include "dsmsg.metadata" (list . "") | nindent 2 }}
@@ -48,6 +55,14 @@ spec:
       containers:
         - name: node
           {{- include "dsmsg.container" . | nindent 10 }}
+          command: # the node refuses an unknown argument, but would ignore an unknown variable
+            - dsmsg-node
+            {{- range $option, $value := .Values.settings }}
+            {{- /* JSON writes a million without an exponent, and Kubernetes makes $ of $$. */}}
+            {{- $text := kindIs "slice" $value | ternary (join "," $value) (kindIs "string" $value | ternary $value (toJson $value)) }}
+            {{- if kindIs "bool" $value }}{{ $text = $value | ternary "on" "off" }}{{ end }}
+            - {{ printf "--%s=%s" $option (replace "$" "$$" $text) | toJson }}
+            {{- end }}
           env:
             - { name: DSMSG_ID, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
             - { name: DSMSG_ADVERTISE, value: "http://$(DSMSG_ID).{{ $name }}-nodes:8000" }
@@ -65,12 +80,6 @@ spec:
             {{- end }}
             {{- with .Values.mqtt.ports }}
             - { name: DSMSG_MQTT_PORT, value: "{{ join "," . }}" }
-            {{- end }}
-            {{- range $option, $value := .Values.settings }}
-            {{- /* JSON writes a million without an exponent, and Kubernetes makes $ of $$. */}}
-            {{- $text := kindIs "slice" $value | ternary (join "," $value) (kindIs "string" $value | ternary $value (toJson $value)) }}
-            {{- if kindIs "bool" $value }}{{ $text = $value | ternary "on" "off" }}{{ end }}
-            - { name: DSMSG_{{ $option | upper | replace "-" "_" }}, value: {{ replace "$" "$$" $text | toJson }} }
             {{- end }}
             # For `kubectl exec {{ $name }}-0 -- dsmsg status`.
             {{- include "dsmsg.adminEnv" . | nindent 12 }}
