@@ -45,6 +45,20 @@ class Chart(unittest.TestCase):
                     and template_of(each)["metadata"]["labels"]["app"] == "dsmsg"]
         self.assertEqual(selected, ["StatefulSet"])
 
+    def test_the_certificate_has_each_form_of_the_names(self):
+        for options, domain in (((), "cluster.local"), (("--set", "clusterDomain=k8s"), "k8s")):
+            spec = render(*FULL, "-n", "shop", *options)["Certificate", "dsmsg"]["spec"]
+            for host in ("dsmsg", "dsmsg-0.dsmsg-nodes", "dsmsg-8.dsmsg-nodes"):
+                for suffix in ("", ".shop", ".shop.svc", f".shop.svc.{domain}"):
+                    self.assertIn(host + suffix, spec["dnsNames"])
+
+    def test_the_service_and_the_schedule_take_their_values(self):
+        objects = render(*FULL)
+        service = objects["Service", "dsmsg"]["spec"]
+        self.assertEqual(service["loadBalancerSourceRanges"], ["192.0.2.0/24"])
+        self.assertEqual(service["externalTrafficPolicy"], "Local")
+        self.assertEqual(objects["CronJob", "dsmsg-backup"]["spec"]["timeZone"], "Europe/Berlin")
+
     def test_mistakes_are_refused_by_name(self):
         for values, said in (("replica=3", "replica"), ("replicas=0", "replicas"),
                              ("mqtt.ports={80}", "ports"), ("backup.keep=0", "keep"),

@@ -9,6 +9,9 @@ replicas: 3
 # What all objects are named after. Empty: the release, with "dsmsg-" in front unless it begins so. It cannot change later.
 fullnameOverride: ""
 
+# The DNS suffix of your Kubernetes cluster, for the names in the certificate.
+clusterDomain: cluster.local
+
 # Your copy of packaging/container/Containerfile, of release 1.2 or later.
 image:
   repository: dsmsg
@@ -34,6 +37,8 @@ settings:
 
 service:
   type: ClusterIP
+  loadBalancerSourceRanges: [] # for a LoadBalancer, such as [192.0.2.0/24]
+  externalTrafficPolicy: "" # for a LoadBalancer or NodePort; with Local, the nodes see the clients' addresses
   annotations: {}
 
 # Further ports for MQTT alone, such as [1883, 8883]. Port 8000 takes MQTT, too.
@@ -60,6 +65,7 @@ monitoring:
 backup:
   enabled: false
   schedule: "17 3 * * *"
+  timeZone: "" # such as Europe/Berlin; empty: that of the controller manager
   keep: 7
   existingClaim: "" # empty: the chart makes a claim, which `helm uninstall` keeps
   size: 50Gi

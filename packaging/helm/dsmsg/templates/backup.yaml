@@ -7,6 +7,9 @@ kind: CronJob
 metadata: {{- include "dsmsg.metadata" (list . "-backup") | nindent 2 }}
 spec:
   schedule: {{ quote .Values.backup.schedule }}
+  {{- with .Values.backup.timeZone }}
+  timeZone: {{ quote . }}
+  {{- end }}
   concurrencyPolicy: Forbid
   jobTemplate:
     spec:

@@ -13,12 +13,14 @@ spec:
   usages: [digital signature, server auth, client auth]
   privateKey: { algorithm: ECDSA, encoding: PKCS8 }
   dnsNames:
-    - {{ $name }}
-    - {{ $name }}.{{ .Release.Namespace }}
-    - {{ $name }}.{{ .Release.Namespace }}.svc
-    {{- /* A wildcard needs two more labels. Nine names, so that the cluster can grow without a new certificate. */}}
-    {{- range until (int (max 9 .Values.replicas)) }}
-    - {{ $name }}-{{ . }}.{{ $name }}-nodes
+    {{- /* A wildcard needs two more labels. Nine pods, so that the cluster can grow without a new certificate. */}}
+    {{- $hosts := list $name }}
+    {{- range until (int (max 9 .Values.replicas)) }}{{ $hosts = append $hosts (printf "%s-%d.%s-nodes" $name . $name) }}{{ end }}
+    {{- range $hosts }}
+    - {{ . }}
+    - {{ . }}.{{ $.Release.Namespace }}
+    - {{ . }}.{{ $.Release.Namespace }}.svc
+    - {{ . }}.{{ $.Release.Namespace }}.svc.{{ $.Values.clusterDomain }}
     {{- end }}
     {{- with .Values.tls.dnsNames }}{{ toYaml . | nindent 4 }}{{ end }}
 {{- if not .Values.tls.issuerRef }}

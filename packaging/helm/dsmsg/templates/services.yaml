@@ -10,6 +10,11 @@ metadata: {{- include "dsmsg.metadata" (list . "") | nindent 2 }}
   {{- end }}
 spec:
   type: {{ .Values.service.type }}
+  {{- range $field := list "loadBalancerSourceRanges" "externalTrafficPolicy" }}
+  {{- with get $.Values.service $field }}
+  {{ $field }}: {{ toJson . }}
+  {{- end }}
+  {{- end }}
   selector: { app: {{ $name }} }
   ports:
     - { name: http, port: 8000 }
