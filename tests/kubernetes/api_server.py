@@ -16,6 +16,7 @@ from processes import make_certificate, run
 
 CRDS = os.environ.get("DSMSG_CRDS")
 NO_CUSTOM_KINDS = ("--set", "monitoring.enabled=false,tls.existingSecret=mine")
+OWN_TLS = "tls.enabled=true,tls.existingSecret=mine"
 PROGRAMS = ":".join(str(path) for path in ROOT.glob("build/toolchains/*/bin"))
 
 
@@ -90,7 +91,8 @@ class ApiServer(unittest.TestCase):
 
     def test_the_secret_survives_upgrades_and_a_new_install(self):
         full = FULL if CRDS else (*FULL, *NO_CUSTOM_KINDS)
-        self.accepted("helm", "install", "dsmsg", CHART, "--set", "storage.className=fast")
+        self.accepted("helm", "install", "dsmsg", CHART, "--set", "storage.className=fast",
+                      "--set", f"{OWN_TLS},tls.required=false")
         first = self.secret("dsmsg")
         for options in (full, (*full, "--set", "replicas=5,image.tag=next")):
             self.accepted("helm", "upgrade", "dsmsg", CHART, *options)
@@ -104,6 +106,33 @@ class ApiServer(unittest.TestCase):
         self.assertIn("immutable", self.call(
             "kubectl", "-n", self.namespace, "apply", "-f", "-", input=rendered, code=1).stderr)
         self.assertEqual(self.secret("dsmsg"), first)
+
+    def upgrade(self, values, code=0):
+        return self.call("helm", "-n", self.namespace, "upgrade", "--install", "dsmsg", CHART,
+                         "--set", values, code=code).stderr
+
+    def test_tls_changes_only_in_two_passes(self):
+        plain, optional = "tls.enabled=false", f"{OWN_TLS},tls.required=false"
+        self.upgrade(plain)
+        for final, named in ((OWN_TLS, "tls.required=true"), (plain, plain)):
+            self.assertRegex(self.upgrade(final, 1), f"two passes.*tls.required=false.*{named}")
+            for values in (optional, final, final):
+                self.upgrade(values)
+
+        self.accepted("kubectl", "create", "serviceaccount", "default")
+        stateful = json.loads(self.accepted("kubectl", "get", "sts", "dsmsg", "-o", "json"))
+        old = stateful["spec"]["template"]["spec"]
+        old["volumes"].append({"name": "data", "emptyDir": {}})
+        self.accepted("kubectl", "create", "-f", "-", input=json.dumps(
+            {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "dsmsg-0"}, "spec": old}))
+        self.upgrade(optional)
+        self.assertIn("rollout status", self.upgrade(OWN_TLS, 1))
+        self.accepted("kubectl", "delete", "pod", "dsmsg-0")
+        self.upgrade(OWN_TLS)
+
+    def test_a_single_node_changes_tls_in_one_pass(self):
+        for values in ("tls.enabled=false", OWN_TLS, "tls.enabled=false"):
+            self.upgrade(f"replicas=1,{values}")
 
     def test_releases_of_any_name_share_a_namespace(self):
         for release in ("1", "a.b", "x" * 53):

@@ -98,6 +98,7 @@ class Pods:
 
     def __init__(self, objects):
         self.objects, self.secrets, self.nodes, self._started = objects, {}, {}, []
+        self._started_as = {}  # during a rollout, a node may be older than `objects`
         self._temporary = tempfile.TemporaryDirectory(prefix="dsmsg-")
         self.folder = Path(self._temporary.name)
         self.name = self._stateful["metadata"]["name"]
@@ -209,6 +210,7 @@ class Pods:
         for number in numbers:
             if "initContainers" in template_of(self._stateful)["spec"]:
                 self.prepare(number).finish()
+            self._started_as[number] = template_of(self._stateful)["spec"]["containers"][0]
             self.nodes[number] = self.start(
                 self._stateful, f"{self.name}-{number}", DSMSG_HOST=address_of(number))
         for number in numbers:
@@ -217,14 +219,10 @@ class Pods:
     def execute(self, number, *command, code=0):
         return self.start(self._stateful, f"{self.name}-{number}", command=command).finish(code)
 
-    @property
-    def _node(self):
-        return template_of(self._stateful)["spec"]["containers"][0]
-
     def delete(self, number):
         """In good order."""
-        if "lifecycle" in self._node:
-            self.execute(number, *self._node["lifecycle"]["preStop"]["exec"]["command"])
+        if lifecycle := self._started_as[number].get("lifecycle"):
+            self.execute(number, *lifecycle["preStop"]["exec"]["command"])
         self.nodes[number].send(signal.SIGTERM)
         self.nodes.pop(number).finish()
 
@@ -240,7 +238,7 @@ class Pods:
     def ask(self, number, method, path, body=None, *, token=None, scheme=None):
         """The status and the text. Like a probe, it checks no certificate."""
         place = {"host": address_of(number), "port": 8000, "timeout": 10}
-        if (scheme or self._node["livenessProbe"]["httpGet"].get("scheme")) == "HTTPS":
+        if (scheme or self._started_as[number]["livenessProbe"]["httpGet"].get("scheme")) == "HTTPS":
             link = http.client.HTTPSConnection(**place, context=ssl._create_unverified_context())
         else:
             link = http.client.HTTPConnection(**place)
@@ -253,7 +251,7 @@ class Pods:
         return 0, ""
 
     def probe(self, number, kind="readiness"):
-        asked = self._node[f"{kind}Probe"]["httpGet"]
+        asked = self._started_as[number][f"{kind}Probe"]["httpGet"]
         return self.ask(
             number, "GET", asked["path"], token="", scheme=asked.get("scheme", "HTTP"))[0] == 200
 

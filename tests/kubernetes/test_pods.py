@@ -61,10 +61,9 @@ class Manifest(Case):
     def test_pods_of_1_1_upgrade_grow_and_lose_volumes(self):
         pods = self.install(objects_in(RELEASED.read_text()))
         self.begin(0, 1, 2)
+        pods.objects = objects_in(MANIFEST.read_text())
         for number in (2, 1, 0):
-            pods.objects = objects_in(RELEASED.read_text())
             pods.delete(number)
-            pods.objects = objects_in(MANIFEST.read_text())
             pods.start_nodes(number)
             self.assert_all_have("first")
 
@@ -200,6 +199,26 @@ class Chart(Case):
         pods.start_nodes(0)
         self.assert_all_have("first", "second", "third", "fourth")
         self.assert_scrapes()
+
+    def test_tls_is_turned_on_and_off_in_two_passes_each(self):
+        quick = ("--set", "stop.drainSeconds=0")
+        pods = self.install(render(*quick))
+        self.begin(0, 1, 2)
+        sent = ["first"]
+        optional = "tls.enabled=true,tls.required=false"
+        for values, plain in ((optional, 200), ("tls.enabled=true", 400),
+                              (optional, 200), ("tls.enabled=false", 200)):
+            pods.objects = render(*quick, "--set", values)
+            if "dsmsg-tls" not in pods.secrets:
+                self.issue_certificate()
+            for number in (2, 1, 0):
+                pods.delete(number)
+                pods.start_nodes(number)
+                pods.await_ready()
+                sent.append(f"message {len(sent)}")
+                self.send(sent[-1])
+                self.assert_all_have(*sent)
+            self.assertEqual(pods.ask(0, "GET", "/status", scheme="HTTP")[0], plain)
 
     def test_the_node_checks_the_settings(self):
         pods = self.install(render("--set", "settings.write-timeout=soon"))

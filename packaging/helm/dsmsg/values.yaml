@@ -45,6 +45,8 @@ service:
 mqtt:
   ports: []
 
+# A running cluster takes two upgrades to turn TLS on or off. The first has `enabled: true` and `required: false`; wait for its rollout.
+# `helm upgrade` refuses a single pass. Argo CD and `helm template` cannot check that, and their rollout would stall.
 tls:
   enabled: false
   required: true # false: clients may also connect in the clear
