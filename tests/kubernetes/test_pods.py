@@ -150,6 +150,12 @@ class Chart(Case):
             2, "GET", endpoint["path"], token=token, scheme=endpoint["scheme"].upper())[1])
         self.assertEqual(self.pods.ask(0, "POST", "/in/orders", "job", token=token)[0], 403)
 
+    def assert_backs_up_as(self, token):
+        job = self.pods.workload("CronJob")
+        self.pods.start(job).finish()
+        self.assertIn(token, self.pods.start(job, command=["dsmsg", "whoami"]).finish())
+        self.pods.start(job, command=["dsmsg", "token", "create", "x", "--allow", "send"]).finish(1)
+
     def assert_delivers(self, deliverer):
         server = self.enterContext(http.server.HTTPServer(("127.0.0.1", 0), Receiver))
         server.bodies = []
@@ -199,6 +205,19 @@ class Chart(Case):
         pods.start_nodes(0)
         self.assert_all_have("first", "second", "third", "fourth")
         self.assert_scrapes()
+        self.assert_backs_up_as("chart-backup")
+
+    def test_backups_work_with_a_secret_of_1_1_and_narrowly_with_a_further_key(self):
+        own = ("--set", "replicas=1,backup.enabled=true,secret.existing=dsmsg")
+        pods = self.install(render(*own))
+        self.begin(0)
+        pods.start(pods.workload("Job", "setup")).finish()
+        pods.start(pods.workload("CronJob")).finish()
+        pods.objects = render(*own, "--set", "backup.tokenKey=backup")
+        for _ in range(2):  # the second is as after a restore with a new Secret
+            pods.secrets["dsmsg"]["backup"] = secrets.token_hex(32).encode()
+            pods.start(pods.workload("Job", "setup")).finish()
+            self.assert_backs_up_as("chart-backup")
 
     def test_tls_is_turned_on_and_off_in_two_passes_each(self):
         quick = ("--set", "stop.drainSeconds=0")

@@ -19,8 +19,8 @@ image:
   pullPolicy: IfNotPresent
   pullSecrets: [] # names
 
-# The Secret has the keys `cluster` (the nodes' shared secret) and `admin` (a token that may do everything), and for monitoring and the
-# deliverer the tokens `observe` and `deliver`. Each is made by `openssl rand -hex 32`.
+# The Secret has the keys `cluster` (the nodes' shared secret) and `admin` (a token that may do everything). For monitoring, the deliverer
+# and backups it has the tokens `observe`, `deliver` and `backup`. Each is made by `openssl rand -hex 32`.
 secret:
   # The name of a Secret of your own. Empty: the chart makes one, which upgrades and `helm uninstall` keep. Argo CD and `helm template` cannot
   # read it back, so they need your own. The chart's Secret is immutable, so that they fail instead of replacing it.
@@ -69,6 +69,9 @@ backup:
   schedule: "17 3 * * *"
   timeZone: "" # such as Europe/Berlin; empty: that of the controller manager
   keep: 7
+  # The key of the Secret that backups use: `backup`, a token that can only look and make backups, or `admin`.
+  # Empty: `backup` of the chart's Secret, but `admin` of your own, which may lack that key.
+  tokenKey: ""
   existingClaim: "" # empty: the chart makes a claim, which `helm uninstall` keeps
   size: 50Gi
   className: ""

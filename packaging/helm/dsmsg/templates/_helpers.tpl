@@ -20,6 +20,10 @@ What several objects share. Only the label `app` selects, as in the manifest of 
 {{ .Values.tls.existingSecret | default (printf "%s-tls" (include "dsmsg.name" .)) | quote }}
 {{- end }}
 
+{{- define "dsmsg.backupKey" -}}
+{{ .Values.backup.tokenKey | default (empty .Values.secret.existing | ternary "backup" "admin") }}
+{{- end }}
+
 {{- define "dsmsg.backupVolume" -}}
 - { name: backups, persistentVolumeClaim: { claimName: {{ .Values.backup.existingClaim | default (printf "%s-backups" (include "dsmsg.name" .)) | quote }} } }
 {{- end }}

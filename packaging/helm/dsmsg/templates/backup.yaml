@@ -24,7 +24,9 @@ spec:
             - name: backup
               {{- include "dsmsg.container" . | nindent 14 }}
               command: [dsmsg, backup, /backups, --keep, "{{ .Values.backup.keep }}"]
-              env: {{- include "dsmsg.adminEnv" . | nindent 16 }}
+              env:
+                {{- include "dsmsg.clientEnv" . | nindent 16 }}
+                - { name: DSMSG_TOKEN, valueFrom: { secretKeyRef: { name: {{ include "dsmsg.secret" . }}, key: {{ include "dsmsg.backupKey" . }} } } }
               resources: {{- toYaml .Values.jobResources | nindent 16 }}
               volumeMounts:
                 {{- include "dsmsg.mounts" . | nindent 16 }}

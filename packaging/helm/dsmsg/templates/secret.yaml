@@ -9,7 +9,7 @@ metadata: {{- include "dsmsg.metadata" (list . "") | nindent 2 }}
   annotations: { helm.sh/resource-policy: keep }
 immutable: true
 data:
-  {{- range list "cluster" "admin" "observe" "deliver" }}
+  {{- range list "cluster" "admin" "observe" "deliver" "backup" }}
   {{ . }}: {{ get $kept . | default (randBytes 32 | sha256sum | b64enc) | quote }}
   {{- end }}
 {{- end }}

@@ -7,6 +7,7 @@ It also mounts the claim of the backups: many storage classes bind a claim only 
 {{- $tokens := dict -}}
 {{- if .Values.monitoring.enabled }}{{ $_ := set $tokens "observe" "observe" }}{{ end -}}
 {{- if .Values.deliverer.enabled }}{{ $_ := set $tokens "deliver" "deliver,consume:deliverer" }}{{ end -}}
+{{- if and .Values.backup.enabled (eq (include "dsmsg.backupKey" .) "backup") }}{{ $_ := set $tokens "backup" "backup" }}{{ end -}}
 template:
   metadata: {{- include "dsmsg.podMetadata" (list . "-setup") | nindent 4 }}
   spec:
