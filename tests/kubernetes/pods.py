@@ -27,6 +27,7 @@ from cluster import PROGRAMS, TIMEOUT_SECONDS, Stuck, await_that
 from processes import run
 
 _NEW_USER_AND_NETWORK = 0x10000000 | 0x40000000
+RESTORER = 9  # stands for the pod of the restore, where nodes have their number
 
 
 def enter_own_network():
@@ -128,8 +129,9 @@ class Pods:
         (image / "bin").symlink_to("image")
         shutil.copy(ROOT / "packaging/container/node.toml", image / "etc/dsmsg")
         (image / "etc/nsswitch.conf").write_text("hosts: files\n")
-        (image / "etc/hosts").write_text(f"{address_of(1)} {self.name}\n" + "".join(
-            f"{address_of(number)} {host}\n" for number, host in enumerate(self.hosts)))
+        (image / "etc/hosts").write_text(
+            f"{address_of(1)} {self.name}\n{address_of(RESTORER)} {self.name}-restore\n" + "".join(
+                f"{address_of(number)} {host}\n" for number, host in enumerate(self.hosts)))
 
     @property
     def _stateful(self):
@@ -206,6 +208,9 @@ class Pods:
         return self.start(
             self._stateful, f"{self.name}-{number}", kind="initContainers", command=command)
 
+    def offer_backup(self):
+        return self.start(self.workload("Job", "restore"), DSMSG_HOST=address_of(RESTORER))
+
     def start_nodes(self, *numbers):
         for number in numbers:
             if "initContainers" in template_of(self._stateful)["spec"]:
@@ -238,7 +243,8 @@ class Pods:
     def ask(self, number, method, path, body=None, *, token=None, scheme=None):
         """The status and the text. Like a probe, it checks no certificate."""
         place = {"host": address_of(number), "port": 8000, "timeout": 10}
-        if (scheme or self._started_as[number]["livenessProbe"]["httpGet"].get("scheme")) == "HTTPS":
+        scheme = scheme or self._started_as[number]["livenessProbe"]["httpGet"].get("scheme")
+        if scheme == "HTTPS":
             link = http.client.HTTPSConnection(**place, context=ssl._create_unverified_context())
         else:
             link = http.client.HTTPConnection(**place)

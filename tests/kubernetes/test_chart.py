@@ -59,6 +59,17 @@ class Chart(unittest.TestCase):
         self.assertEqual(service["externalTrafficPolicy"], "Local")
         self.assertEqual(objects["CronJob", "dsmsg-backup"]["spec"]["timeZone"], "Europe/Berlin")
 
+    def test_the_restore_can_run_wherever_the_backups_are(self):
+        objects = render(*EVERYTHING)
+        (job,) = [template_of(each) for (kind, name), each in objects.items()
+                  if kind == "Job" and "restore" in name]
+        self.assertNotIn("affinity", job["spec"])
+        self.assertEqual([each["persistentVolumeClaim"] for each in job["spec"]["volumes"]
+                          if "persistentVolumeClaim" in each], [{"claimName": "dsmsg-backups"}])
+        self.assertNotIn("dsmsg-backups", str(objects["StatefulSet", "dsmsg"]))
+        self.assertEqual(objects["Service", "dsmsg-restore"]["spec"]["selector"],
+                         {"app": job["metadata"]["labels"]["app"]})
+
     def test_mistakes_are_refused_by_name(self):
         for values, said in (("replica=3", "replica"), ("replicas=0", "replicas"),
                              ("mqtt.ports={80}", "ports"), ("backup.keep=0", "keep"),

@@ -13,7 +13,7 @@ from urllib.parse import urlsplit
 
 from chart import EXAMPLE, FULL, MANIFEST, RELEASED, objects_in, render
 from cluster import await_that
-from pods import Pods, address_of, enter_own_network
+from pods import RESTORER, Pods, address_of, enter_own_network
 from processes import run_cli
 
 RESTORE = ("--set", "restore.enabled=true")
@@ -191,18 +191,30 @@ class Chart(Case):
             pods.start(pods.workload("CronJob")).finish()
         self.assertEqual(len(list(pods.claim("dsmsg-shop-backups").glob("*.backup"))), 2)
 
-        pods.objects = render(*FULL, *RESTORE, "--set", "restore.file=latest", release="shop")
+        pods.execute(0, "dsmsg", "token", "create", "leaked", "--allow", "send")
+        pods.start(pods.workload("CronJob")).finish()
+        former = self.get(0, "/messages")["cluster_id"]
+
+        pods.objects = render(*FULL, *RESTORE, "--set", "restore.file=latest",
+                              "--set", "restore.args={--without-token,leaked}", release="shop")
+        self.assertIn("Nothing is restored", pods.offer_backup().finish(1))
         pods.lose_volumes(0)
-        waiting = pods.prepare(0)
-        self.assertIn("Nothing is restored", pods.start(pods.workload("Job", "restore")).finish(1))
+        self.assertIn("Nothing is restored", pods.prepare(0).finish(1))
         pods.lose_volumes(1, 2)
         pods.start_nodes(1)
-        restore = pods.start(pods.workload("Job", "restore"))
-        self.await_log(restore, "Waiting for https://dsmsg-shop-2")
+        fetching = pods.prepare(0)
+        self.await_log(fetching, "Waiting for https://dsmsg-shop-2")
         pods.start_nodes(2)
-        restore.finish()
-        waiting.finish()
+        self.assertEqual([pods.probe(1), pods.probe(2), fetching.runs()], [False, False, True])
+        offering = pods.offer_backup()
+        fetching.finish()
+        self.assertEqual(pods.ask(RESTORER, "GET", "/messages", token="", scheme="HTTPS")[0], 401)
+        self.assertEqual(pods.ask(RESTORER, "GET", "/messages", scheme="HTTP")[0], 400)
         pods.start_nodes(0)
+        offering.finish()
+        self.assertNotIn("leaked", pods.execute(0, "dsmsg", "token", "list"))
+        self.assertEqual(
+            self.get(0, f"/messages?after=2&cluster_id={former}")["renumbered"]["after"], 2)
         self.assert_all_have("first", "second", "third", "fourth")
         self.assert_scrapes()
         self.assert_backs_up_as("chart-backup")
@@ -243,6 +255,26 @@ class Chart(Case):
         pods = self.install(render("--set", "settings.write-timeout=soon"))
         node = pods.start(pods.workload("StatefulSet"), "dsmsg-0")
         self.assertIn('--write-timeout: "soon"', node.finish(2))
+
+    def test_a_restore_without_tls_or_tokens_is_closed_and_outlasts_a_wrong_name(self):
+        one = ("--set", "replicas=1,backup.enabled=true,secret.existing=dsmsg")
+        pods = self.install(render(*one))
+        self.begin(0)
+        self.assertEqual(pods.ask(0, "POST", "/in/large", secrets.token_hex(400_000))[0], 200)
+        pods.start(pods.workload("CronJob")).finish()
+        (file,) = pods.claim("dsmsg-backups").glob("*.backup")
+        pods.lose_volumes(0)
+        pods.objects = render(*one, *RESTORE, "--set", "restore.file=monday")
+        fetching = pods.prepare(0)
+        self.assertIn(file.name, pods.offer_backup().finish(1))
+        self.assertTrue(fetching.runs())
+        pods.objects = render(*one, *RESTORE, "--set", f"restore.file={file.name}")
+        offering = pods.offer_backup()
+        fetching.finish()
+        self.assertEqual(pods.ask(RESTORER, "GET", "/messages", token="", scheme="HTTP")[0], 401)
+        pods.start_nodes(0)
+        offering.finish()
+        self.assert_all_have("first")
 
     def test_one_replica_is_restored_from_a_file_and_grows(self):
         pods = self.install(render("--set", "replicas=1"))

@@ -50,8 +50,8 @@ mqtt:
 tls:
   enabled: false
   required: true # false: clients may also connect in the clear
-  # A Secret with tls.crt, tls.key and ca.crt. The certificate is for servers and clients, and names NAME and each NAME-N.NAME-nodes.
-  # Every certificate of that authority counts as a node. Empty: cert-manager makes it.
+  # A Secret with tls.crt, tls.key and ca.crt. The certificate is for servers and clients, and names NAME, each NAME-N.NAME-nodes,
+  # and NAME-restore. Every certificate of that authority counts as a node. Empty: cert-manager makes it.
   existingSecret: ""
   # For cert-manager, such as {name: internal, kind: ClusterIssuer}. Empty: an authority of this release alone.
   issuerRef: {}
@@ -81,6 +81,7 @@ restore:
   enabled: false
   # A file in the claim of the backups, or `latest`, which may be of an empty cluster that ran after the loss. Empty: the first pod waits
   # for a file from you, and its log says how to send it.
+  # A Job offers a named file to the first pod. Each needs ephemeral storage: the pod once the file's size, and the Job twice.
   file: ""
   args: [] # for `dsmsg restore`, such as [--without-token, shop]
 

@@ -1,23 +1,17 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# usage: restore.sh FILE|latest|- [OPTION...]
+# usage: restore.sh URL|- [OPTION...]
 #
-# Restores a file of /backups, the newest one, or standard input into the empty volume of the first pod. Every other node must answer and be
+# Restores the backup that serve.sh offers, or standard input, into the empty volume of the first pod. Every other node must answer and be
 # empty, or there would be two clusters behind one service.
 set -eu
 trap 'exit 143' TERM # the first process of a container ignores it otherwise
 
-case "$1" in
-    -) file=/tmp/backup && cat >"$file" ;;
-    latest) for file in /backups/*.backup; do :; done ;; # their names begin with a rising number
-    *) file=/backups/$1 ;;
-esac
+origin=$1 file=/tmp/backup
 shift
-if [ ! -f "$file" ]; then
-    echo "There is no $file. Set restore.file to one of these:" && ls /backups
-    exit 1
-fi
+rm -f "$file"
+[ "$origin" != - ] || cat >"$file"
 
 for node in $(echo "$DSMSG_NODES" | tr , ' ' | cut -s -d ' ' -f 2-); do
     until status=$(dsmsg status --json --node "$node" --timeout 2 || :) && echo "$status" | grep -q '"cluster_id"'; do
@@ -30,5 +24,14 @@ for node in $(echo "$DSMSG_NODES" | tr , ' ' | cut -s -d ' ' -f 2-); do
     fi
 done
 
-echo "Restoring $file."
+if [ "$origin" != - ]; then
+    until dsmsg messages --node "$origin" --to complete --wait 10; do
+        echo "Waiting for $origin. If this lasts, see the log of the Job that restores." && sleep 2
+    done
+    # The restore refuses a file whose transfer broke off, and Kubernetes then starts this container again.
+    dsmsg messages --node "$origin" --to parts --all --json |
+        awk -F '"' '{ for (i = 1; i < NF; i++) if ($i == "payload") print $(i + 2) }' | base64 -d >"$file"
+fi
+
 dsmsg restore "$file" --data-dir /var/lib/dsmsg --id "$DSMSG_ID" --url "$DSMSG_ADVERTISE" "$@"
+rm "$file"

@@ -92,6 +92,27 @@ securityContext: {{- toYaml .Values.securityContext | nindent 2 }}
 - { name: DSMSG_TOKEN, valueFrom: { secretKeyRef: { name: {{ include "dsmsg.secret" . }}, key: admin } } }
 {{- end }}
 
+{{- /* What keeps a node closed, and the volumes for that. */}}
+{{- define "dsmsg.nodeEnv" -}}
+- { name: DSMSG_CLUSTER_SECRET_FILE, value: /run/secrets/dsmsg/cluster }
+- { name: DSMSG_ADMIN_TOKEN_FILE, value: /run/secrets/dsmsg/admin }
+{{- if .Values.tls.enabled }}
+- { name: DSMSG_TLS, value: {{ .Values.tls.required | ternary "required" "optional" }} }
+- { name: DSMSG_TLS_CERT, value: /run/secrets/dsmsg-tls/tls.crt }
+- { name: DSMSG_TLS_KEY, value: /run/secrets/dsmsg-tls/tls.key }
+- { name: DSMSG_TLS_CA, value: /run/secrets/dsmsg-tls/ca.crt }
+{{- end }}
+{{- end }}
+
+{{- define "dsmsg.nodeVolumes" -}}
+- { name: secrets, secret: { secretName: {{ include "dsmsg.secret" . }} } }
+- { name: scripts, configMap: { name: {{ include "dsmsg.name" . }}-scripts } }
+- { name: tmp, emptyDir: {} }
+{{- if .Values.tls.enabled }}
+- { name: tls, secret: { secretName: {{ include "dsmsg.tlsSecret" . }} } }
+{{- end }}
+{{- end }}
+
 {{- /* The mounts of a container, and the volumes of a pod that is no node. Such a pod gets the authority, but not the nodes' key. */}}
 {{- define "dsmsg.mounts" -}}
 - { name: scripts, mountPath: /scripts, readOnly: true }

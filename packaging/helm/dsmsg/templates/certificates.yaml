@@ -22,6 +22,7 @@ spec:
     - {{ . }}.{{ $.Release.Namespace }}.svc
     - {{ . }}.{{ $.Release.Namespace }}.svc.{{ $.Values.clusterDomain }}
     {{- end }}
+    - {{ $name }}-restore
     {{- with .Values.tls.dnsNames }}{{ toYaml . | nindent 4 }}{{ end }}
 {{- if not .Values.tls.issuerRef }}
 ---

@@ -42,7 +42,10 @@ spec:
       initContainers:
         - name: prepare
           {{- include "dsmsg.container" . | nindent 10 }}
-          command: [sh, /scripts/prepare.sh{{ if .Values.restore.enabled }}, restore{{ else if eq (int .Values.replicas) 1 }}, alone{{ end }}]
+          {{- $words := list }}
+          {{- if .Values.restore.file }}{{ $words = prepend .Values.restore.args (printf "%s://%s-restore:8000" (lower $scheme) $name) }}{{ end }}
+          {{- if .Values.restore.enabled }}{{ $words = prepend $words "restore" }}{{ else if eq (int .Values.replicas) 1 }}{{ $words = list "alone" }}{{ end }}
+          command: [sh, /scripts/prepare.sh{{ range $words }}, {{ toJson . }}{{ end }}]
           env:
             - { name: DSMSG_ID, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
             - { name: DSMSG_ADVERTISE, value: "http://$(DSMSG_ID).{{ $name }}-nodes:8000" }
@@ -70,14 +73,7 @@ spec:
             # The same for all. These nodes found a cluster only if all of them answer and are empty.
             - { name: DSMSG_JOIN, value: "{{ include "dsmsg.urls" (list . "http") }}" }
             {{- end }}
-            - { name: DSMSG_CLUSTER_SECRET_FILE, value: /run/secrets/dsmsg/cluster }
-            - { name: DSMSG_ADMIN_TOKEN_FILE, value: /run/secrets/dsmsg/admin }
-            {{- if .Values.tls.enabled }}
-            - { name: DSMSG_TLS, value: {{ .Values.tls.required | ternary "required" "optional" }} }
-            - { name: DSMSG_TLS_CERT, value: /run/secrets/dsmsg-tls/tls.crt }
-            - { name: DSMSG_TLS_KEY, value: /run/secrets/dsmsg-tls/tls.key }
-            - { name: DSMSG_TLS_CA, value: /run/secrets/dsmsg-tls/ca.crt }
-            {{- end }}
+            {{- include "dsmsg.nodeEnv" . | nindent 12 }}
             {{- with .Values.mqtt.ports }}
             - { name: DSMSG_MQTT_PORT, value: "{{ join "," . }}" }
             {{- end }}
@@ -104,12 +100,7 @@ spec:
             {{- include "dsmsg.mounts" . | nindent 12 }}
             {{- with .Values.extraVolumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
       volumes:
-        - { name: secrets, secret: { secretName: {{ include "dsmsg.secret" . }} } }
-        - { name: scripts, configMap: { name: {{ $name }}-scripts } }
-        - { name: tmp, emptyDir: {} }
-        {{- if .Values.tls.enabled }}
-        - { name: tls, secret: { secretName: {{ include "dsmsg.tlsSecret" . }} } }
-        {{- end }}
+        {{- include "dsmsg.nodeVolumes" . | nindent 8 }}
         {{- with .Values.extraVolumes }}{{ toYaml . | nindent 8 }}{{ end }}
   volumeClaimTemplates:
     - metadata: { name: data }

@@ -1,6 +1,6 @@
 {{- /* SPDX-License-Identifier: GPL-3.0-or-later
 
-Restores a backup into the volume of the first pod, which waits for that. A claim can be shared on one machine only, hence the affinity. */}}
+Offers a backup to the first pod over the network. The two share no claim, so each can run wherever its own volume is. */}}
 {{- define "dsmsg.restore" -}}
 {{- $name := include "dsmsg.name" . -}}
 backoffLimit: 2
@@ -9,31 +9,38 @@ template:
   spec:
     {{- include "dsmsg.pod" . | nindent 4 }}
     restartPolicy: Never
-    affinity:
-      podAffinity:
-        requiredDuringSchedulingIgnoredDuringExecution:
-          - topologyKey: kubernetes.io/hostname
-            labelSelector: { matchLabels: { statefulset.kubernetes.io/pod-name: {{ $name }}-0 } }
     containers:
       - name: restore
         {{- include "dsmsg.container" . | nindent 8 }}
-        command: {{ concat (list "sh" "/scripts/restore.sh" .Values.restore.file) .Values.restore.args | toJson }}
+        command: [sh, /scripts/serve.sh, {{ toJson .Values.restore.file }}]
         env:
-          - { name: DSMSG_ID, value: {{ $name }}-0 }
-          - { name: DSMSG_ADVERTISE, value: "http://{{ $name }}-0.{{ $name }}-nodes:8000" }
+          - { name: DSMSG_ID, value: {{ $name }}-restore }
+          - { name: DSMSG_ADVERTISE, value: "http://{{ $name }}-restore:8000" }
+          {{- with .Values.settings.host }}
+          - { name: DSMSG_HOST, value: {{ quote . }} }
+          {{- end }}
+          {{- include "dsmsg.nodeEnv" . | nindent 10 }}
           {{- include "dsmsg.adminEnv" . | nindent 10 }}
         resources: {{- toYaml .Values.jobResources | nindent 10 }}
         volumeMounts:
           {{- include "dsmsg.mounts" . | nindent 10 }}
-          - { name: data, mountPath: /var/lib/dsmsg }
+          - { name: tmp, mountPath: /tmp }
+          - { name: secrets, mountPath: /run/secrets/dsmsg, readOnly: true }
           - { name: backups, mountPath: /backups, readOnly: true }
     volumes:
-      {{- include "dsmsg.clientVolumes" . | nindent 6 }}
-      - { name: data, persistentVolumeClaim: { claimName: data-{{ $name }}-0 } }
+      {{- include "dsmsg.nodeVolumes" . | nindent 6 }}
       {{- include "dsmsg.backupVolume" . | nindent 6 }}
 {{- end }}
 {{- if and .Values.restore.file (not .Values.restore.enabled) }}
 {{- fail "restore.file needs restore.enabled=true, or an empty cluster would begin. When the restore is done, remove both." }}
 {{- else if .Values.restore.file }}
 {{- include "dsmsg.job" (list . "-restore" (include "dsmsg.restore" .)) }}
+---
+apiVersion: v1
+kind: Service
+metadata: {{- include "dsmsg.metadata" (list . "-restore") | nindent 2 }}
+spec:
+  clusterIP: None # not every network lets a pod reach itself through the address of a service
+  selector: { app: {{ include "dsmsg.name" . }}-restore }
+  ports: [{ name: http, port: 8000 }]
 {{- end }}

@@ -3,6 +3,7 @@
 The scripts of files/ that these values need. Kubernetes gives running pods a changed one. */}}
 {{- $scripts := list "prepare.sh" }}
 {{- if .Values.restore.enabled }}{{ $scripts = append $scripts "restore.sh" }}{{ end }}
+{{- if .Values.restore.file }}{{ $scripts = append $scripts "serve.sh" }}{{ end }}
 {{- if or .Values.monitoring.enabled .Values.deliverer.enabled .Values.backup.enabled }}{{ $scripts = append $scripts "setup.sh" }}{{ end -}}
 apiVersion: v1
 kind: ConfigMap
