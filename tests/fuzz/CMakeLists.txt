@@ -47,7 +47,8 @@ add_library(dsmsg_fuzzed STATIC ${dsmsg_fuzz_sources} ${dsmsg_pure_sources}
   ${CMAKE_SOURCE_DIR}/app/sim/memory/MemoryTombstones.cpp
   ${core}/net/Frame.cpp ${core}/net/RaftCodec.cpp ${core}/net/TlsIdentity.cpp ${core}/net/Urls.cpp
   ${core}/net/ClientCertificates.cpp ${core}/net/PemFiles.cpp ${core}/net/RenewedCredentials.cpp ${core}/net/TlsCredentials.cpp
-  ${core}/front/Drafts.cpp ${core}/front/access/Principal.cpp ${core}/node/Faults.cpp ${core}/replica/forwarding/PeerMessage.cpp ${core}/timesync/Correction.cpp ${core}/timesync/Drift.cpp
+  ${core}/front/Drafts.cpp ${core}/front/access/Principal.cpp ${core}/node/Faults.cpp ${core}/replica/forwarding/LeaderRequest.cpp
+  ${core}/replica/forwarding/PeerMessage.cpp ${core}/timesync/Correction.cpp ${core}/timesync/Drift.cpp
   ${core}/api/AckLevels.cpp ${core}/api/json/BatchReader.cpp ${core}/http/BodyCoding.cpp ${core}/api/Failures.cpp ${core}/api/FeedPosition.cpp
   ${core}/api/ws/CborFrame.cpp ${core}/api/ws/ClientFrame.cpp ${core}/api/ws/JsonFrame.cpp ${core}/http/ws/WireReader.cpp
   ${core}/http/ChunkedBody.cpp ${core}/api/json/DraftReader.cpp ${core}/api/routes/FaultOrder.cpp
