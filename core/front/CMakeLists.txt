@@ -6,6 +6,7 @@ dsmsg_layer(front HEADERS dsmsg_precompiled_gateway
           access/Audit.cpp access/Audit.h access/Authenticator.cpp access/Authenticator.h access/GuardedReader.h access/Lobby.cpp access/Lobby.h
           access/Intent.cpp access/Intent.h access/Operation.h access/PasswordHash.cpp access/PasswordHash.h access/Passwords.cpp access/Passwords.h
           access/Principal.cpp access/Principal.h access/RefusalPacer.cpp access/RefusalPacer.h access/Tickets.cpp access/Tickets.h
+          access/Unreadable.h
           feed/Feed.cpp feed/Feed.h feed/FeedNotices.cpp feed/FeedNotices.h feed/FeedRing.cpp feed/FeedRing.h feed/LongPolls.cpp feed/LongPolls.h
           shares/Accounts.cpp shares/Accounts.h shares/FairAdmission.cpp shares/FairAdmission.h
           shares/FairWindow.h shares/WindowEstimate.h

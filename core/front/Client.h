@@ -13,6 +13,7 @@
 #include "core/front/PendingRequests.h"
 #include "core/front/access/Audit.h"
 #include "core/front/access/Principal.h"
+#include "core/front/access/Unreadable.h"
 #include "core/front/feed/LongPolls.h"
 #include "core/front/shares/Accounts.h"
 #include "core/front/work/WorkSurvey.h"
@@ -210,7 +211,7 @@ public:
             return;
         requests().ask(std::move(request), [principal = principal_, then = std::move(then)](auto&& outcome) {
             if (auto* answer = std::get_if<0>(&outcome))
-                hide(*answer, *principal);
+                hideUnreadable(*answer, *principal);
             then(std::forward<decltype(outcome)>(outcome));
         });
     }
@@ -286,11 +287,6 @@ private:
             then(std::get<Value>(std::get<replica::LeaderAnswer>(std::move(outcome))));
         };
     }
-
-    // Two answers name messages. These overloads remove the messages that the client may not read.
-    static void hide(node::NodeStatus& status, const Principal& principal);
-    static void hide(Result<node::OrderingStatus>& status, const Principal& principal);
-    static void hide(const auto&, const Principal&) {}
 
     Front& front_;
     const Connection connection_;

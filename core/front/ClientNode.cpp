@@ -87,20 +87,4 @@ Outcome<messaging::Users> Client::users() const
     return front_.authenticator_.access().users();
 }
 
-void Client::hide(node::NodeStatus& status, const Principal& principal)
-{
-    std::erase_if(status.recentDeliveries, [&token = principal.token()](const auto& delivery) {
-        return token && !token->mayRead(delivery.recipient);
-    });
-}
-
-void Client::hide(Result<node::OrderingStatus>& status, const Principal& principal)
-{
-    if (!status)
-        return;
-    std::erase_if(status->sample, [&token = principal.token()](const messaging::StoredMessage& stored) {
-        return token && !token->mayRead(stored.message.recipient);
-    });
-}
-
 } // namespace dsmsg::front
