@@ -12,6 +12,7 @@ target_link_options(dsmsg_surroundings PRIVATE -Wl,--no-undefined)
 
 foreach(part launcher fence surroundings)
   set_target_properties(dsmsg_${part} PROPERTIES AUTOMOC OFF PREFIX "" OUTPUT_NAME ${part} RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR})
-  target_link_libraries(dsmsg_${part} PRIVATE dsmsg_compile)
+  # Only its options: it may link Qt.
+  target_compile_options(dsmsg_${part} PRIVATE $<TARGET_PROPERTY:dsmsg_compile,INTERFACE_COMPILE_OPTIONS>)
 endforeach()
 add_custom_target(dsmsg_portable DEPENDS dsmsg_launcher dsmsg_fence dsmsg_surroundings)
