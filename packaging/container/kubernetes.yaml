@@ -6,7 +6,7 @@
 #   kubectl create secret generic dsmsg --from-literal=cluster="$(openssl rand -hex 32)" --from-literal=admin="$(openssl rand -hex 32)"
 #   kubectl apply -f packaging/container/kubernetes.yaml
 #
-# Programs send and read at http://dsmsg:8000, with a token: docs/INSTALL.md.
+# Programs send and read at http://dsmsg:8000, with a token: docs/KUBERNETES.md.
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# The values of the chart, with their defaults. docs/INSTALL.md, "On Kubernetes", has the steps.
+# The values of the chart, with their defaults. docs/KUBERNETES.md has the steps.
 
 # 3 survive the loss of one node, and 5 the loss of two. Further nodes join by themselves. Before you lower the number, remove the last
 # nodes with `dsmsg cluster remove`; afterwards delete their volumes.
