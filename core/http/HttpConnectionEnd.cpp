@@ -95,7 +95,9 @@ void HttpConnection::endRequests()
         held_ = true;
     if (state_ == State::Open)
         readable();
-    if (state_ == State::Open && input_.empty()) {
+    // A connection is adopted when it has sent something, which a socket thread may not have passed on yet.
+    const bool hadRequest = firstNumber_ > 1 || !exchanges_.empty();
+    if (state_ == State::Open && input_.empty() && hadRequest) {
         state_ = State::Finishing;
         if (!exchanges_.empty())
             exchanges_.back().framing.keepAlive = false;
@@ -146,6 +148,8 @@ void HttpConnection::refuseIf(const Response& refusal, bool (*applies)(const Exc
 
 bool HttpConnection::owesAnswer() const
 {
+    if (state_ == State::Open && firstNumber_ == 1)
+        return true;
     return (state_ == State::Open || state_ == State::Finishing) &&
            (!exchanges_.empty() || !input_.empty() || !body_.empty() || unsent() != 0);
 }
