@@ -67,7 +67,8 @@ class ForgettingTest(Mailgun):
             self.source = self.source.at_follower
             await_that(lambda: self.post("mail", fields, "e").status == 200)
             for name in ("git", "named"):
-                self.assert_status(deliver(self.source, name, "github", "e"), 200)
+                # An id that is forgotten just now gets 503, and its source repeats it.
+                await_that(lambda to=name: deliver(self.source, to, "github", "e").status == 200)
             return {name: self.counts(name)["stored"] for name in kinds}
 
         for name, kind in kinds.items():
