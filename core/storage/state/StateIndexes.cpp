@@ -8,6 +8,13 @@
 
 namespace dsmsg::storage {
 
+namespace {
+
+/// Fewer obsolete entries than these are not worth a sifting.
+constexpr std::uint64_t staleLeast = 32'768;
+
+} // namespace
+
 Result<void> StateIndexes::load(const messaging::AppliedState& applied)
 {
     if (auto loaded = forgotten_.load(applied.forgetting.forgotten); !loaded)
@@ -21,6 +28,7 @@ Result<void> StateIndexes::load(const messaging::AppliedState& applied)
         return loaded;
     if (auto loaded = postings_.load(*listed); !loaded)
         return loaded;
+    fewestPostings_ = postings_.runs().entries();
     return recoverIndexes(applied, batches_, ids_, postings_);
 }
 
@@ -39,6 +47,12 @@ void StateIndexes::addIds(Seq firstSeq, std::span<const messaging::IdHash> ids)
             ids_.prefetch(IndexKey::ofHash(ids[i + lookAhead]));
         ids_.add(IndexKey::ofHash(ids[i]), firstSeq + i);
     }
+}
+
+void StateIndexes::noteRemoval()
+{
+    if (postings_.runs().entries() >= 2 * fewestPostings_ + staleLeast)
+        postingsAreStale_ = true;
 }
 
 Result<StateIndexes::Flushed> StateIndexes::flushFull(Seq lastSeq)
@@ -62,7 +76,6 @@ std::uint64_t StateIndexes::knownIds() const
 
 bool StateIndexes::idsAreStale() const
 {
-    constexpr std::uint64_t staleLeast = 32'768;
     return forgotten().size() >= staleLeast && ids_.runs().entries() >= knownIds() / 2 * 3 + staleLeast;
 }
 
@@ -97,9 +110,12 @@ Result<void> StateIndexes::step()
     }
     if (ids.hasWork())
         return ids.step(nextRunId_++);
-    if (!postings.hasWork() && std::exchange(postingsAreStale_, false))
+    if (!postings.hasWork() && std::exchange(postingsAreStale_, false)) {
+        fewestPostings_ = postings.entries();
         postings.sift(nextRunId_++, {[this](const IndexEntry& posting) { return siftPosting(posting); },
                                      UINT64_MAX, entriesPerRowRead});
+    }
+    fewestPostings_ = std::min(fewestPostings_, postings.entries());
     return postings.hasWork() ? postings.step(nextRunId_++) : Result<void>();
 }
 

@@ -2,7 +2,8 @@
 //
 // The two indexes of the state, by id and by name, as their writer handles them: together in every
 // transaction, flushed when full, merged in the background, recovered at open. When a third of the ids are
-// forgotten, a merge of all runs drops the obsolete entries of both indexes.
+// forgotten, a merge of all runs drops the obsolete entries of both indexes. Postings are obsolete as soon as
+// their messages are removed, so they are also sifted whenever they have doubled beside removals.
 #pragma once
 
 #include <span>
@@ -38,6 +39,9 @@ public:
     void addIds(Seq firstSeq, std::span<const messaging::IdHash> ids);
     /// The names in the new row that begins at `firstSeq`.
     void addNames(Seq firstSeq, std::span<const NameHash> names) { postings_.add(names, firstSeq); }
+
+    /// Reports that messages were removed.
+    void noteRemoval();
 
     const messaging::SeqSet& forgotten() const { return forgotten_.seqs(); }
     /// As ForgottenTable::add().
@@ -79,6 +83,7 @@ private:
     PostingIndex postings_;
     std::uint64_t nextRunId_ = 1;
     bool postingsAreStale_ = false;
+    std::uint64_t fewestPostings_ = 0; ///< since the last sifting began
 };
 
 } // namespace dsmsg::storage

@@ -47,6 +47,7 @@ SqliteStateStore::remove(std::span<const messaging::SeqRange> ranges)
     if (!removed)
         return fail(removed.error());
     wal_.grew(removed->bytes + removed->rows * databasePageBytes);
+    indexes_.noteRemoval();
     return std::move(removed->messages);
 }
 
