@@ -211,6 +211,7 @@ StateLook ApplyWorker::look()
                                        200 * std::min<Duration>(bootTime() - began, Milliseconds(300)));
     }
     StateLook look{.reusableBytes = reusableBytes(),
+                   .spooledBytes = backups_.spooledBytes(),
                    .keeping = {clusterRule_},
                    .stocks = {.retentionRules = rules_},
                    .extras = extras_};

@@ -38,6 +38,14 @@ void BackupReadings::close()
     readings_.clear();
 }
 
+std::uint64_t BackupReadings::spooledBytes() const
+{
+    std::uint64_t bytes = 0;
+    for (const auto& [id, reading] : readings_)
+        bytes += reading.spool ? reading.spool->end.offset - reading.spool->freed : 0;
+    return bytes;
+}
+
 Result<std::string> BackupReadings::read(std::uint64_t position, std::uint64_t id)
 {
     const Instant now = surroundings_.now();
@@ -104,6 +112,9 @@ std::optional<std::string> BackupReadings::fromSpool(std::uint64_t id, Spool& sp
     if (spool.file.readAll(piece.data(), piece.size(), at + off_t{recordHeadBytes}) != std::ssize(piece))
         return std::nullopt;
     spool.asked = record;
+    // A client repeats only its last request.
+    if (at > 0 && spool.file.punch(0, at) == 0)
+        spool.freed = record.offset;
     if (const std::uint64_t end = record.offset + recordHeadBytes + piece.size();
         spool.isComplete && end == spool.end.offset) {
         spool.next = record;

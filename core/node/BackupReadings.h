@@ -43,6 +43,8 @@ public:
 
     /// The encoded piece that continues `position`. `id`: see ReadState.
     Result<std::string> read(std::uint64_t position, std::uint64_t id);
+    /// The disk space that the spools take. They give it up when the disk runs short.
+    std::uint64_t spooledBytes() const;
     void close();
 
 private:
@@ -58,6 +60,7 @@ private:
         Record asked; ///< the record that was requested last
         Record next;  ///< follows `asked`
         Record end;   ///< not written yet
+        std::uint64_t freed = 0; ///< the bytes before this offset are a hole
         bool isComplete = false;
     };
     struct Reading

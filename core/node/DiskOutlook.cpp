@@ -140,7 +140,7 @@ void DiskTrend::note(const DiskLook& look, Instant now)
     if (!samples_.empty() && now - samples_.back().at < sampleEvery)
         return;
     const auto reusable = static_cast<double>(look.reusableInLog + look.reusableInState);
-    samples_.push_back({now, static_cast<double>(look.free) + reusable,
+    samples_.push_back({now, static_cast<double>(look.free + look.spooled) + reusable,
                         static_cast<double>(look.log + look.state) - reusable,
                         static_cast<double>(look.extras)});
     if (samples_.size() > samplesMax)
@@ -197,9 +197,10 @@ bool DiskTrend::roomEndsGrowth(const DiskOutlook& outlook, const messaging::Room
     outlook.removedIds = std::min(inState, state.tombstones() * messaging::bytesPerRemovedId);
     outlook.messages = inState - outlook.removedIds;
     outlook.log = last_.log - std::min(last_.log, last_.reusableInLog);
-    outlook.reusable = last_.reusableInLog + last_.reusableInState;
+    outlook.reusable = last_.reusableInLog + last_.reusableInState + last_.spooled;
     outlook.extras = last_.extras;
-    outlook.others = last_.fileSystem - std::min(last_.fileSystem, last_.log + last_.state + last_.extras);
+    const std::uint64_t own = last_.log + last_.state + last_.extras + last_.spooled;
+    outlook.others = last_.fileSystem - std::min(last_.fileSystem, own);
     if (const double left =
             static_cast<double>(last_.free + outlook.reusable) - static_cast<double>(reserveBytes);
         !isFull && left > 0 && growthLeft(outlook, keeping.room) > left)

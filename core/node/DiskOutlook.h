@@ -25,6 +25,7 @@ struct DiskLook
     std::uint64_t fileSystem = 0; ///< all files on it
     std::uint64_t extras = 0;     ///< in the data directory, beside log and state
     std::string largestExtra{};   ///< its name
+    std::uint64_t spooled = 0;    ///< by BackupReadings, in files without a name
 };
 
 /// The facts that decide which messages are kept.
@@ -41,7 +42,7 @@ struct DiskOutlook
     std::uint64_t messages = 0;
     std::uint64_t removedIds = 0; ///< an estimate
     std::uint64_t log = 0;
-    std::uint64_t reusable = 0; ///< free pages that are not given back yet
+    std::uint64_t reusable = 0; ///< free pages that are not given back yet, and the spools of backups
     std::uint64_t extras = 0;   ///< see DiskLook
     std::uint64_t others = 0;   ///< files outside the data directory
 

@@ -206,6 +206,7 @@ void RaftDriver::applied(const ApplyReport& report)
 void RaftDriver::diskSpace(DiskLook look)
 {
     look.reusableInState = reusableInState_;
+    look.spooled = stateLook_.spooledBytes;
     look.extras = stateLook_.extras.bytes;
     look.largestExtra = stateLook_.extras.largest;
     reporter_.diskIs(look, stateLook_.keeping);

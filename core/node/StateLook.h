@@ -10,6 +10,7 @@ namespace dsmsg::node {
 struct StateLook
 {
     std::uint64_t reusableBytes = 0;
+    std::uint64_t spooledBytes = 0;
     Keeping keeping{};
     Stocks stocks{};
     storage::DataDirectory::Extras extras{};

@@ -43,6 +43,7 @@ struct Subject
             if (chunk->finished)
                 return chunk->through();
             QCoreApplication::processEvents();
+            mostSpooled = std::max(mostSpooled, readings.spooledBytes());
         }
         return Error{Error::Kind::Busy, "it does not end"};
     }
@@ -52,6 +53,7 @@ struct Subject
     bool hasRoom = true;
     Instant now{};
     int finished = 0;
+    std::uint64_t mostSpooled = 0;
     BackupReadings readings{
         directory.path(),
         {[this](std::uint64_t position, const messaging::SnapshotReader&) { return pieceAfter(position); },
@@ -71,6 +73,7 @@ private Q_SLOTS:
         QVERIFY(*end < subject.last);
         QCOMPARE(subject.finished, 1);
         QVERIFY(QDir(subject.directory.path()).isEmpty());
+        QCOMPARE_LT(subject.readings.spooledBytes() * 5, subject.mostSpooled);
     }
 
     void withoutRoomItIsGivenUpWithAdvice()

@@ -55,6 +55,19 @@ private Q_SLOTS:
         QVERIFY(!machine.outlook().fullIn && machine.outlook().warning.empty());
     }
 
+    void theSpoolOfABackupFillsNoDisk()
+    {
+        Machine machine;
+        for (int second = 0; second < 400; ++second) {
+            machine.look.spooled += 10 * megabyte;
+            machine.look.fileSystem = machine.look.log + machine.look.state + machine.look.spooled;
+            machine.run(1s, 0, 10 * megabyte);
+        }
+        QVERIFY(!machine.outlook().fullIn);
+        QCOMPARE(machine.outlook().others, std::uint64_t{0});
+        QCOMPARE(machine.outlook().reusable, 4000 * megabyte);
+    }
+
     void aDiskThatIsFullAtOnceWarnsAtOnce()
     {
         Machine machine;
