@@ -51,6 +51,9 @@ constexpr std::chrono::minutes stopMax{10};
 /// glibc keeps what a thread has freed for that thread. Untrimmed, a node would grow to the sum of the peaks
 /// of all its threads.
 constexpr std::chrono::seconds trimEvery{30};
+/// malloc_trim() spares the free end of a thread's heap. By default, glibc lets that end grow to twice the
+/// largest block that was ever freed.
+constexpr int freeEndBytesMax = 8 << 20;
 
 int complain(const std::string& what, ExitCode code)
 {
@@ -248,6 +251,8 @@ int obey(QCoreApplication& application)
     if (stopSignals < 0)
         return refuse("cannot install signal handlers", line->settings.logFormat);
     dsmsg::app::raiseOpenFileLimit();
+    ::mallopt(M_TRIM_THRESHOLD, freeEndBytesMax);
+    ::mallopt(M_MMAP_THRESHOLD, freeEndBytesMax / 2);
     QTimer trimmer;
     trimmer.callOnTimeout([] { ::malloc_trim(0); });
     trimmer.start(trimEvery);
