@@ -21,6 +21,8 @@ from concerns import demanding, explaining
 
 PIDS = [int(pid) for pid in os.environ.get("DAY_PIDS", "").split()]
 HOLD_SECONDS, FREEZE_SECONDS, CALM_SECONDS = 10, 15, 120
+#: The tenant sends one report at a time, which takes long on a busy machine.
+FILL_SECONDS = 400
 #: The backlogs of the careful users, which grow while no leader serves.
 BACKLOGS = ("growing_backlog orders", "growing_backlog $endpoint/shop")
 
@@ -59,7 +61,7 @@ def full_room():
     with explaining("full_room", "held_room acme.reports", "no_worker acme.reports",
                     "growing_backlog acme.reports"):
         with neighbours.flooding() as refused:
-            if not refused.wait(concerns.ONSET_SECONDS):
+            if not refused.wait(FILL_SECONDS):
                 scene.find("the tenant has not filled the room in time")
             yield
         neighbours.work_off_reports()
