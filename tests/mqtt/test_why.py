@@ -8,19 +8,18 @@ import socket
 import subprocess
 import unittest
 
-import test_listeners
 import wire
 from cluster import Node, await_that
-from links import TEXT, Link, frame_of
+from links import BINARY, TEXT, Link, frame_of
+from listening import FOREIGN, TLS, TOKEN, ListenerTest, connect_in_frame, upgrade
 from ports import free_port
 from processes import run_cli
-from test_listeners import FOREIGN, TOKEN, connect_in_frame, upgrade
 from wire import Device
 
 needs_mosquitto = unittest.skipUnless(shutil.which("mosquitto_pub"), "needs mosquitto-clients")
 
 
-class WhyTest(test_listeners.ListenerTest):
+class WhyTest(ListenerTest):
     def why(self, expected, *words, url=None):
         def said():
             nodes = url or self.node.url
@@ -92,7 +91,7 @@ class OpenNodeTest(WhyTest):
 
     @needs_mosquitto
     def test_no_tls_at_a_node_that_requires_it(self):
-        with Node(self.folder, "strict", *test_listeners.TLS, "--tls", "required") as node:
+        with Node(self.folder, "strict", *TLS, "--tls", "required") as node:
             node.start()
             await_that(lambda: " serves " in node.logged(), node.logged)
             self.pub("bare", port=node.port)
@@ -148,7 +147,7 @@ class ClosedNodeTest(WhyTest):
         self.addCleanup(self.post, "/mqtt/users", {"users": [{"name": "", "remove": True}]})
         upgrade(link := self.dial(self.further), **FOREIGN)
         hello = wire.packet(0x10, wire.sized("MQTT") + bytes([4, 2, 0, 0]) + wire.sized("page"))
-        link.sendall(frame_of(test_listeners.BINARY, hello))
+        link.sendall(frame_of(BINARY, hello))
         self.why("in --allow-origin (its origin is https://dashboard.example)", "page")
 
     def test_a_handshake(self):
