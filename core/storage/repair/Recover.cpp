@@ -78,7 +78,8 @@ void tellLoss(RecoveredNode& out, const raft::Restored& log, const raft::Configu
         "entry, and among those the one with the highest index.");
     out.next.emplace_back(
         "The other nodes must not be started with their old directories: they belong to the old "
-        "cluster, and are refused. Start them with empty ones and --join this node.");
+        "cluster, and are refused. Empty those directories. Nodes from dsmsg init then join by "
+        "themselves; start other nodes with --join and the URL of this one.");
 }
 
 void tellCertain(RecoveredNode& out, const raft::Restored& log)
@@ -248,7 +249,8 @@ Result<RecoveredNode> recoverAsSoleMember(const QString& dataDirectory, const st
     out.tokens = std::move(*tokens);
     tellCertain(out, restored);
     out.next.emplace_back(
-        "Start this node without --peers: the nodes of the old cluster are not members of the new one, and this node does not start with them.");
+        "Start this node. If it had --peers, start it without --peers: the nodes of the old cluster are "
+        "not members of the new one.");
     tellLoss(out, restored, *former);
     out.server = newServerId();
     const raft::Configuration configuration =
