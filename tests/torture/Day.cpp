@@ -103,8 +103,13 @@ QStringList runAlone(test::ProcessCluster& cluster, Applications& applications, 
     if (!applications.start() || !applications.openEndpoint())
         return applications.findings();
     Usage usage(cluster, options.clients);
-    for (const QDeadlineTimer end(options.duration()); !end.hasExpired(); QThread::msleep(500))
+    for (const QDeadlineTimer end(options.duration()); !end.hasExpired(); QThread::msleep(500)) {
+        for (const int node : cluster.members()) {
+            if (!cluster.process(node).running())
+                return {test::ProcessCluster::id(node) + QStringLiteral(" has ended by itself")};
+        }
         usage.sample();
+    }
     LedgerReport report = conclude(cluster, applications, usage, {"billing"});
     // The clients repeat some refused requests by themselves, and only the time shows that.
     constexpr double silenceSecondsMax = 20;
