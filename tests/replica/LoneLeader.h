@@ -49,7 +49,7 @@ public:
         return *taken;
     }
     /// Submits a message to the queue "q", and ends the turn.
-    void send(const std::string& payload = "{}", const std::string& key = {})
+    void sendJob(const std::string& payload = "{}", const std::string& key = {})
     {
         Draft draft{{}, std::to_string(++sent_), "s", "q", payload, {}};
         draft.key = key;

@@ -15,7 +15,7 @@ private Q_SLOTS:
     void aLeaderOfALaterTermRestartsTheLeases()
     {
         LoneLeader node;
-        node.send();
+        node.sendJob();
         node.work();
         QCOMPARE(node.take(1), Seqs{1});
         node.wait(20s);
@@ -30,7 +30,7 @@ private Q_SLOTS:
     void anOfferOvertakesNoStoredJob()
     {
         LoneLeader node;
-        node.send();
+        node.sendJob();
         node.work();
         QCOMPARE(node.take(1), Seqs{1}); // offers begin after the first lease
         TakeJobs request;
@@ -42,7 +42,7 @@ private Q_SLOTS:
         });
         node.wait(1s);
         for (const char* key : {"a job with a key is not offered", ""}) {
-            node.send("{}", key);
+            node.sendJob("{}", key);
             node.clock().advance(50ms); // each gets its own entry, and none is applied yet
             node.replica().timePassed();
             node.replica().endTurn();
@@ -55,7 +55,7 @@ private Q_SLOTS:
     {
         LoneLeader node;
         for (int sent = 0; sent < 24; ++sent) {
-            node.send('"' + std::string(500'000, 'x') + '"');
+            node.sendJob('"' + std::string(500'000, 'x') + '"');
             node.wait(100ms);
         }
         const auto firstEntry = [&] { return node.replica().core().status(node.clock().now()).first; };
@@ -72,7 +72,7 @@ private Q_SLOTS:
         LoneLeader node;
         node.clock().setAhead(24h);
         node.wait(20s);
-        node.send();
+        node.sendJob();
         node.work();
         node.clock().setAhead({});
         QVERIFY(!node.replica().applied().delivery.last);
