@@ -54,7 +54,7 @@ std::string_view DirectSocketIo::send(std::string_view bytes) const
     return count > 0 ? bytes.substr(static_cast<std::size_t>(count)) : bytes;
 }
 
-void writeGathered(QTcpSocket& socket, std::span<const std::string_view> pieces)
+void writeGathered(QTcpSocket& socket, std::span<const std::string_view> pieces, bool isReading)
 {
     std::vector<iovec> vectors;
     std::size_t bytes = 0;
@@ -82,7 +82,8 @@ void writeGathered(QTcpSocket& socket, std::span<const std::string_view> pieces)
         rest.append(piece.substr(gone));
     }
     socket.write(rest);
-    socket.flush();
+    if (!isReading)
+        socket.flush();
 }
 
 } // namespace dsmsg::net

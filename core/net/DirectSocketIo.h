@@ -44,6 +44,8 @@ private:
 
 /// Writes the pieces in one call. Only what the kernel does not take at once is copied into the socket's
 /// buffer, and brings a bytesWritten().
-void writeGathered(QTcpSocket& socket, std::span<const std::string_view> pieces);
+/// `isReading`: the caller handles the socket's readyRead(). Then the event loop flushes the buffer, because
+/// QSslSocket::flush() also reads, and would enter that handler a second time.
+void writeGathered(QTcpSocket& socket, std::span<const std::string_view> pieces, bool isReading = false);
 
 } // namespace dsmsg::net

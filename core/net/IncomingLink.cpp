@@ -2,6 +2,7 @@
 #include "core/net/PeerLinks.h"
 
 #include <QLoggingCategory>
+#include <QScopedValueRollback>
 
 #include "core/net/LinkSocket.h"
 #include "core/net/Reset.h"
@@ -49,7 +50,7 @@ void IncomingLink::resetWhenClosed() const
 void IncomingLink::send(const Frame& frame)
 {
     if (unsent(*socket_) < backlogBytesMax && !(peer_ && hub_.cuts(Way::Out, name())))
-        transmit(*socket_, End::Server, ScatteredBytes(frame));
+        transmit(*socket_, End::Server, ScatteredBytes(frame), isReading_);
 }
 
 void IncomingLink::checkSilence()
@@ -62,6 +63,7 @@ void IncomingLink::checkSilence()
 
 void IncomingLink::frameArrived(const QByteArray& data)
 {
+    const QScopedValueRollback reading(isReading_, true);
     const Instant now = hub_.clock_.now();
     if (peer_ && hub_.cuts(Way::In, name()))
         return partial_.clear(); // the remaining parts cannot complete the frame

@@ -77,8 +77,8 @@ enum class End
 
 /// Sends an encoded frame. QWebSocket would mask a client's frames and unmask them at the other end, byte by
 /// byte, which costs a follower as much as all its other work on an entry. Masking only keeps proxies from
-/// taking a web page's data for HTTP, so nodes do not need it.
-inline void transmit(QWebSocket& socket, End end, const ScatteredBytes& bytes)
+/// taking a web page's data for HTTP, so nodes do not need it. `isReading`: see writeGathered().
+inline void transmit(QWebSocket& socket, End end, const ScatteredBytes& bytes, bool isReading)
 {
     constexpr unsigned char wholeBinaryMessage = 0x82;
     auto* tcp = socket.findChild<QTcpSocket*>();
@@ -88,7 +88,7 @@ inline void transmit(QWebSocket& socket, End end, const ScatteredBytes& bytes)
     appendWebSocketHead(head, wholeBinaryMessage, bytes.size(), end == End::Client);
     std::vector<std::string_view> pieces{head};
     pieces.insert(pieces.end(), bytes.pieces().begin(), bytes.pieces().end());
-    writeGathered(*tcp, pieces);
+    writeGathered(*tcp, pieces, isReading);
 }
 
 } // namespace dsmsg::net

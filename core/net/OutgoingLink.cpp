@@ -6,6 +6,7 @@
 
 #include <QLoggingCategory>
 #include <QNetworkProxy>
+#include <QScopedValueRollback>
 #include <QUrl>
 
 #include "core/base/PartialChain.h"
@@ -114,6 +115,7 @@ void OutgoingLink::connected()
 
 void OutgoingLink::frameArrived(const QByteArray& data)
 {
+    const QScopedValueRollback reading(isReading_, true);
     const Instant now = hub_.clock_.now();
     if (hub_.cuts(Way::In, name()))
         return;
@@ -257,7 +259,7 @@ void OutgoingLink::writeBulk()
         if (frame.empty())
             complainOfSize();
         else
-            transmit(*socket_, End::Client, frame);
+            transmit(*socket_, End::Client, frame, isReading_);
     }
     if (ready() && !std::exchange(bulkPosted_, true))
         QMetaObject::invokeMethod(
@@ -284,7 +286,7 @@ void OutgoingLink::complainOfSize()
 void OutgoingLink::write(const Frame& frame)
 {
     if (!hub_.cuts(Way::Out, name()))
-        transmit(*socket_, End::Client, ScatteredBytes(frame));
+        transmit(*socket_, End::Client, ScatteredBytes(frame), isReading_);
 }
 
 void OutgoingLink::startOver()

@@ -95,6 +95,7 @@ private:
     bool showsOld_ = false;   ///< the current dial or link proves the old secret
     bool triesOld_ = false;   ///< the next dial repeats the last one with the old secret
     std::unique_ptr<QWebSocket> socket_;
+    bool isReading_ = false; ///< inside frameArrived()
     BulkQueue bulk_;
     bool bulkPosted_ = false; ///< a call of writeBulk() is queued
     QTimer retryTimer_;
@@ -142,6 +143,7 @@ private:
 
     PeerHub& hub_;
     std::unique_ptr<QWebSocket> socket_;
+    bool isReading_ = false; ///< inside frameArrived()
     QTimer silenceTimer_;
     bool heard_ = false; ///< since the timer fired last
     bool refused_ = false;
