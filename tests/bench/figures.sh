@@ -46,23 +46,24 @@ stage "Packages" install_packages build run clients
 install_outside_programs || exit
 configure release >/dev/null && build release dsmsg-node dsmsg dsmsg-bridge suites_cluster || exit
 say "Commit $(git -C "$DSMSG_ROOT" describe --always --dirty), $(nproc) cores"
-measure "Sending" "$bench/compare.sh" "${nats[@]}" --size 128,4096,65536,1048576 --in-flight 1,256 \
+measure "Sending" "$bench/compare.sh" --systems dsmsg,rabbitmq --size 128,4096,65536,1048576 --in-flight 1,256 \
     --seconds 2 --rounds 1 "${rabbitmq[@]}"
 measure "Threads of the leader, without socket threads" thread_times 0
 measure "Threads of the leader, with two socket threads" thread_times 2
 measure "TLS" "$bench/tls.sh" --rounds 3 --seconds 3 --programs "$programs"
 measure "Beside NATS, RabbitMQ and Kafka" "$bench/table.sh" "${nats[@]}" "${rabbitmq[@]}"
 measure "Endpoints" "$bench/endpoints.py" "$programs" --rate 50
-measure "Customers" "$bench/customers.py" "$programs"
+measure "Customers" "$bench/customers.py" "$programs" --rounds 1
 measure "MQTT" "$bench/mqtt.sh" --rounds 1 "${rabbitmq[@]}"
 measure "Devices" env DSMSG_PROGRAMS="$programs" "$DSMSG_ROOT/build/release/python/python3" -B "$bench/devices.py"
-measure "Clients" "$bench/clients.py" --rounds 1
+measure "Clients" "$bench/clients.py"
 measure "Bridges" "$bench/bridges.py" "$programs" "${nats[@]}"
-measure "Celery" "$bench/celery.sh" --tasks 2000 --programs "built=$programs" "${rabbitmq[@]}"
+measure "Celery" "$bench/celery.sh" --programs "built=$programs" "${rabbitmq[@]}"
+measure "Graphs and groups" "$bench/graphs.py" "$programs"
 measure "Into Kafka" "$bench/into_kafka.py" "$programs"
 measure "A new leader" "$programs/suites_cluster" kills
 measure "A follower catches up" "$bench/catch_up.sh" --programs "$programs"
 measure "Space under a rule" "$bench/years.py" "$programs" rule --millions 4 --no-purge
 measure "Space of a queue, and a purge" "$bench/years.py" "$programs" queue --millions 3
-measure "A full room" "$bench/room.py" "$programs" --times 4 --rounds 1
+measure "A full room" "$bench/room.py" "$programs" --times 4 --seconds 8
 [ "${#failed[@]}" -eq 0 ] || (IFS=, && fail "these measurements failed: ${failed[*]}")
