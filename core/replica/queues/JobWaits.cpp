@@ -25,6 +25,11 @@ void JobWaits::wakeWhere(const std::function<bool(const Wait&)>& condition)
                         : add(wait.queue, seq, wait.end, std::move(wait.cancelled), std::move(wait.wake));
 }
 
+void JobWaits::wakeAll()
+{
+    wakeWhere([](const Wait&) { return true; });
+}
+
 void JobWaits::applied(const messaging::AppliedEntry& entry)
 {
     if (waits_.empty())

@@ -23,6 +23,7 @@ public:
     void applied(const messaging::AppliedEntry& entry);
     /// Wakes the requests whose time is over, or whose clients have left.
     void expire(Instant now);
+    void wakeAll();
 
 private:
     struct Wait

@@ -394,7 +394,7 @@ void QueueBatcher::refuseAll(const std::string& why)
         std::ranges::move(batch->pending, std::back_inserter(all));
     for (const PendingRequest& pending : all)
         requests_.answer(pending, Error{Error::Kind::Busy, why});
-    reads_.waits().expire(Instant::max());
+    reads_.waits().wakeAll();
 }
 
 void QueueBatcher::tellDispatcher(void (queues::QueueDispatcher::*what)())
