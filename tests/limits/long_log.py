@@ -33,8 +33,9 @@ class LongLog(Cluster):
     def ask(self, method, path, body=None, token=ADMIN):
         """The first answer that is not "try again"."""
         def final():
-            answer = self._link.ask(method, path, body, {"Authorization": f"Bearer {token}"})
-            return answer.status != 503 and answer
+            with contextlib.suppress(ConnectionError):  # the node closes an idle connection
+                answer = self._link.ask(method, path, body, {"Authorization": f"Bearer {token}"})
+                return answer.status != 503 and answer
 
         return await_that(final)
 
