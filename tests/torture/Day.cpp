@@ -110,6 +110,8 @@ QStringList runAlone(test::ProcessCluster& cluster, Applications& applications, 
         }
         usage.sample();
     }
+    if (const auto status = cluster.status(0))
+        usage.allowForIds(qint64(status->committedSeq));
     LedgerReport report = conclude(cluster, applications, usage, {"billing"});
     // The clients repeat some refused requests by themselves, and only the time shows that.
     constexpr double silenceSecondsMax = 20;

@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <sys/stat.h>
 
+#include "core/messaging/room/Room.h"
+
 namespace dsmsg::torture {
 
 namespace {
@@ -14,6 +16,8 @@ namespace {
 constexpr qint64 diskAllowanceKilobytes = 16 << 10;
 constexpr qint64 memoryAllowanceKilobytes = test::NodeProcess::holdsFreedMemory ? 1 << 20 : 8 << 10;
 constexpr std::size_t samplesMin = 8;
+constexpr qint64 bytesOfLoneId = 220; ///< as docs/reference/keeping.md says
+constexpr QLatin1String diskSuffix(" disk, KiB");
 
 /// As du counts, because free space is returned as holes.
 qint64 kilobytesIn(const QString& directory)
@@ -62,7 +66,7 @@ Usage::Usage(test::ProcessCluster& cluster, int clients)
     for (const int node : cluster.members()) {
         const QString id = test::ProcessCluster::id(node);
         processes_.push_back(cluster.process(node).pid());
-        series_.push_back({id + QStringLiteral(" disk, KiB"), diskAllowanceKilobytes});
+        series_.push_back({id + diskSuffix, diskAllowanceKilobytes});
         series_.push_back({id + QStringLiteral(" memory, KiB"), memoryAllowanceKilobytes});
         series_.push_back({id + QStringLiteral(" open files"), openFilesAllowance});
     }
@@ -76,6 +80,16 @@ void Usage::sample()
         for (const qint64 figure :
              {kilobytesIn(cluster_.dataDirectory(node)), process.residentKilobytes(), process.openFiles()})
             (series++)->samples.push_back(figure);
+    }
+}
+
+void Usage::allowForIds(qint64 ids)
+{
+    // Half of the run lies between the two medians.
+    const qint64 kilobytes = ids / 2 * (bytesOfLoneId - qint64(messaging::bytesPerRemovedId)) / 1024;
+    for (Series& series : series_) {
+        if (series.name.endsWith(diskSuffix))
+            series.allowance += kilobytes;
     }
 }
 

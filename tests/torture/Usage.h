@@ -32,6 +32,9 @@ public:
     Usage(test::ProcessCluster& cluster, int clients);
 
     void sample();
+    /// Allows for the ids that were remembered evenly over the run: on disk they take more than the room
+    /// counts.
+    void allowForIds(qint64 ids);
     const std::vector<Series>& series() const { return series_; }
     /// Those of checkFlat(), and the nodes that were restarted: a restart would hide a leak.
     QStringList findings() const;
