@@ -69,7 +69,7 @@ class Site:
     """A cluster, with the secrets of EVERYTHING in its folder."""
 
     def __init__(self, test, size=1):
-        self.cluster = test.enterContext(Cluster(size=size))
+        self.cluster = test.enterContext(Cluster("--ordering-window", "100", size=size))
         self.folder = self.cluster.folder
         self.url = self.cluster.urls[(self.cluster.leader() + 1) % size]
         (self.folder / "secrets").mkdir()
@@ -107,13 +107,14 @@ class Site:
             return json.load(answer)
 
     def log_index(self):
-        """Waits for the audit, which is written after the answer."""
+        """Waits for the audit, which is written after the answer. Its delivery is an entry, too."""
         seen = [None]
 
         def is_quiet():
             time.sleep(0.3)
-            seen.append(self.get("/status")["last_log_index"])
-            return seen[-1] == seen[-2]
+            status = self.get("/status")
+            seen.append(status["last_log_index"])
+            return seen[-1] == seen[-2] and status["delivered_seq"] == status["committed_seq"]
 
         await_that(is_quiet)
         return seen[-1]
