@@ -10,7 +10,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from cluster import PROGRAMS, TIMEOUT_SECONDS, await_that, environment_in
+from cluster import PROGRAMS, SANITIZED, TIMEOUT_SECONDS, await_that, environment_in
 from manual import ROOT, documented
 from processes import run
 
@@ -116,6 +116,8 @@ class Hosts(unittest.TestCase):
         self.shell("dsmsg send --to others --token-file shop.token text", code=1)
         self.assertIn("takes TLS only", self.shell("curl -s http://10.0.0.2:8000/livez").stdout)
 
+        if SANITIZED:  # LeakSanitizer needs ptrace, which the service forbids
+            self.on_first("echo ASAN_OPTIONS=detect_leaks=0 >>/etc/dsmsg/n1/backup.env")
         backups = self.on_first("""
             systemctl is-active dsmsg-backup@n1.timer
             sed -i s/KEEP=7/KEEP=2/ /etc/dsmsg/n1/backup.env
