@@ -169,6 +169,11 @@ class Run:
             for token in must("GET", "/tokens")["tokens"]:
                 if token["name"] not in own:
                     must("DELETE", f"/tokens/{in_url(token['name'])}", accept=(404,))
+        elif path.startswith("/cluster/hooks"):
+            self.cluster.await_health()
+            for hook in must("GET", "/cluster/hooks")["hooks"]:
+                if hook.get("exclusive"):
+                    must("PUT", f"/cluster/hooks/{in_url(hook['name'])}", {"exclusive": False})
         elif path == "/cluster/transfer":
             self.cluster.await_health()
         if path.startswith(("/messages", "/cluster/retention", "/cluster/room")):
