@@ -58,7 +58,8 @@ void readTimes(CborReader& reader, MessageView& message)
     const std::uint64_t method = reader.unsignedInteger();
     if (method > static_cast<std::uint64_t>(CorrectionMethod::Hybrid))
         reader.fail();
-    message.correction.method = static_cast<CorrectionMethod>(method);
+    else
+        message.correction.method = static_cast<CorrectionMethod>(method);
 }
 
 void readRemnant(CborReader& reader, MessageView& message, std::uint64_t fields)
