@@ -10,6 +10,7 @@
 #include <sys/wait.h>
 #include <termios.h>
 #include <unistd.h>
+#include <utmp.h>
 
 #include <QTest>
 
@@ -32,12 +33,18 @@ public:
         for (QByteArray& word : words)
             argv.push_back(word.data());
         argv.push_back(nullptr);
-        pid_ = forkpty(&master_, nullptr, nullptr, &size);
+        int slave = -1;
+        if (openpty(&master_, &slave, nullptr, nullptr, &size) != 0)
+            qFatal("no pseudo-terminal can be opened");
+        tcgetattr(master_, &before_);
+        pid_ = fork();
         if (pid_ == 0) {
+            close(master_);
+            login_tty(slave);
             execv(argv[0], argv.data());
             _exit(127);
         }
-        tcgetattr(master_, &before_);
+        close(slave);
     }
     ~Terminal()
     {
@@ -63,6 +70,7 @@ public:
         if (!ended)
             return -1;
         pid_ = -1;
+        readMore(); // what the program wrote between the last read and its end
         return WIFEXITED(code) ? WEXITSTATUS(code) : -1;
     }
     bool isAsBefore() const
