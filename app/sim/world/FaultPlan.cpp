@@ -122,8 +122,9 @@ void FaultPlan::healEverything()
         const raft::Configuration& members = each->view().configuration;
         clusterLevel = members.formed() ? std::max(clusterLevel, members.level) : clusterLevel;
     }
-    // A cluster that has not formed may yet form at the newest level.
-    clusterLevel = clusterLevel == 0 ? raft::nodeLevel : clusterLevel;
+    // Until its first entry is committed, a cluster may yet form at the newest level.
+    if (clusterLevel == 0 || !lab_.judge.committed().configuration().formed())
+        clusterLevel = raft::nodeLevel;
     for (const auto& each : victims_.nodes) {
         each->disk().setSpeed(victims_.usualDisk);
         each->setReadsFail(false);
