@@ -44,6 +44,30 @@ private Q_SLOTS:
         QCOMPARE(office.job("q", 1).status, messaging::JobStatus::Delayed);
     }
 
+    void theDelayOfAJobThatAwaitsAnotherBeginsAgain_data() { aDelayAndABackoffBeginAgain_data(); }
+
+    void theDelayOfAJobThatAwaitsAnotherBeginsAgain()
+    {
+        QFETCH(const bool, elects);
+        Office office;
+        office.setClocks(error);
+        Draft successor{{}, "second", "s", "q", "1", {}};
+        successor.delay = 1min;
+        successor.job = messaging::JobOptions{.after = {"first"}};
+        const Draft first{{}, "first", "s", "before", "1", {}};
+        QVERIFY(office.ask<SettledJobs>(
+            SettleJobs{{}, {}, {first, successor}, {}, {}, std::make_shared<Linking>()}));
+        office.setClocks(-error);
+        if (elects)
+            office.anotherLeads();
+        office.wait(5s);
+        office.done("before", office.take("before"));
+        office.wait(54s);
+        QVERIFY(office.take("q").empty());
+        office.wait(2s);
+        QCOMPARE(office.take("q").size(), std::size_t(1));
+    }
+
     void aScheduleGoesOnWithItsNextRealTick()
     {
         Office office;

@@ -406,7 +406,7 @@ MUTATIONS: list[tuple[str, str | list[str], str | list[str], str | list[str]]] =
     ("clocks: a schedule waits for the wrong time", "queues/dispatch/Retiming.cpp",
      "uncheckedSchedules_.emplace(queue, name);", "(void)name;"),
     ("clocks: a retry waits for the wrong time", "queues/dispatch/Retiming.cpp",
-     "uncheckedQueues_[name].clear();", "(void)name;"),
+     "uncheckedQueues_[name] = {};", "(void)name;"),
     ("clocks: a session waits for the wrong time", "state/sessions/SessionState.cpp",
      "if (isFromWrongClock(head->offlineSince, now)) {", "if (false) {"),
     ("clocks: a message is not delivered before the wrong time", "replica/Deliveries.cpp",

@@ -15,9 +15,10 @@ void ModelJob::follow(const ModelWait& next)
                       (record && isFromWrongClock(next.freed, record->at - record->time));
     }
     const bool changes = next.awaits() != wait.awaits() || next.isHeld != wait.isHeld;
+    const bool isRetimed = due < received;
     wait = next;
     received = std::max(received, wait.freed);
-    due = changes ? std::max(due, received) : due;
+    due = changes && !isRetimed ? std::max(due, received) : due;
 }
 
 /// Of a job that is settled, only its history says whether it was done before a purge.

@@ -24,7 +24,7 @@ void Retiming::begin(Instant again)
     nextPass_ = again;
     // Checks every queue: a job that was due by the wrong time shows as delayed only after prepare().
     for (const auto& [name, head] : batch_.ledger().all())
-        uncheckedQueues_[name].clear();
+        uncheckedQueues_[name] = {};
     for (const auto& [tick, queue, name] : batch_.state().schedules().ticks()) {
         if (tick > batch_.time().stamp + wrongTimeMin)
             uncheckedSchedules_.emplace(queue, name);
@@ -57,12 +57,18 @@ Result<void> Retiming::advance()
     return {};
 }
 
-bool Retiming::retimeJobs(Decision& decision, JobIndex::Place& place)
+bool Retiming::retimeJobs(Decision& decision, Position& position)
 {
     constexpr std::size_t workPerJob = 8;
     const JobIndex& index = batch_.index();
     for (; batch_.hasTime(); batch_.used().work += workPerJob) {
-        const auto seq = index.next(*decision.tracked, JobStatus::Delayed, place);
+        std::optional<Seq> seq;
+        if (position.list == JobStatus::Blocked && decision.tracked->awaiting > 0)
+            seq = index.next(*decision.tracked, position.list, position.place);
+        if (position.list == JobStatus::Blocked && !seq)
+            position = {.list = JobStatus::Delayed};
+        if (!seq)
+            seq = index.next(*decision.tracked, position.list, position.place);
         const auto indexed = seq ? index.job(*decision.tracked, *seq) : std::nullopt;
         if (!indexed)
             return true;

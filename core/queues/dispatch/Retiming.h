@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // A wait that began while the clocks were ahead would end late by their error. So when the time has gone
-// back, and after each election, the leader looks through the delayed jobs and the schedules, a slice in each
-// batch. A wait that began in the future begins again now, and a schedule goes on with its next real tick.
+// back, and after each election, the leader looks through the delayed jobs, the jobs that await others, and
+// the schedules, a slice in each batch. A wait that began in the future begins again now, and a schedule goes
+// on with its next real tick.
 #pragma once
 
 #include "core/queues/dispatch/OpenBatch.h"
@@ -25,8 +26,15 @@ public:
     Instant nextPass() const { return nextPass_; }
 
 private:
-    /// Retimes the delayed jobs after `place`, and advances it. True: all jobs of the queue are checked.
-    bool retimeJobs(Decision& decision, JobIndex::Place& place);
+    /// How far a queue is checked. The blocked jobs come first, because they may become delayed meanwhile.
+    struct Position
+    {
+        JobStatus list = JobStatus::Blocked;
+        JobIndex::Place place{};
+    };
+
+    /// Retimes the jobs after `position`, and advances it. True: all jobs of the queue are checked.
+    bool retimeJobs(Decision& decision, Position& position);
     /// Retimes one schedule. False: it has an unapplied change, so a later batch must check it.
     bool retimeSchedule(const std::string& queue, const std::string& name);
 
@@ -34,10 +42,9 @@ private:
     /// When a second pass looks at the entries that were not applied at the first. The maximum: none is
     /// needed.
     Instant nextPass_ = Instant::max();
-    /// What the pass has still to check: queues with the place reached among their delayed jobs, and
-    /// schedules by queue and name. begin() fills both, and the dispatcher asks for batches until both are
-    /// empty.
-    std::map<std::string, JobIndex::Place> uncheckedQueues_;
+    /// What the pass has still to check: queues, and schedules by queue and name. begin() fills both, and the
+    /// dispatcher asks for batches until both are empty.
+    std::map<std::string, Position> uncheckedQueues_;
     std::set<std::pair<std::string, std::string>> uncheckedSchedules_;
 };
 

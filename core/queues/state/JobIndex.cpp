@@ -81,8 +81,10 @@ void IndexedJob::follow(const Successor& job)
 {
     awaits = job.awaits();
     isHeld = job.isHeld();
+    const bool isRetimed = due < received;
     received = std::max(received, job.freed);
-    due = std::max(due, received);
+    if (!isRetimed)
+        due = std::max(due, received);
 }
 
 void JobIndex::add(TrackedQueue& queue, IndexedJob job)
