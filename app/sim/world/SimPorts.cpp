@@ -125,9 +125,13 @@ void SimProcess::apply(std::vector<raft::EntryPtr> entries)
 
 void SimProcess::applyPending()
 {
-    if (pending_.empty())
+    const auto end = std::ranges::find_if(pending_, [this](const raft::EntryPtr& entry) {
+        return !askedAfter_.empty() && entry->index > askedAfter_.front();
+    });
+    const std::vector<raft::EntryPtr> entries(pending_.begin(), end);
+    if (entries.empty())
         return;
-    const std::vector<raft::EntryPtr> entries = std::exchange(pending_, {});
+    pending_.erase(pending_.begin(), end);
     const messaging::DeliveryState before = machine_.view.state.applied.delivery;
     auto applied = state_->apply(entries);
     if (!applied)
@@ -272,8 +276,10 @@ void SimProcess::sync(std::function<void(const Result<LogIndex>&)> done)
 
 void SimProcess::ask(std::function<Result<Then>(replica::State&)> work)
 {
+    askedAfter_.push_back(pending_.empty() ? LogIndex() : pending_.back()->index);
     inState([this, work = std::move(work)] {
         applyPending();
+        askedAfter_.pop_front();
         auto then = work(*state_);
         if (!then)
             return lab_.judge.condemn({"State", then.error().text});

@@ -317,6 +317,9 @@ private:
     std::deque<std::pair<Work, Duration>> stateWork_;
     SimTime stateHeard_{};                ///< when the last answer of the state arrives
     std::vector<raft::EntryPtr> pending_; ///< to be applied
+    /// For each waiting ask(), the last entry that was pending then. As in a node, no later entry overtakes
+    /// it.
+    std::deque<LogIndex> askedAfter_;
     bool askedHere_ = false;              ///< a snapshot was begun or resumed in this run
     Term snapshotTerm_;                   ///< the term in which the staged snapshot's first piece came
 
