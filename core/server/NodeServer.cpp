@@ -251,9 +251,10 @@ void NodeServer::kill()
     node::runIn(&inHttpThread_, [this] {
         api_->server().resetAll();
         api_->mqttServer().resetAll();
-        recorder_.reset();
     });
     node_->kill();
+    // After the disk's death, or the recorder would await its write on a slow disk.
+    node::runIn(&inHttpThread_, [this] { recorder_.reset(); });
     stop();
 }
 

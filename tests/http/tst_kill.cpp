@@ -246,6 +246,8 @@ void TestKill::aPausedOrSlowNodeDiesAtOnce()
     inject(fault);
     client_->send({}, [](const client::SendResult&) {});
     QTest::qWait(50); // until it is in the middle of it; where exactly is not asked for
+    if (fault.contains("disk_slow")) // the first history waits for the disk, too, unless it was quicker
+        QTRY_VERIFY(QFileInfo::exists(file("/n1/history.new")) || QFileInfo::exists(file("/n1/history")));
     QElapsedTimer took;
     took.start();
     const std::uint16_t port = server_->port();
