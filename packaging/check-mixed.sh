@@ -62,11 +62,14 @@ contents() { "$1/dsmsg" messages --node "800$2" --to 'Grüße' --after 0 --json 
 # has_everything PROGRAMS NUMBER
 has_everything() { contents "$@" | diff "$work/contents" - && has 06:15 "$1/dsmsg" schedule list noon --node "800$2"; }
 
+# make_leader ID: a node that has won the election refuses the transfer.
+make_leader() { "$own/dsmsg" status | grep "^$1 .* Leader " || "$own/dsmsg" cluster transfer "$1"; }
+
 soak() {
     local leader
     start_cluster "$own" "$own" "$other"
     for leader in n1 n3; do
-        must "$leader leads" "$own/dsmsg" cluster transfer "$leader"
+        must "$leader leads" make_leader "$leader"
         "$own/dsmsg" soak --seconds 15 --rate 100 --timeout 60 || return
     done
     must "the other's command line sends bytes above 127, and fractions" "$other/dsmsg" send --to 'Grüße' --key 'ä' --value '["€", 0.1, -1e-300]'
