@@ -161,11 +161,17 @@ public:
     void pass(Duration time) { now_ += time; }
     /// The clocks are set, and the steady one runs on.
     void setClocks(Duration forward) { ahead_ += forward; }
+    /// The clocks jump, and nothing confirms it.
+    void doubtClocks(Duration forward)
+    {
+        setClocks(forward);
+        doubted_ += forward;
+    }
     void anotherLeads() { state_->dispatcher().close(); }
 
     Instant now() const { return now_; }
     UnixTime stamp() const { return UnixTime(now_.time_since_epoch()) + ahead_; }
-    QueueTime time() const { return {now_, stamp(), true, stamp()}; }
+    QueueTime time() const { return {now_, stamp(), true, stamp() - doubted_}; }
 
     template <class Request>
     Request::Answer show(const Request& request)
@@ -232,6 +238,7 @@ private:
     std::optional<State> state_;
     Instant now_{1h};
     Duration ahead_{};
+    Duration doubted_{};
     std::uint64_t ids_ = 0;
 };
 

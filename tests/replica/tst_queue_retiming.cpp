@@ -68,6 +68,22 @@ private Q_SLOTS:
         QCOMPARE(office.take("q").size(), std::size_t(1));
     }
 
+    void aJobCanBeRescheduledUntilItsTtlHasCertainlyEnded()
+    {
+        Office office;
+        office.sendMany("q", 1, [&](messaging::Message& job, int) {
+            job.at = office.stamp() + 2 * error;
+            job.ttl = 3 * error;
+        });
+        office.doubtClocks(4 * error);
+        const auto reschedule = [&](Duration delay) {
+            return office.ask<JobReport>(ChangeJob{"q", {Seq(1)}, ChangeJob::Action::Reschedule, {}, delay});
+        };
+        QVERIFY(!reschedule(3 * error));
+        QVERIFY(reschedule(0s));
+        QCOMPARE(office.take("q").size(), std::size_t(1));
+    }
+
     void aScheduleGoesOnWithItsNextRealTick()
     {
         Office office;

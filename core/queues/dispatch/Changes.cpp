@@ -69,7 +69,9 @@ std::optional<Error> Changes::change(Decision& decision, const ChangeJob& reques
                       batch_.time().stamp);
     job.time = request.at ? Duration::zero() : messaging::noteworthyWait(job.at - batch_.time().stamp);
     const messaging::Message& message = report.message->message;
-    if (!cancels && message.ttl && message.receiveTs + *message.ttl <= job.at)
+    const UnixTime certainWhenDue =
+        batch_.time().certain + (job.at - batch_.time().stamp); // a ttl goes by it
+    if (!cancels && message.ttl && message.receiveTs + *message.ttl <= certainWhenDue)
         return Error{
             Error::Kind::Refused,
             "the ttl of this job ends before that time, so no worker would get it; choose an earlier time, or send it again"};
