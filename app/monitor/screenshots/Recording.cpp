@@ -92,7 +92,9 @@ int recordFaultLab(const QString& directory)
                recordingTimeout))
         return fail("the embedded cluster has no leader");
     window.goTo(QStringLiteral("faults"));
-    if (!window.settle(recordingTimeout))
+    const LinkMatrix& links = *window.session().lab()->links();
+    const auto showsLinks = [&] { return links.size() == 3 && links.cell(0, 1).state == LinkMatrix::Open; };
+    if (!await(showsLinks, recordingTimeout) || !window.settle(recordingTimeout))
         return fail("the page is not ready");
 
     LabRun& run = *window.session().lab()->run();
