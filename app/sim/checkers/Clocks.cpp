@@ -178,7 +178,10 @@ std::string unsynchronized(const ClusterView& cluster, const raft::Configuration
 {
     std::string out;
     for (const NodeView& node : cluster.nodes) {
-        if (node.up && node.role == raft::Role::Leader &&
+        // A boot-time clock that leaps takes proven time with it, and the leader then rightly keeps the
+        // stamps.
+        const bool misled = !cluster.clocksKeepRate && node.time.provenAhead;
+        if (node.up && node.role == raft::Role::Leader && !misled &&
             node.time.stamped - node.time.cluster > std::chrono::hours(1))
             out += text(nameOfSlot(node.slot), " stamps by a clock that was set back; ");
         if (members.find(node.server) != nullptr && !(node.up && node.time.synchronized))

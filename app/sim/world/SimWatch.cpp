@@ -86,6 +86,7 @@ void SimProcess::reportStamps()
 {
     replica::Timekeeper& time = replica_->time();
     machine_.view.time.stamped = time.newestStamp();
+    machine_.view.time.provenAhead = isFromWrongClock(time.proven().at(now()), time.clusterNow());
     if (time.newestStamp() > time.clusterNow())
         lab_.coverage.seen(Kind::TimeHeldBack);
     const auto doubt = time.proven().doubt();

@@ -77,6 +77,7 @@ struct TimeView
     UnixTime cluster;
     std::optional<Duration> bound; ///< of `cluster`
     UnixTime stamped{};            ///< the newest that it stamped as a leader
+    bool provenAhead = false;      ///< the clocks were then too far behind its proven time to be trusted
     bool synchronized = false;
     /// How far its wall clock is ahead of what it takes for it; only right after it looked.
     std::optional<Duration> wallAhead;
