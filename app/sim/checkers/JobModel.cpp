@@ -275,6 +275,9 @@ void JobModel::tell(const messaging::JobNote& note, LogIndex index)
 
 void JobModel::change(const messaging::JobChange& change, UnixTime stamp, LogIndex index)
 {
+    // A job that is open again because its queue was removed does not get its unique name back by the change
+    // that creates the queue.
+    const bool existed = at(change.queue, index).exists;
     ModelQueue& queue = create(change.queue, index);
     for (const messaging::Reopening& reopening : change.reopened) {
         const Seq seq = reopening.seq;
@@ -292,7 +295,7 @@ void JobModel::change(const messaging::JobChange& change, UnixTime stamp, LogInd
     std::vector<Seq> replaced;
     for (const messaging::Job& next : change.jobs) {
         const ModelJob* job = queue.find(next.seq);
-        if (job == nullptr || next.state != JobState::Waiting || !isNamed(*job->message))
+        if (!existed || job == nullptr || next.state != JobState::Waiting || !isNamed(*job->message))
             continue;
         std::set<Seq>& named = names_[uniqueNameOf(*job->message)];
         named.insert(next.seq);
