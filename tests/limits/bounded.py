@@ -17,6 +17,17 @@ TIMEOUT_SECONDS = 600
 PIPELINED = 64
 
 
+def final_answer(ask):
+    """Repeats `ask` until its answer is not "try again"."""
+
+    def final():
+        with contextlib.suppress(ConnectionError):  # a node closes an idle connection
+            answer = ask()
+            return answer.status != 503 and answer
+
+    return await_that(final)
+
+
 class LimitTest(unittest.TestCase):
     """Each test starts a cluster of its own, whose leader a busy machine does not depose."""
 
@@ -47,14 +58,7 @@ class LimitTest(unittest.TestCase):
             return link.ask(*request)
 
     def ask(self, *request, **how):
-        """The first answer that is not "try again"."""
-
-        def final():
-            with contextlib.suppress(ConnectionError):
-                answer = self.once(*request, **how)
-                return answer.status != 503 and answer
-
-        return await_that(final)
+        return final_answer(lambda: self.once(*request, **how))
 
     def ok(self, *request, **how):
         answer = self.ask(*request, **how)

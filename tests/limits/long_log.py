@@ -5,6 +5,7 @@ import contextlib
 import re
 import time
 
+from bounded import final_answer
 from cluster import Cluster, await_that
 from links import UPGRADE, Link, WebSocket
 from mqtt_session import open_session
@@ -31,13 +32,8 @@ class LongLog(Cluster):
         super().stop()
 
     def ask(self, method, path, body=None, token=ADMIN):
-        """The first answer that is not "try again"."""
-        def final():
-            with contextlib.suppress(ConnectionError):  # the node closes an idle connection
-                answer = self._link.ask(method, path, body, {"Authorization": f"Bearer {token}"})
-                return answer.status != 503 and answer
-
-        return await_that(final)
+        shown = {"Authorization": f"Bearer {token}"}
+        return final_answer(lambda: self._link.ask(method, path, body, shown))
 
     def ok(self, *request, **how):
         answer = self.ask(*request, **how)
