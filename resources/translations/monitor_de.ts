@@ -2869,10 +2869,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 job(s), the last to die first</source>
+        <source>%1 job(s), most recent failure first</source>
         <translation>
             <numerusform>%1 Auftrag</numerusform>
-            <numerusform>%1 Aufträge, der zuletzt gestorbene zuerst</numerusform>
+            <numerusform>%1 Aufträge, neuester Fehler zuerst</numerusform>
         </translation>
     </message>
     <message>
@@ -2898,13 +2898,6 @@
     <message>
         <source>Show all reasons</source>
         <translation>Alle Gründe zeigen</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 job(s), the last to fail first</source>
-        <translation>
-            <numerusform>%1 Auftrag</numerusform>
-            <numerusform>%1 Aufträge, der zuletzt gescheiterte zuerst</numerusform>
-        </translation>
     </message>
     <message>
         <source>%1. Only the %2 that were sent last are loaded.</source>

@@ -83,13 +83,6 @@
 <context>
     <name>FailedHeading</name>
     <message numerus="yes">
-        <source>%1 job(s), the last to fail first</source>
-        <translation>
-            <numerusform>%1 job, the last to fail first</numerusform>
-            <numerusform>%1 jobs, the last to fail first</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 job(s) with this reason</source>
         <translation>
             <numerusform>%1 job with this reason</numerusform>
@@ -104,10 +97,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 job(s), the last to die first</source>
+        <source>%1 job(s), most recent failure first</source>
         <translation>
             <numerusform>%1 job</numerusform>
-            <numerusform>%1 jobs, the last to die first</numerusform>
+            <numerusform>%1 jobs, most recent failure first</numerusform>
         </translation>
     </message>
 </context>

@@ -19,7 +19,7 @@ ColumnLayout {
     readonly property string about: {
         if (root.jobs.selected > 0)
             return qsTr("%1 of %2 selected").arg(Format.count(root.jobs.selected)).arg(Format.count(root.jobs.count));
-        const shown = (root.jobs.group >= 0 ? qsTr("%1 job(s) with this reason", "", root.jobs.count) : root.retries ? qsTr("%1 job(s), the next one first", "", root.jobs.count) : root.reruns ? qsTr("%1 job(s), the last to fail first", "", root.jobs.count) : qsTr("%1 job(s), the last to die first", "", root.jobs.count)).arg(Format.count(root.jobs.count));
+        const shown = (root.jobs.group >= 0 ? qsTr("%1 job(s) with this reason", "", root.jobs.count) : root.retries ? qsTr("%1 job(s), the next one first", "", root.jobs.count) : qsTr("%1 job(s), most recent failure first", "", root.jobs.count)).arg(Format.count(root.jobs.count));
         if (root.retries)
             return root.jobs.more ? qsTr("%1. Only the %2 that are due first are loaded.").arg(shown).arg(Format.count(root.jobs.total)) : shown;
         if (root.reruns)

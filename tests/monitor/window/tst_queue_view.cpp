@@ -126,7 +126,7 @@ private Q_SLOTS:
         QVERIFY(page_->click(u"Edit and send again"_s));
         QTRY_COMPARE(page_->window().shell().property("page").toString(), u"publish"_s);
         page_->open(u"{}"_s);
-        QVERIFY(page_->click(u"Back"_s) && page_->shows(u"12 jobs, the last to die first"_s));
+        QVERIFY(page_->click(u"Back"_s) && page_->shows(u"12 jobs, most recent failure first"_s));
     }
 
     void aGroupIsRevivedAfterItsCountWasAsked()
@@ -144,7 +144,7 @@ private Q_SLOTS:
     void theFoundAndSelectedAreRemoved()
     {
         QVERIFY(page_->fill(u"Search the reasons"_s, u"timeout"_s));
-        QVERIFY(page_->shows(u"3 jobs, the last"_s));
+        QVERIFY(page_->shows(u"3 jobs, most recent"_s));
         QVERIFY(page_->click(u"Select all"_s) && page_->shows(u"3 of 3 selected"_s));
         page_->screen().control(u"Dead jobs"_s)->forceActiveFocus();
         page_->screen().press(Qt::Key_Down);
@@ -250,10 +250,10 @@ private Q_SLOTS:
         };
         killTwo();
         page_->open(u"{'queue':'frail','state':'dead'}"_s);
-        QVERIFY(page_->shows(u"2 jobs, the last"_s) && page_->click(u"Discard all…"_s));
+        QVERIFY(page_->shows(u"2 jobs, most recent"_s) && page_->click(u"Discard all…"_s));
         QVERIFY(page_->shows(u"Discard 2 dead jobs?"_s));
         killTwo();
-        QVERIFY(page_->shows(u"4 jobs, the last"_s) && page_->click(u"Discard for good"_s));
+        QVERIFY(page_->shows(u"4 jobs, most recent"_s) && page_->click(u"Discard for good"_s));
         QVERIFY(page_->shows(u"Discard 4 dead jobs?"_s));
         QCOMPARE(page_->figure(u"frail"_s, "dead"), 4);
         QVERIFY(page_->click(u"Discard for good"_s) && page_->shows(u"4 jobs discarded."_s));

@@ -94,7 +94,7 @@ private Q_SLOTS:
         page_->open(u"{'show':'dead'}"_s);
         QVERIFY(page_->shows(u"1 queue"_s) && page_->hides(u"tenant."_s));
         QVERIFY(page_->clickText(u"webhooks"_s));
-        QVERIFY(page_->shows(u"9 jobs, the last to die first"_s));
+        QVERIFY(page_->shows(u"9 jobs, most recent failure first"_s));
 
         page_->ask("PUT", u"/queue/webhooks"_s, u"{'paused':true}"_s);
         page_->open(u"{'show':'worst'}"_s);
