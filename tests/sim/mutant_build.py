@@ -20,7 +20,7 @@ TESTS = "sim raft messaging timesync replica storage"  # folders of tests
 SIMULATOR = "dsmsg-sim"
 PROJECT = f"""cmake_minimum_required(VERSION 3.25)
 project(dsmsg_mutations VERSION 0 LANGUAGES CXX)
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_AUTOMOC ON)
 set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF)

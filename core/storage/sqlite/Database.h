@@ -156,7 +156,7 @@ public:
         if (auto prepared = prepare(); !prepared)
             return prepared;
         DSMSG_ASSERT(sizeof...(parameters) == placeholders_.size(), "a statement takes a value for each ?");
-        std::size_t position = 0;
+        [[maybe_unused]] std::size_t position = 0;
         (query_->bindValue(placeholders_[position++], QVariant(parameters)), ...);
         return execute();
     }
