@@ -21,7 +21,7 @@ client::Call::Request headersProbe()
 /// Recognises how releases 0.1 and 0.2 reject the probe. A node that is down gives false.
 bool ignoresHeaders(const Result<QByteArray>& answer)
 {
-    return !answer && answer.error().text.find("msg_id is longer than") != std::string::npos;
+    return !answer && answer.error().text.contains("msg_id is longer than");
 }
 
 } // namespace

@@ -151,7 +151,7 @@ void Report::tell()
 void Report::notTaken(const Error& why)
 {
     told_.clear();
-    if (why.text.find("set_aside") != std::string::npos) // the error texts of releases up to 1.0
+    if (why.text.contains("set_aside")) // the error texts of releases up to 1.0
         return withoutSetAside_.setRemainingTime(untilUpgraded);
     if (lostToTell() > 0 && (why.code == Code::NeedsUpgrade || why.code == Code::Invalid))
         return withoutLoss_.setRemainingTime(unchangedInterval);

@@ -220,7 +220,7 @@ Result<void> complete(NodeSettings& settings)
         settings.payloadBytesAsked = limits.payloadBytesMax;
     limits.payloadBytesMax = std::min(limits.payloadBytesMax, net::payloadBytesMax);
     const bool anyAddress = node.host == "0.0.0.0" || node.host == "::";
-    const std::string ownHost = node.host.find(':') != std::string::npos ? "[" + node.host + "]" : node.host;
+    const std::string ownHost = node.host.contains(':') ? "[" + node.host + "]" : node.host;
     auto peers = net::parseUrlList(anyAddress ? settings.peers : withHosts(settings.peers, ownHost));
     if (!peers)
         return wrong("--peers: " + peers.error().text);

@@ -30,9 +30,7 @@ std::vector<http::RoutePattern> patternsOf(const front::Front& front)
 /// Begins the request's audit entry. A query or body that the route ignores is left out: it may hold secrets.
 void beginAudit(const Route& route, const Request& request, front::Client& client)
 {
-    const auto has = [&](std::string_view part) {
-        return route.signature.find(part) != std::string_view::npos;
-    };
+    const auto has = [&](std::string_view part) { return route.signature.contains(part); };
     std::string did = std::string(http::methodName(request.method)) + ' ' + request.path;
     if (has("query") && !request.query.empty())
         did += '?' + request.query;

@@ -220,7 +220,7 @@ InboxListing InboxCensus::list(const InboxSelection& selection) const
         if (selection.principal && !selection.principal->mayList(inboxes_[index].recipient))
             continue;
         ++count;
-        if (inboxes_[index].recipient.find(selection.search) != std::string::npos)
+        if (inboxes_[index].recipient.contains(selection.search))
             matches.emplace_back(worst ? UINT64_MAX - inboxes_[index].waiting : 0, index);
     }
     const auto skipped = static_cast<std::size_t>(std::min<std::uint64_t>(selection.offset, matches.size()));

@@ -46,9 +46,7 @@ const char* flawOfLogin(const messaging::Token* user, const Login& login)
 /// Makes the Client of a login. If a grant has the placeholder %c, a copy of the token gets the client id.
 Client Front::bound(const Connection& connection, PrincipalPtr principal, const std::string& clientId)
 {
-    const auto namesClient = [](const messaging::Grant& grant) {
-        return grant.names.find("%c") != std::string::npos;
-    };
+    const auto namesClient = [](const messaging::Grant& grant) { return grant.names.contains("%c"); };
     if (const messaging::TokenPtr token = principal->token();
         token && std::ranges::any_of(token->grants, namesClient)) {
         messaging::Token own = *token;

@@ -75,7 +75,7 @@ bool OriginPolicy::knowsHost(std::string_view host) const
     const auto names = [host](const std::string& origin) {
         return origin.ends_with("://" + std::string(host));
     };
-    return all_ || name.find('.') == std::string_view::npos || isOwn(name) ||
+    return all_ || !name.contains('.') || isOwn(name) ||
            !QHostAddress(QString::fromLatin1(name.data(), static_cast<qsizetype>(name.size()))).isNull() ||
            std::ranges::any_of(named_, names);
 }
@@ -132,7 +132,7 @@ bool isAddress(std::string_view host, std::string_view url)
 
 std::string locationForPage(std::string location, const ClusterId& cluster)
 {
-    const char* const before = location.find('?') == std::string::npos ? "?" : "&";
+    const char* const before = location.contains('?') ? "&" : "?";
     return location.append(before).append(letThroughName).append(toHex(cluster));
 }
 

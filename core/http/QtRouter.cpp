@@ -240,7 +240,7 @@ struct QtRouter::Impl
         };
         const QString path = qtPatternOf(pattern.path);
         const bool added =
-            pattern.path.find('{') == std::string_view::npos
+            !pattern.path.contains('{')
                 ? server.route(path, taken,
                                [note](const QHttpServerRequest& request, Responder) { note(request); })
                 : server.route(path, taken,
@@ -302,7 +302,7 @@ Request* QtRouter::parse(std::string_view head)
         Request& request = known.request = std::move(match->request);
         // Qt matches the decoded path. There a slash or a line end inside a name would count as its end.
         const bool isLiteral = match->pattern != nullptr && match->pattern->path == request.path;
-        if (!isLiteral && (request.method == Method::Other || request.rawPath.find('%') != std::string::npos))
+        if (!isLiteral && (request.method == Method::Other || request.rawPath.contains('%')))
             route(request);
         else
             Impl::note(request, *match);

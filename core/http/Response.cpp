@@ -60,9 +60,7 @@ void appendCors(std::string& out, const Response& response, std::string_view all
 {
     if (!allowedOrigin.empty())
         appendHeader(out, "Access-Control-Allow-Origin", allowedOrigin);
-    const auto takes = [&](std::string_view method) {
-        return response.allow.find(method) != std::string::npos;
-    };
+    const auto takes = [&](std::string_view method) { return response.allow.contains(method); };
     std::string methods = "GET,POST,";
     methods += takes("PUT") ? "PUT," : "";
     methods += takes("DELETE") ? "DELETE," : "";

@@ -195,8 +195,7 @@ bool isOwedToSessions(const MessageView& message)
 {
     // The header "mqtt-qos": "0" in CBOR. Decoding the headers would allocate for each removed message.
     constexpr std::string_view atMostOnce = "\150mqtt-qos\1410";
-    return !message.ttl &&
-           (message.idSpace != mqttIdSpace || message.encoded.find(atMostOnce) == std::string_view::npos);
+    return !message.ttl && (message.idSpace != mqttIdSpace || !message.encoded.contains(atMostOnce));
 }
 
 bool isTombstone(std::string_view encoded)

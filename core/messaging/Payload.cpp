@@ -38,8 +38,7 @@ bool meansJson(std::string_view contentType)
 bool isType(std::string_view text)
 {
     const auto isPlain = [](char c) { return c >= ' ' && c <= '~'; };
-    return text.find('/') != std::string_view::npos && text.size() <= 256 &&
-           std::ranges::all_of(text, isPlain);
+    return text.contains('/') && text.size() <= 256 && std::ranges::all_of(text, isPlain);
 }
 
 /// `value` with the whitespace around it if it is the last member of `object`; otherwise unchanged.

@@ -52,7 +52,7 @@ bool anyFilter(const Token& token, Act act, FilterTest test, std::string_view ot
     return std::ranges::any_of(token.grants, [&](const Grant& grant) {
         if (grant.act != act)
             return false;
-        if (grant.names.find('%') == std::string::npos)
+        if (!grant.names.contains('%'))
             return test(grant.names, other);
         const std::string filter = filled(grant, token.userName(), client);
         return !filter.empty() && test(filter, other);
@@ -93,7 +93,7 @@ bool Grant::reaches(std::string_view name, std::string_view principal) const
 bool Grant::namesFirstLevel() const
 {
     const std::string_view first = std::string_view(names).substr(0, names.find('/'));
-    return first != "#" && first != "+" && first.find("%c") == std::string_view::npos;
+    return first != "#" && first != "+" && !first.contains("%c");
 }
 
 bool Grant::includes(const Grant& other) const
@@ -101,8 +101,7 @@ bool Grant::includes(const Grant& other) const
     if (act != other.act || names == other.names)
         return act == other.act;
     if (hasFilter()) // a placeholder may stand for several levels, or for a name that begins with "$"
-        return other.names.find('%') == std::string::npos && names.find('%') == std::string::npos &&
-               filterIncludes(names, other.names);
+        return !other.names.contains('%') && !names.contains('%') && filterIncludes(names, other.names);
     return names.ends_with('*') && reaches(other.prefix(), {});
 }
 

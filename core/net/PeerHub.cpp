@@ -248,7 +248,7 @@ std::vector<PeerLinkStatus> PeerHub::status() const
         status.lastOk = link->lastSign;
         status.problem = link->up() ? std::string{} : link->problem();
         status.roundTrip = link->roundTrip();
-        status.isForeign = status.problem.find(otherCluster) != std::string::npos;
+        status.isForeign = status.problem.contains(otherCluster);
         if (link->peer()) {
             status.quorum = link->peer()->quorum;
             status.syncs = link->peer()->syncs();

@@ -24,8 +24,7 @@ QHostAddress addressOfBytes(int family, const void* bytes)
 QHostAddress addressOfText(int family, std::string_view text)
 {
     in6_addr bytes{};
-    const bool isValid = text.find('\0') == std::string_view::npos &&
-                         ::inet_pton(family, std::string(text).c_str(), &bytes) == 1;
+    const bool isValid = !text.contains('\0') && ::inet_pton(family, std::string(text).c_str(), &bytes) == 1;
     return isValid ? addressOfBytes(family, &bytes) : QHostAddress();
 }
 

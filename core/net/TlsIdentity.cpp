@@ -149,7 +149,7 @@ std::vector<TlsDoubt> TlsIdentity::doubts() const
         std::vector<Expiry> own = state->review.expiries;
         std::string& warning = own.front().warning;
         const auto add = [&warning](const std::string& text) {
-            if (warning.find(text) == std::string::npos)
+            if (!warning.contains(text))
                 warning += (warning.empty() ? "" : "; ") + text;
         };
         for (const TlsDoubt& doubt : doubtsOf(*each)) {

@@ -20,7 +20,7 @@ std::string escaped(std::string_view text, std::string_view kept)
 {
     std::string result;
     for (const char c : text) {
-        if (kept.find(c) != std::string_view::npos)
+        if (kept.contains(c))
             result += c;
         else
             result += QByteArray(1, c).toPercentEncoding().constData();

@@ -99,7 +99,7 @@ struct Kind
     int refusal = 403;
 
     bool hasPublicKey() const { return proof == Proof::Ed25519 || proof == Proof::Ecdsa; }
-    bool signsUrl() const { return signs.find("{url}") != std::string_view::npos; }
+    bool signsUrl() const { return signs.contains("{url}"); }
     bool signsTime() const { return !time.empty() || !timeMark.empty(); }
     /// The reply to the GET by which the source checks the address; null: it sends none.
     const Reply* getCheck() const;

@@ -42,7 +42,7 @@ void putId(const Kind& kind, Outgoing& request)
         return;
     if (const std::string own = partsOf(request).firstAt(kind.id); own.empty())
         put(request, kind.id, request.id);
-    else if (kind.signs.find(kind.id) != std::string_view::npos)
+    else if (kind.signs.contains(kind.id))
         put(request, kind.id, own);
 }
 

@@ -59,7 +59,7 @@ std::string adviceOnScram(const std::string& said)
     constexpr int firstWithRightProof = 0x020601ff;
 #endif
     if (rd_kafka_version() >= firstWithRightProof ||
-        said.find("invalid credentials with SASL mechanism SCRAM") == std::string::npos)
+        !said.contains("invalid credentials with SASL mechanism SCRAM"))
         return {};
     return std::string(". SCRAM with Kafka 4 also needs librdkafka 2.6.1 or later, and this is ") +
            rd_kafka_version_str() + ": install a later one, or use PLAIN or a certificate over TLS";
@@ -142,7 +142,7 @@ Result<void> Kafka::open(rd_kafka_type_t type, const KafkaProperties& properties
     if (client_ == nullptr) {
         const std::string said = why.data();
         const char* advice =
-            said.starts_with("ssl.") && said.find(".location") != std::string::npos
+            said.starts_with("ssl.") && said.contains(".location")
                 ? ". Check that that file exists, has the right format, and may be read by the bridge"
                 : "";
         return Error{Error::Kind::Invalid, "Kafka: " + said + advice};
@@ -172,7 +172,7 @@ void Kafka::noteTrouble(rd_kafka_t* /*client*/, int code, const char* reason, vo
     const std::string text(reason);
     // With TLS 1.3 a broker refuses a certificate after the handshake, so it looks like a broken connection.
     const KafkaCode cause =
-        text.find("SSL alert") != std::string::npos ? RD_KAFKA_RESP_ERR__SSL : static_cast<KafkaCode>(code);
+        text.contains("SSL alert") ? RD_KAFKA_RESP_ERR__SSL : static_cast<KafkaCode>(code);
     auto& trouble = static_cast<Kafka*>(self)->trouble_;
     const bool hidesCause = trouble && isSilence(cause) && !isSilence(trouble->first);
     if (cause != RD_KAFKA_RESP_ERR__ALL_BROKERS_DOWN && cause != RD_KAFKA_RESP_ERR__FATAL && !hidesCause)

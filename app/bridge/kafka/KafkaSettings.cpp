@@ -113,7 +113,7 @@ Result<void> checkKafkaProperty(const std::string& name, const std::string& valu
         {"transactional.id", {}},
         {"enable.partition.eof", {}},
         {"delivery.report.only.error", {}}};
-    if ((name + value).find('\0') != std::string::npos)
+    if ((name + value).contains('\0'))
         return Error{Error::Kind::Invalid, "a property cannot contain a null character; remove it"};
     if (name == "bootstrap.servers" || name == "metadata.broker.list")
         return Error{Error::Kind::Invalid, name + " is the setting \"brokers\" of the bridge"};

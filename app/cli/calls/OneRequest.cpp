@@ -12,7 +12,7 @@ int runOneRequest(client::Client& client, const client::Call::Request& request, 
 
 void exitWith(const Error& error)
 {
-    const bool lacksRoute = error.text.find("there is nothing at /") != std::string::npos;
+    const bool lacksRoute = error.text.contains("there is nothing at /");
     complain(printable(QString::fromStdString(error.text)) +
              QLatin1String(
                  lacksRoute ? ". The node may need an upgrade; dsmsg status --json shows its version" : ""));

@@ -31,7 +31,7 @@ Result<std::string> textOf(const QByteArray& bytes)
 {
     auto text = plainText({bytes.constData(), std::size_t(bytes.size())});
     const auto isControl = [](unsigned char c) {
-        return c < ' ' && std::string_view("\t\n\f\r\x1b").find(char(c)) == std::string_view::npos;
+        return c < ' ' && !std::string_view("\t\n\f\r\x1b").contains(char(c));
     };
     if (text && bytes.left(2).contains('\0') && std::ranges::any_of(*text, isControl))
         return unreadable(u"it has control characters"_s);

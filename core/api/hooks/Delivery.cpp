@@ -19,7 +19,7 @@ bool isKnownToIntake(const signing::Kind& kind)
 
 bool isCredential(std::string_view name)
 {
-    const auto isIn = [name](std::string_view word) { return name.find(word) != std::string_view::npos; };
+    const auto isIn = [name](std::string_view word) { return name.contains(word); };
     constexpr std::array<std::string_view, 12> words{"auth-",   "-auth",  "authorization", "authentication",
                                                      "cookie",  "secret", "password",      "api-key",
                                                      "api_key", "apikey", "oidc",          "jwt"};

@@ -81,7 +81,7 @@ std::optional<Refusal> readField(std::string_view name, const JsonValue& value, 
     if (value.kind != JsonKind::String)
         return wrongField(name, " must be a string");
     if (const std::string_view plain = value.raw.substr(1, value.raw.size() - 2);
-        plain.find('\\') == std::string_view::npos) { // spares a string and two moves
+        !plain.contains('\\')) { // spares a string and two moves
         out.assign(plain.data(), plain.size());
         return std::nullopt;
     }

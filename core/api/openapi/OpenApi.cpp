@@ -81,7 +81,7 @@ void writeParameters(JsonWriter& json, SchemaWriter& schemas, const Route& route
 {
     json.key("parameters").beginArray();
     for (const Member& segment : schemas.membersOf(readType("Segments"))) {
-        if (route.path.find('{' + std::string(segment.name) + '}') != std::string_view::npos)
+        if (route.path.contains('{' + std::string(segment.name) + '}'))
             writeParameter(json, schemas, "path", segment);
     }
     for (const Member& part : signature) {

@@ -50,7 +50,7 @@ std::set<std::string> failuresOf(const Route& route, const std::vector<Member>& 
         return std::ranges::find(signature, part, &Member::name) != signature.end();
     };
     const bool sends = operation.right == front::Right::Send;
-    const bool hasName = route.path.find('{') != std::string_view::npos;
+    const bool hasName = route.path.contains('{');
     std::set<std::string> codes{"default"};
     const auto add = [&](Code code, bool possible) {
         if (possible)

@@ -124,9 +124,8 @@ void listClients(const Request& request, const Caller& caller)
     for (const front::ConnectionView& connection : connections) {
         ++counts[connection.protocol];
         const auto session = caller.services.broker.view(connection.id);
-        const bool matches = connection.address.find(search) != std::string::npos ||
-                             connection.protocol == search ||
-                             (session && session->id.find(search) != std::string::npos);
+        const bool matches = connection.address.contains(search) || connection.protocol == search ||
+                             (session && session->id.contains(search));
         matching += matches ? 1 : 0;
         if (!matches || connection.id <= *after || following++ >= limit)
             continue;

@@ -142,7 +142,7 @@ std::string flawOf(const Endpoint& endpoint, const QueueRule& rule)
     for (const std::string& text : rule.filters) {
         if (const auto filter = TopicFilter::parse(text); !filter)
             return "the filter \"" + text + "\" is invalid: " + filter.error().text;
-        if (text.find('*') != std::string::npos)
+        if (text.contains('*'))
             return "* is not a wildcard in a filter; separate topic levels with /, and write + for one level or # for the rest";
     }
     if (rule.concurrency == 0 || rule.concurrency > endpointConcurrencyMax)

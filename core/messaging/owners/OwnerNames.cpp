@@ -60,7 +60,7 @@ std::vector<Grant> namesOf(const Token& token)
 {
     std::vector<Grant> names;
     const auto add = [&](const Grant& own) {
-        if (own.names.find("%c") == std::string::npos && names.size() < ownNamesMax &&
+        if (!own.names.contains("%c") && names.size() < ownNamesMax &&
             std::ranges::count(names, own.names, &Grant::names) == 0)
             names.push_back(own);
     };

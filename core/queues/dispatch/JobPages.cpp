@@ -70,8 +70,7 @@ Result<JobPage> QueueInspector::page(const TrackedQueue& queue, const ShowJobs& 
             continue;
         JobReport job = report(queue, *seq);
         const std::string_view reason = job.status != JobStatus::Leased ? job.job.note : std::string_view();
-        if (reason.find(request.reason) == std::string_view::npos ||
-            request.retrying == !awaitsRetry(job.status, job.job))
+        if (!reason.contains(request.reason) || request.retrying == !awaitsRetry(job.status, job.job))
             continue;
         auto message = request.brief ? std::vector{withOnly(*seq)} : reader_.bySeqs({&*seq, 1});
         if (!message)
@@ -125,7 +124,7 @@ Result<JobPage> QueueInspector::settledPage(const TrackedQueue& queue, const Sho
                 return page;
             budget -= std::min(budget, 1 + messaging::carriedBytes(stored.message) / bytesPerJob);
             JobReport job = report(queue, stored.seq);
-            if (job.status != request.status || job.job.note.find(request.reason) == std::string::npos)
+            if (job.status != request.status || !job.job.note.contains(request.reason))
                 continue;
             if (page.jobs.size() == request.limit || bytes >= shownBytesMax) {
                 page.next = JobIndex::placeOf(page.jobs.back().message->seq);

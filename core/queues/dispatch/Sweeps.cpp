@@ -21,9 +21,8 @@ Result<Reply> Sweeps::sweepDead(Request request, const Change& change)
         if (!seq)
             return decision.finished(sweep);
         sweep.through = *seq;
-        if (auto job = batch_.jobOf(decision, *seq); job &&
-                                                     job->note.find(request.reason) != std::string::npos &&
-                                                     hasLabels(batch_.state(), *seq, request.labels)) {
+        if (auto job = batch_.jobOf(decision, *seq);
+            job && job->note.contains(request.reason) && hasLabels(batch_.state(), *seq, request.labels)) {
             change(std::move(*job));
             ++sweep.jobs;
         }
@@ -65,7 +64,7 @@ Result<Reply> Sweeps::purgeAll(Decision& decision)
 void Sweeps::reviveIfSelected(Decision& decision, Seq seq, ReviveJobs& request)
 {
     auto job = batch_.jobOf(decision, seq);
-    if (!job || decision.isTouched(seq) || job->note.find(request.reason) == std::string::npos ||
+    if (!job || decision.isTouched(seq) || !job->note.contains(request.reason) ||
         !hasLabels(batch_.state(), seq, request.labels))
         return;
     const bool isDelayed = job->state == JobState::Waiting && job->at > batch_.time().stamp;
@@ -128,7 +127,7 @@ Result<void> Sweeps::changeSelected(Decision& decision, Seq seq, JobStatus statu
 {
     const UnixTime now = batch_.time().stamp;
     Job job = batch_.jobOf(decision, seq).value_or(Job{.seq = seq, .note = {}});
-    if (job.note.find(request.reason) == std::string::npos || batch_.guard().isBeingRemoved(seq))
+    if (!job.note.contains(request.reason) || batch_.guard().isBeingRemoved(seq))
         return {};
     if (job.resent || job.stopping) // the next attempt of a resent job is another job
         return {};

@@ -25,8 +25,7 @@ bool isKeptFromWorkers(const messaging::Message& message, const QueueHead* queue
 
 bool isKeptFromWorkers(const messaging::MessageView& message, const QueueHead* queue)
 {
-    return message.idSpace == messaging::mqttIdSpace &&
-           message.encoded.find(messaging::mqttOnlyHeader) != std::string_view::npos &&
+    return message.idSpace == messaging::mqttIdSpace && message.encoded.contains(messaging::mqttOnlyHeader) &&
            isKeptFromWorkers(message.toMessage(), queue);
 }
 

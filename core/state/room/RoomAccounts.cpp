@@ -56,7 +56,7 @@ Account& RoomAccounts::accountForNew(std::string_view recipient, Seq seq, std::u
         return own->second;
     const bool hasNames = accounts_.size() < namesMax;
     const bool maySplit = accounts_.size() < 3 * namesMax;
-    const bool isTopic = recipient.find('/') != std::string_view::npos;
+    const bool isTopic = recipient.contains('/');
     if ((hasNames && !isTopic) || (maySplit && queues_.ledger().find(recipient) != nullptr))
         return open(recipient, seq);
     Account* wide = find(recipient, seq);

@@ -12,9 +12,8 @@ namespace {
 bool isEndpointFound(std::string_view queue, std::string_view search)
 {
     const std::string_view name = messaging::endpointNameOf(queue);
-    return !name.empty() &&
-           (search.starts_with(messaging::endpointPrefix) ? queue.starts_with(search)
-                                                          : name.find(search) != std::string_view::npos);
+    return !name.empty() && (search.starts_with(messaging::endpointPrefix) ? queue.starts_with(search)
+                                                                           : name.contains(search));
 }
 
 } // namespace
@@ -25,7 +24,7 @@ bool isAskedFor(const ShowQueues& request, const std::string& name)
     if (request.onlyEndpoints)
         return isEndpointFound(name, request.search) &&
                (!principal || principal->may(messaging::Act::Endpoint, messaging::endpointNameOf(name)));
-    return name.find(request.search) != std::string::npos && (!principal || principal->mayList(name));
+    return name.contains(request.search) && (!principal || principal->mayList(name));
 }
 
 /// Puts disabled endpoints first, then failing ones. Sorting by age misses them: their jobs are delayed.
