@@ -29,10 +29,11 @@ Installs what is missing (Debian, Ubuntu), builds once, optimised and without te
   image    the folder image, which is the root of packaging/container/Containerfile
 
 Without a kind, it makes deb, rpm and tar. The last four take their libraries from Debian's or Ubuntu's packages.
+All kinds are built by the distribution's compiler, because they run with its C++ library.
 
   --arch arm64      for ARM64; on another machine with a cross compiler, in build/package-arm64
   --monitor no      without the monitor, which is half of the build
-  --preset release  of the build of ./test.sh, which is less optimised and not hardened: for trials
+  --preset release  as ./test.sh builds, less optimised and not hardened: for trials, in build/trial or build/release-arm64
 
 Environment: DSMSG_JOBS, how many compilers at once; DSMSG_APT_SOURCES, a sources.list for the libraries, if the machine's own lacks ARM64.
 Exit codes: 0 all made and clean, 1 something failed, and was said; 2 wrong usage.
@@ -55,6 +56,7 @@ roles=(nodes bridge) programs=(dsmsg-node dsmsg dsmsg-bridge dsmsg-sim dsmsg_com
 [ "$monitor" = no ] || roles+=(build) with_monitor=ON
 [ "${kinds[*]}" = image ] || roles+=(package)
 [ "$arch" = "$own_arch" ] || roles+=(cross) preset+=-$arch
+[ "$preset" != release ] || preset=trial
 folder=$DSMSG_ROOT/build/$preset
 packages=$folder/packages
 
@@ -96,7 +98,7 @@ check_rpms() {
 }
 
 # The suites expect the installation by hand.
-[[ $preset == package* ]] || trap 'cmake "$folder" -DDSMSG_PACKAGE_KIND= -DCMAKE_INSTALL_PREFIX=/usr/local >/dev/null' EXIT
+[ "$preset" != release-arm64 ] || trap 'cmake "$folder" -DDSMSG_PACKAGE_KIND= -DCMAKE_INSTALL_PREFIX=/usr/local >/dev/null' EXIT
 stage "What packages are made with" install_packages "${roles[@]}"
 if [ "$arch" != "$own_arch" ] || [[ ${kinds[*]} =~ archive|wheel|monitor|image ]]; then
     stage "Libraries for $arch" make_sysroot "$arch" || fail "the libraries could not be fetched; the message is above."

@@ -72,7 +72,7 @@ stage_archive() {
         not_run+=(--also "it needs root" "the stage archive")
         return
     fi
-    packaging/build.sh --preset release archive wheel monitor && packaging/check-archive.sh build/release/packages
+    packaging/build.sh --preset release archive wheel monitor && packaging/check-archive.sh build/trial/packages
 }
 
 # The suites of the command line and of the other clients test nothing of core.
