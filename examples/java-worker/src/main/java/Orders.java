@@ -38,7 +38,7 @@ public class Orders {
             Worker worker = new Worker(cluster, QUEUE, Orders::invoiceFor, JOBS_AT_ONCE);
             Runtime.getRuntime().addShutdownHook(new Thread(worker::stop));
             worker.run();
-        } else if (words.size() == 2 && words.get(0).equals("send") && words.get(1).matches("\\d{1,18}")) {
+        } else if (words.size() == 2 && words.getFirst().equals("send") && words.get(1).matches("\\d{1,18}")) {
             sendOrders(cluster, Long.parseLong(words.get(1)));
         } else {
             throw new IllegalArgumentException("usage: Orders work | Orders send COUNT");

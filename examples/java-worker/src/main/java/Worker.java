@@ -51,7 +51,7 @@ final class Worker {
     private final String queue;
     private final Handler handler;
     private final int jobsAtOnce;
-    private final ExecutorService takers = Executors.newCachedThreadPool();
+    private final ExecutorService takers = Executors.newVirtualThreadPerTaskExecutor();
     private final ExecutorService handlers;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile boolean stopping;
@@ -136,7 +136,7 @@ final class Worker {
     private Double extend(Job job, Future<?> work) throws InterruptedException {
         try {
             return settle(new Verdict().lease(job.getLease())._do(DoEnum.EXTEND), List.of(), work::isDone).getExpiresIn();
-        } catch (ApiException failure) {
+        } catch (ApiException _) {
             return work.isDone() ? Double.valueOf(0) : null;
         }
     }
@@ -165,6 +165,6 @@ final class Worker {
 
     private SettledJob settle(Verdict verdict, List<Draft> drafts, BooleanSupplier givesUp) throws ApiException, InterruptedException {
         Settle body = new Settle().addResultsItem(verdict).send(drafts);
-        return cluster.ask(node -> new ConsumeApi(node).postQueueNameSettle(queue, body, null), givesUp).getResults().get(0);
+        return cluster.ask(node -> new ConsumeApi(node).postQueueNameSettle(queue, body, null), givesUp).getResults().getFirst();
     }
 }
