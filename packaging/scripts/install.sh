@@ -6,7 +6,6 @@
 
 DSMSG_PACKAGE_LIST=$DSMSG_ROOT/packaging/packages/debian.list
 DSMSG_APT_LOCK_SECONDS=600
-DSMSG_CONDA_PYTHON=3.14 # for an environment that needs a later Python than the system has
 
 # packages_for ROLE...: the names of the packages with one of the roles.
 packages_for() {
@@ -148,13 +147,14 @@ install_from_npm() {
 
 # make_python FOLDER OLDEST: an environment with bin/python and pip, of that version of Python or a later one.
 make_python() {
-    if /usr/bin/python3 -c "import sys; sys.exit(sys.version_info < (${2/./, }))" 2>/dev/null; then
-        /usr/bin/python3 -m venv "$1" || fail "Python could not make the environment $1; install the package python3-venv."
-    elif command -v micromamba >/dev/null; then
-        micromamba create --quiet --yes --prefix "$1" --override-channels --channel conda-forge "python=$DSMSG_CONDA_PYTHON" pip
-    else
-        fail "$1 needs Python $2 or later, and /usr/bin/python3 is not that. Install micromamba, which fetches one from conda-forge."
-    fi
+    local python
+    for python in /usr/bin/python3 python3 "python$2"; do
+        has_version "$2" "$python" --version 2>/dev/null || continue
+        "$python" -m venv "$1" || fail "$python could not make the environment $1; install the package python3-venv."
+        return
+    done
+    command -v micromamba >/dev/null || fail "$1 needs Python $2 or later. Install it, or micromamba, which fetches it from conda-forge."
+    micromamba create --quiet --yes --prefix "$1" --override-channels --channel conda-forge "python=$2" pip
 }
 
 # install_from_pypi FOLDER...: what packaging/packages/pypi.list names for each, into an environment with build/FOLDER/bin/python.
@@ -219,8 +219,8 @@ has_version() { { echo "$1" && "${@:2}" | grep -oE '[0-9]+\.[0-9]+' || echo 0; }
 # install_generators: what tests/api needs to generate and compile clients. Go, Maven and Cargo fetch the libraries when they compile.
 install_generators() {
     local status=0
-    (find_toolchain go go has_version 1.26 go version) || status=1
-    (find_toolchain cargo rust has_version 1.90 cargo --version) || status=1
+    (find_toolchain go go has_version 1.27 go version) || status=1
+    (find_toolchain cargo rust has_version 1.100 cargo --version) || status=1
     (install_from_maven openapi-generator) || status=1
     (install_from_npm redocly) || status=1
     return "$status"
@@ -236,7 +236,7 @@ install_helm() {
 install_outside_programs() {
     local folder status=0
     (install_packages outside) || status=1
-    for folder in celery celery3 servers watched django django5; do (install_from_pypi "$folder") || status=1; done
+    for folder in client celery celery3 servers watched django django5; do (install_from_pypi "$folder") || status=1; done
     (install_from_maven kafka) || status=1
     (install_helm) || status=1
     install_generators || status=1

@@ -128,8 +128,8 @@ class Generators(unittest.TestCase):
     def test_go(self):
         shutil.copy(CHECKS / "go/main.go", self.folder)
         (self.folder / "oapi").mkdir()
-        for words in ("mod init check", "generate main.go", "get github.com/ogen-go/ogen@v1.25.0",
-                      "get github.com/oapi-codegen/runtime@v1.9.1", "mod tidy", "vet .", "build"):
+        for words in ("mod init check", "generate main.go", "get github.com/ogen-go/ogen@v1.27.0",
+                      "get github.com/oapi-codegen/runtime@v1.11.1", "mod tidy", "vet .", "build"):
             output_of(self.folder, GO, *words.split())
         answers = list(self.answers())
         lines = [{"method": camel(operation), "status": answer.status, "headers": answer.headers,

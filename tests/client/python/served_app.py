@@ -20,7 +20,7 @@ settings.configure(INSTALLED_APPS=[*USUAL_APPS, "dsmsg.django"],
                    TASKS={"default": {"BACKEND": "dsmsg.django.Backend"}})
 django.setup()
 
-from django_tasks import task  # noqa: E402
+from django.tasks import task  # noqa: E402
 
 client = Client()
 app = Celery(broker="dsmsg://", backend="dsmsg://")

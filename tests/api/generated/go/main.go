@@ -20,7 +20,7 @@ import (
 )
 
 //go:generate go run github.com/oapi-codegen/oapi-codegen/v2/cmd/oapi-codegen@v2.9.0 -generate types,client -package oapi -o oapi/api.go api.json
-//go:generate go run github.com/ogen-go/ogen/cmd/ogen@v1.25.0 --target ogen --package ogen api.json
+//go:generate go run github.com/ogen-go/ogen/cmd/ogen@v1.27.0 --target ogen --package ogen api.json
 
 // An exchange stands in for the network.
 type exchange struct {
