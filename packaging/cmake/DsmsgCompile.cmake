@@ -50,6 +50,11 @@ if(DSMSG_QUICK_BUILD)
   add_compile_options("$<$<CXX_COMPILER_ID:GNU>:-fno-tree-pta;-fno-ipa-modref>") # analyses of -O1 that cost more than they bring
   # Without them it takes a long std::string for a short one. The preset package has these warnings.
   add_compile_options("$<$<CXX_COMPILER_ID:GNU>:-Wno-array-bounds;-Wno-stringop-overread;-Wno-stringop-overflow>")
+  # GCC 16 makes a fifth more code than GCC 12, by inlining. With this limit it inlines only the calls that gain most. The limit is for
+  # all targets, because a unit takes it from its precompiled headers.
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 16)
+    add_compile_options(--param=inline-unit-growth=10)
+  endif()
   # The returns of a function share the code that destroys its locals. That saves 2 % of a layer's code, and takes no measurable time.
   set(dsmsg_layer_options $<$<CXX_COMPILER_ID:GNU>:-fcrossjumping>)
   set(dsmsg_cold_options -Og $<$<CXX_COMPILER_ID:GNU>:--param=early-inlining-insns=0>)
