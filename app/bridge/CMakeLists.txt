@@ -3,7 +3,7 @@ add_executable(dsmsg-bridge
   main.cpp Bridge.cpp Bridge.h ClaimWatch.cpp ClaimWatch.h Side.h TakeOver.cpp TakeOver.h
   Destroyer.h Engines.cpp Engines.h Fenced.h HeaderBounds.cpp HeaderBounds.h HeaderSupport.cpp HeaderSupport.h
   Incoming.cpp Incoming.h Outgoing.cpp Outgoing.h Report.cpp Report.h Rights.cpp Rights.h Settings.cpp Settings.h Source.cpp Source.h Target.h)
-target_precompile_headers(dsmsg-bridge REUSE_FROM dsmsg_precompiled)
+dsmsg_reuse_headers(dsmsg-bridge dsmsg_precompiled)
 target_link_libraries(dsmsg-bridge PRIVATE dsmsg_compile dsmsg_program dsmsg_client dsmsg_messaging PkgConfig::tomlplusplus)
 
 foreach(engine kafka nats postgresql webhook)

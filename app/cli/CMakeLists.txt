@@ -6,14 +6,14 @@ add_library(dsmsg_bench STATIC
   bench/MessageFormat.cpp bench/MessageFormat.h bench/NodeCpu.cpp bench/NodeCpu.h bench/Protocol.h bench/Results.cpp bench/Results.h
   bench/Tally.cpp bench/Tally.h bench/Targets.cpp bench/Targets.h bench/Task.h bench/TlsSession.cpp bench/TlsSession.h
   bench/WebSocketProtocol.cpp bench/WebSocketProtocol.h)
-target_precompile_headers(dsmsg_bench REUSE_FROM dsmsg_precompiled)
+dsmsg_reuse_headers(dsmsg_bench dsmsg_precompiled)
 dsmsg_merge(dsmsg_bench)
 target_link_libraries(dsmsg_bench PUBLIC dsmsg_compile dsmsg_load PRIVATE OpenSSL::SSL)
 
 # The file of profiles, which the monitor reads too.
 add_library(dsmsg_profiles STATIC arguments/Profiles.cpp arguments/Profiles.h arguments/Toml.cpp arguments/Toml.h output/Texts.cpp output/Texts.h
   words/Suggest.cpp words/Suggest.h)
-target_precompile_headers(dsmsg_profiles REUSE_FROM dsmsg_precompiled)
+dsmsg_reuse_headers(dsmsg_profiles dsmsg_precompiled)
 dsmsg_merge(dsmsg_profiles)
 dsmsg_cold(dsmsg_profiles)
 dsmsg_with_exceptions(arguments/Toml.cpp)
@@ -73,7 +73,7 @@ add_library(dsmsg_cli STATIC
   watch/Screen.cpp watch/Screen.h watch/Watch.cpp
   work/PredecessorFile.cpp work/PredecessorFile.h
   work/Work.cpp work/WorkReport.cpp work/WorkReport.h work/WorkRun.cpp work/WorkRun.h)
-target_precompile_headers(dsmsg_cli REUSE_FROM dsmsg_precompiled)
+dsmsg_reuse_headers(dsmsg_cli dsmsg_precompiled)
 dsmsg_merge(dsmsg_cli BATCH 72)
 dsmsg_cold(dsmsg_cli)
 target_compile_options(dsmsg_cli PRIVATE ${dsmsg_layer_options})
@@ -83,6 +83,6 @@ target_link_libraries(dsmsg_cli PUBLIC dsmsg_profiles dsmsg_backup dsmsg_drafts 
 target_link_libraries(dsmsg_cli PRIVATE dsmsg_front)
 
 add_executable(dsmsg main.cpp)
-target_precompile_headers(dsmsg REUSE_FROM dsmsg_precompiled)
+dsmsg_reuse_headers(dsmsg dsmsg_precompiled)
 dsmsg_link_first(dsmsg dsmsg_bench dsmsg_load dsmsg_client)
 target_link_libraries(dsmsg PRIVATE dsmsg_cli)

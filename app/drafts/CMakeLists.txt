@@ -8,7 +8,7 @@ add_library(dsmsg_drafts STATIC
   DraftCheck.cpp DraftCheck.h DraftMaker.cpp DraftMaker.h ExportText.cpp ExportText.h ImportReader.cpp ImportReader.h
   JsonCheck.cpp JsonCheck.h JsonDraft.cpp JsonDraft.h JsonObjects.cpp JsonObjects.h PayloadTemplate.cpp PayloadTemplate.h
   ReadToEnd.cpp ReadToEnd.h SheetValue.cpp SheetValue.h TypedPayload.cpp TypedPayload.h)
-target_precompile_headers(dsmsg_drafts REUSE_FROM dsmsg_precompiled)
+dsmsg_reuse_headers(dsmsg_drafts dsmsg_precompiled)
 dsmsg_merge(dsmsg_drafts)
 dsmsg_cold(dsmsg_drafts)
 target_link_libraries(dsmsg_drafts PUBLIC dsmsg_compile dsmsg_client PRIVATE dsmsg_base simdjson::simdjson)

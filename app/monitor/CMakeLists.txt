@@ -207,7 +207,7 @@ target_sources(dsmsg_model PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/PageNames.cpp)
 add_subdirectory(screenshots)
 
 add_executable(dsmsg-monitor main.cpp)
-target_precompile_headers(dsmsg-monitor REUSE_FROM dsmsg_precompiled_qml)
+dsmsg_reuse_headers(dsmsg-monitor dsmsg_precompiled_qml)
 dsmsg_cold(dsmsg-monitor dsmsg_model dsmsg_pictures)
 target_link_libraries(dsmsg-monitor PRIVATE
   dsmsg_program dsmsg_pictures

@@ -52,6 +52,6 @@ dsmsg_sim_part(dsmsg_sim
 
 add_executable(dsmsg-sim main.cpp Arguments.cpp Arguments.h Campaign.cpp Campaign.h)
 target_link_libraries(dsmsg-sim PRIVATE dsmsg_sim)
-target_precompile_headers(dsmsg-sim REUSE_FROM dsmsg_precompiled)
+dsmsg_reuse_headers(dsmsg-sim dsmsg_precompiled)
 dsmsg_merge(dsmsg-sim)
 set_target_properties(dsmsg-sim PROPERTIES AUTOMOC OFF)

@@ -111,6 +111,13 @@ function(dsmsg_precompiled target)
   target_precompile_headers(${target} PRIVATE ${ARG_HEADERS})
 endfunction()
 
+# dsmsg_reuse_headers(<target> <precompiled>): where a preset disables precompiled headers, CMake would warn about each such target.
+function(dsmsg_reuse_headers target precompiled)
+  if(NOT CMAKE_DISABLE_PRECOMPILE_HEADERS)
+    target_precompile_headers(${target} REUSE_FROM ${precompiled})
+  endif()
+endfunction()
+
 set(dsmsg_headers
   <algorithm> <array> <atomic> <chrono> <cstdint> <deque> <functional> <map> <memory> <optional> <ranges> <set> <span>
   <string> <string_view> <unordered_map> <utility> <variant> <vector> <QByteArray> <QObject> <QString>)
@@ -129,9 +136,9 @@ function(dsmsg_layer name)
   if(ARG_WITH_EXCEPTIONS)
     set_target_properties(dsmsg_${name} PROPERTIES DSMSG_EXCEPTIONS ON)
   elseif(ARG_HEADERS)
-    target_precompile_headers(dsmsg_${name} REUSE_FROM ${ARG_HEADERS})
+    dsmsg_reuse_headers(dsmsg_${name} ${ARG_HEADERS})
   else()
-    target_precompile_headers(dsmsg_${name} REUSE_FROM dsmsg_precompiled)
+    dsmsg_reuse_headers(dsmsg_${name} dsmsg_precompiled)
   endif()
   target_link_libraries(dsmsg_${name} PUBLIC dsmsg_compile ${ARG_DEPENDS})
 endfunction()

@@ -54,7 +54,7 @@ function(dsmsg_qml_module target)
   endif()
   target_link_libraries(${target} PUBLIC dsmsg_compile Qt6::Quick ${ARG_DEPENDS})
   if(ARG_SOURCES)
-    target_precompile_headers(${target} REUSE_FROM dsmsg_precompiled_qml)
+    dsmsg_reuse_headers(${target} dsmsg_precompiled_qml)
     dsmsg_merge(${target})
     # Here it holds what moc makes of every header.
     set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/${target}_autogen/mocs_compilation.cpp

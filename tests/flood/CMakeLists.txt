@@ -5,7 +5,7 @@ dsmsg_test_support(dsmsg_flood OPTIMISED
   SOURCES Crowd.cpp Crowd.h Regulars.cpp Regulars.h Siege.cpp Siege.h SiegedCluster.cpp SiegedCluster.h
   DEPENDS dsmsg_process_cluster dsmsg_bench)
 add_executable(dsmsg-flood main.cpp)
-target_precompile_headers(dsmsg-flood REUSE_FROM dsmsg_precompiled)
+dsmsg_reuse_headers(dsmsg-flood dsmsg_precompiled)
 target_link_libraries(dsmsg-flood PRIVATE dsmsg_flood)
 dsmsg_test(flood SOURCES tst_flood.cpp DEPENDS dsmsg_flood LABELS cluster)
 set_tests_properties(flood PROPERTIES RUN_SERIAL TRUE) # it compares rates

@@ -4,7 +4,7 @@ dsmsg_test_support(dsmsg_test_http OPTIMISED # bench_front measures with it
   DEPENDS dsmsg_api dsmsg_net dsmsg_messaging dsmsg_state dsmsg_base Qt6::Test)
 
 add_executable(bench_front bench_front.cpp)
-target_precompile_headers(bench_front REUSE_FROM dsmsg_precompiled)
+dsmsg_reuse_headers(bench_front dsmsg_precompiled)
 target_link_libraries(bench_front PRIVATE dsmsg_test_http)
 
 dsmsg_test(http_protocol SOURCES tst_protocol.cpp DEPENDS dsmsg_test_http LABELS http)

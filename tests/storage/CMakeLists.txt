@@ -5,7 +5,7 @@ dsmsg_test_support(dsmsg_storage_fixtures
 
 # Figures, not a test: run by hand.
 add_executable(bench_state bench_state.cpp)
-target_precompile_headers(bench_state REUSE_FROM dsmsg_precompiled)
+dsmsg_reuse_headers(bench_state dsmsg_precompiled)
 target_link_libraries(bench_state PRIVATE dsmsg_storage_fixtures)
 
 dsmsg_test_support(dsmsg_store_subject SOURCES StoreSubject.cpp StoreSubject.h DEPENDS dsmsg_storage_fixtures dsmsg_memory_store)

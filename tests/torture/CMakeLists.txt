@@ -17,7 +17,7 @@ add_custom_command(OUTPUT ${lying}
   COMMAND ${CMAKE_COMMAND} -DFROM=${honest} -DTO=${lying} -P ${CMAKE_CURRENT_SOURCE_DIR}/WrongNode.cmake
   DEPENDS ${honest} WrongNode.cmake)
 add_executable(dsmsg-node-wrong ${CMAKE_SOURCE_DIR}/app/node/main.cpp ${lying})
-target_precompile_headers(dsmsg-node-wrong REUSE_FROM dsmsg_precompiled_gateway)
+dsmsg_reuse_headers(dsmsg-node-wrong dsmsg_precompiled_gateway)
 dsmsg_cold(dsmsg-node-wrong)
 target_link_libraries(dsmsg-node-wrong PRIVATE dsmsg_node_program)
 

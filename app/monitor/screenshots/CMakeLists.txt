@@ -16,6 +16,6 @@ add_library(dsmsg_pictures STATIC
   Strangers.cpp Strangers.h
   Traffic.cpp Traffic.h
   WarningCatcher.cpp WarningCatcher.h)
-target_precompile_headers(dsmsg_pictures REUSE_FROM dsmsg_precompiled_qml)
+dsmsg_reuse_headers(dsmsg_pictures dsmsg_precompiled_qml)
 dsmsg_merge(dsmsg_pictures)
 target_link_libraries(dsmsg_pictures PUBLIC dsmsg_compile dsmsg_model dsmsg_client Qt6::Quick Qt6::QuickControls2 Qt6::Widgets)
