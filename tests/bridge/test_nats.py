@@ -32,7 +32,8 @@ class ThreeServersTest(BridgeTest):
         super().configure(*lines, *more)
 
     def await_stored(self, number):
-        await_that(lambda: self.client.request("GET", "/status")["committed_seq"] >= number)
+        await_that(lambda: self.client.request("GET", "/status")["committed_seq"] >= number,
+                   lambda: f"{self.last_seq()} of {number}; {self.report()}; {self.said()}")
 
     def await_last(self, stream, number):
         await_that(lambda: self.server.state(stream)["last_seq"] >= number)
