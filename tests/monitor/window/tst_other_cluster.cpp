@@ -257,7 +257,7 @@ private Q_SLOTS:
         QVERIFY(page_->hides(u"Name, to save it as a profile"_s) && page_->shows(u"Healthy"_s));
 
         page_->screen().press(Qt::Key_K, Qt::ControlModifier);
-        page_->screen().type(u"Disconnect"_s);
+        QVERIFY(page_->fill(u"Command"_s, u"Disconnect"_s));
         page_->screen().press(Qt::Key_Return);
         QVERIFY(page_->shows(u"Not connected"_s));
         QVERIFY(page_->fill(u"Address of a node"_s, page_->nodes().url(0)));
