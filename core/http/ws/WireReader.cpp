@@ -180,9 +180,9 @@ std::string closeAnswer(std::string_view payload)
 {
     if (payload.empty())
         return closePayload(CloseCode::Normal, {});
-    const unsigned code = payload.size() < 2 ? 0
-                                             : static_cast<unsigned char>(payload[0]) << 8 |
-                                                   static_cast<unsigned char>(payload[1]);
+    const int code = payload.size() < 2 ? 0
+                                        : static_cast<unsigned char>(payload[0]) << 8 |
+                                              static_cast<unsigned char>(payload[1]);
     // 1004 to 1006 are never sent, and those from 3000 on are the applications'.
     const bool known =
         (code >= 1000 && code <= 1014 && (code < 1004 || code > 1006)) || (code >= 3000 && code < 5000);
