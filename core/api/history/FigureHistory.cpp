@@ -2,6 +2,7 @@
 #include "core/api/history/FigureHistory.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace dsmsg::api {
 
@@ -25,14 +26,14 @@ bool FigureHistory::note(UnixTime now, const Figures& sample)
     for (std::size_t tier = 0; tier < tiers.size(); ++tier) {
         const std::int64_t step = now.time_since_epoch() / tiers.at(tier).step;
         Frame* last = frames_.at(tier).empty() ? nullptr : &frames_.at(tier).back();
-        const std::int64_t end = last != nullptr ? last->first + last->steps : INT64_MIN;
-        const bool isWithin = step + 1 == end;
+        const bool isWithin = last != nullptr && step + 1 == last->first + last->steps;
+        const bool isNext = last != nullptr && step == last->first + last->steps;
         Figures figures = sample;
         if (isWithin)
             figures.join(*last->figures);
         const bool isSame = last != nullptr ? !hasEvents && figures == *last->figures : sample.rows.empty();
         hasNews = hasNews || !isSame;
-        if (isSame && (isWithin || step == end)) {
+        if (isSame && (isWithin || isNext)) {
             last->steps += isWithin ? 0 : 1;
             last->isSaved = last->isSaved && isWithin;
         } else if (isWithin && last->steps == 1) {
