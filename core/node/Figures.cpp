@@ -2,6 +2,7 @@
 #include "core/node/Figures.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/base/Hash.h"
 

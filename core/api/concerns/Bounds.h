@@ -3,6 +3,7 @@
 // The limits of a node and of its cluster, with what is in use of each. Metrics and concerns show this list.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string_view>
 #include <vector>
