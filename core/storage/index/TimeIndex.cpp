@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/storage/index/TimeIndex.h"
 
+#include "core/storage/sqlite/Bytes.h"
+
 namespace dsmsg::storage {
 
 Result<void> TimeIndex::load()
