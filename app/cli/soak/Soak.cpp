@@ -3,6 +3,8 @@
 // `dsmsg soak`: loads a cluster while somebody breaks it, then proves from every node that it kept its
 // promises. It breaks nothing itself, so it can run against any cluster. `./run.sh --demo` is this with a
 // hand that kills nodes.
+#include <unistd.h>
+
 #include <QCoreApplication>
 #include <QJsonArray>
 #include <QJsonObject>
