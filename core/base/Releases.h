@@ -19,9 +19,10 @@ enum class Release : std::uint8_t
     V1_0 = 16,
     V1_1 = 17,
     V1_2 = 18,
+    V2_0 = 19,
 };
 
-inline constexpr Release thisRelease = Release::V1_2;
+inline constexpr Release thisRelease = Release::V2_0;
 /// The oldest release that can be in one cluster with this one. It rises over time, so a stored format must
 /// name a fixed release instead of this constant.
 inline constexpr Release oldestMember = Release::V1_1;
@@ -52,13 +53,14 @@ struct Formats
 };
 
 // clang-format off
-inline constexpr std::array<Formats, 5> releases{{
+inline constexpr std::array<Formats, 6> releases{{
     // release      name   command snapshot log state
     {Release::V0_1, "0.1", 3,      3,       2,  3},
     {Release::V0_2, "0.2", 8,      5,       2,  5},
     {Release::V1_0, "1.0", 17,     11,      3,  12},
     {Release::V1_1, "1.1", 18,     12,      3,  13},
     {Release::V1_2, "1.2", 19,     13,      4,  14},
+    {Release::V2_0, "2.0", 20,     14,      4,  15},
 }};
 // clang-format on
 

@@ -19,10 +19,10 @@ namespace {
 Result<void> markFieldsOf(Release release, Store& store)
 {
     Result<void> marked;
-    if (release > Release::V1_0)
-        marked = store.setPart({std::string(laterFieldsMark), "1"});
-    if (marked && release > Release::V1_1)
-        marked = store.setPart({std::string(release12Mark), "1"});
+    for (const ReleaseMark& mark : releaseMarks) {
+        if (marked && mark.release <= release)
+            marked = store.setPart({std::string(mark.key), "1"});
+    }
     return marked;
 }
 

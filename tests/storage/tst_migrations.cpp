@@ -83,7 +83,7 @@ private Q_SLOTS:
 
     void release10OpensAStateUntilItHasLaterFields()
     {
-        const auto known = stateMigrations().first(stateMigrations().size() - 2);
+        const auto known = stateMigrations().first(stateMigrations().size() - 3);
         QCOMPARE(known.back().version, formatsOf(Release::V1_0).state);
         QVERIFY(migrate(*database_, stateMigrations()).ok());
         PartTable parts(*database_);
@@ -96,19 +96,20 @@ private Q_SLOTS:
         QCOMPARE(value("PRAGMA user_version"), formatsOf(Release::V1_1).state);
     }
 
-    void release11OpensAStateUntilItHasFieldsOf12()
+    void aReleaseOpensAStateUntilItHasFieldsOfTheNext()
     {
-        const auto known = stateMigrations().first(stateMigrations().size() - 1);
-        QCOMPARE(known.back().version, formatsOf(Release::V1_1).state);
         QVERIFY(migrate(*database_, stateMigrations()).ok());
         PartTable parts(*database_);
-        for (const std::string_view mark : {messaging::laterFieldsMark, messaging::release12Mark}) {
-            QVERIFY(checkedVersion(*database_, known).ok());
+        for (const auto& [release, mark] : messaging::releaseMarks) {
+            const int layout = formatsOf(release).state;
+            const std::span earlier(stateMigrations().begin(),
+                                    std::ranges::find(stateMigrations(), layout, &Migration::version));
+            QVERIFY(checkedVersion(*database_, earlier).ok());
             QVERIFY(parts.set({std::string(mark), "1"}).ok());
+            QVERIFY(parts.set({std::string(messaging::laterFieldsMark), "1"}).ok());
+            QCOMPARE(checkedVersion(*database_, earlier).error().kind, Error::Kind::Refused);
+            QCOMPARE(checkedVersion(*database_, stateMigrations()).value(), layout);
         }
-        QVERIFY(parts.set({std::string(messaging::laterFieldsMark), "1"}).ok());
-        QCOMPARE(checkedVersion(*database_, known).error().kind, Error::Kind::Refused);
-        QCOMPARE(checkedVersion(*database_, stateMigrations()).value(), formatsOf(Release::V1_2).state);
     }
 
     /// state.db in layout 14.

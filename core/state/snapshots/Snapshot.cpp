@@ -262,12 +262,11 @@ std::uint64_t versionOf(const StateChunk& chunk, Release reader)
         need.add(needOf(RecordView(token)));
     for (const RetentionRule& rule : chunk.rules)
         need.add(needOf(RecordView(rule)));
-    const auto isMarked = [&](std::string_view mark) {
-        return reader >= Release::V1_1 && std::ranges::count(chunk.parts, mark, &StatePart::key) > 0;
-    };
-    if (isMarked(release12Mark))
-        need.add({Release::V1_2});
-    if (isMarked(laterFieldsMark) || (!chunk.finished && chunk.namesRemovals()))
+    for (const ReleaseMark& mark : releaseMarks) {
+        if (reader >= Release::V1_1 && std::ranges::count(chunk.parts, mark.key, &StatePart::key) > 0)
+            need.add({mark.release});
+    }
+    if (!chunk.finished && chunk.namesRemovals())
         need.add({Release::V1_1});
     if (need.release > Release::V1_0)
         return formatsOf(need.release).snapshot;

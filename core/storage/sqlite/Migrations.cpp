@@ -206,6 +206,7 @@ std::span<const Migration> stateMigrations()
                           "CREATE TABLE topics_from (first_seq INTEGER PRIMARY KEY, crc INTEGER NOT NULL);")},
         Migration{13, QLatin1String("CREATE TABLE later_fields (id INTEGER PRIMARY KEY);"), true},
         Migration{14, QLatin1String("CREATE TABLE fields_of_1_2 (id INTEGER PRIMARY KEY);"), true},
+        Migration{15, QLatin1String("CREATE TABLE fields_of_2_0 (id INTEGER PRIMARY KEY);"), true},
     };
     static_assert(steps.back().version == formatsOf(thisRelease).state);
     return steps;

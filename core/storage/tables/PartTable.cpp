@@ -30,9 +30,10 @@ Result<void> PartTable::set(const messaging::StatePart& part)
 {
     if (part.value.empty())
         return remove_.run(rawBlob(part.key));
-    if (part.key == messaging::laterFieldsMark || part.key == messaging::release12Mark) {
-        const Release needed = part.key == messaging::release12Mark ? Release::V1_2 : Release::V1_1;
-        if (auto marked = takeDeferredSteps(database_, stateMigrations(), formatsOf(needed).state); !marked)
+    if (const auto* mark = std::ranges::find(messaging::releaseMarks, part.key, &messaging::ReleaseMark::key);
+        mark != messaging::releaseMarks.end()) {
+        const int layout = formatsOf(mark->release).state;
+        if (auto marked = takeDeferredSteps(database_, stateMigrations(), layout); !marked)
             return marked;
     }
     return replace_.run(rawBlob(part.key), rawBlob(part.value), qint64(crc32(part.value, crc32(part.key))));
