@@ -88,7 +88,7 @@ cluster() {
     must "certificates are made" silently as_user dsmsg certs tls localhost,127.0.0.1
     for number in 1 2 3; do
         as_user dsmsg-node --id "n$number" --port "800$number" --advertise "http://localhost:800$number" --peers "${nodes//https/http}" --data-dir "n$number" \
-            --replication-mode sync_quorum --on-follower forward --tls required --tls-cert tls/localhost.pem --tls-key tls/localhost-key.pem \
+            --on-follower forward --tls required --tls-cert tls/localhost.pem --tls-key tls/localhost-key.pem \
             --tls-ca tls/ca.pem >"$work/logs/n$number" 2>&1 &
     done
     must "three nodes find each other over TLS" silently client status --all --wait 50

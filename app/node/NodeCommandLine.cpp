@@ -316,9 +316,9 @@ std::string helpText()
     row("--example-config", "prints a file with every option and its default");
     row("--help, --version", "");
     out << "\nA three-node cluster on this machine (each in its own terminal):\n"
-           "  dsmsg-node --id n1 --port 8000 --peers http://127.0.0.1:8001,http://127.0.0.1:8002 --replication-mode sync_quorum\n"
-           "  dsmsg-node --id n2 --port 8001 --peers http://127.0.0.1:8000,http://127.0.0.1:8002 --replication-mode sync_quorum\n"
-           "  dsmsg-node --id n3 --port 8002 --peers http://127.0.0.1:8000,http://127.0.0.1:8001 --replication-mode sync_quorum\n\n"
+           "  dsmsg-node --id n1 --port 8000 --peers http://127.0.0.1:8001,http://127.0.0.1:8002\n"
+           "  dsmsg-node --id n2 --port 8001 --peers http://127.0.0.1:8000,http://127.0.0.1:8002\n"
+           "  dsmsg-node --id n3 --port 8002 --peers http://127.0.0.1:8000,http://127.0.0.1:8001\n\n"
            "Exit codes: 0 stopped on request, 1 could not start, 2 wrong usage, 3 storage failed while running.\n\n"
            "Signals:\n"
            "  SIGTERM, SIGINT, SIGQUIT  hand over the leadership, answer the requests that were read, and exit; a second signal exits immediately\n"

@@ -90,9 +90,10 @@ void addIdentity(std::vector<OptionSpec>& all)
 
 void addReplication(std::vector<OptionSpec>& all)
 {
-    addOption(all, "replication-mode", "MODE", "async",
-              "async: acknowledge a message before a majority has it; sync_quorum: acknowledge it afterwards",
-              storeMode, "sync_quorum");
+    addOption(all, "replication-mode", "MODE", "sync_quorum",
+              "sync_quorum: acknowledge a message when a majority has it; async: sooner, so that a crash of "
+              "the leader can lose it",
+              storeMode);
     addOption(all, "on-follower", "WHAT", "redirect",
               "what a follower does with a write: redirect the client to the leader, or "
               "forward the write and return the leader's answer",

@@ -164,7 +164,7 @@ struct NodeStatus : Sample
     std::string host;
     std::uint16_t port = 0;
     std::string version;
-    replica::ReplicationMode mode = replica::ReplicationMode::Async;
+    replica::ReplicationMode mode = replica::ReplicationMode::SyncQuorum;
     std::uint32_t quorum = 2; ///< as configured
     std::uint64_t effectiveQuorum = 2;
     ClusterHealth health;

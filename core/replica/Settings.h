@@ -41,7 +41,7 @@ struct RoomOption
 /// The configuration of a replica, which is fixed at start.
 struct Settings
 {
-    ReplicationMode mode = ReplicationMode::Async;
+    ReplicationMode mode = ReplicationMode::SyncQuorum;
     std::uint32_t quorum = 2;
     raft::Settings raft;
     TimeOptions time;

@@ -27,7 +27,8 @@ private Q_SLOTS:
 void TestModes::asyncAnswersFromTheLeaderAlone()
 {
     // Long election timeouts: the leader must not step down while its followers are stopped.
-    QVERIFY(startCluster({.arguments = {QStringLiteral("--election-timeout-min"), QStringLiteral("4000"),
+    QVERIFY(startCluster({.arguments = {QStringLiteral("--replication-mode"), QStringLiteral("async"),
+                                        QStringLiteral("--election-timeout-min"), QStringLiteral("4000"),
                                         QStringLiteral("--election-timeout-max"), QStringLiteral("5000")}}));
     const int leader = cluster().awaitLeader();
     QVERIFY(leader >= 0);
@@ -77,7 +78,8 @@ void TestModes::asyncIsBounded()
     constexpr int connections = 6;
     constexpr int requests = 14;
     // The leader has to lead on, alone, until it has taken 64 MiB.
-    QVERIFY(startCluster({.arguments = {QStringLiteral("--election-timeout-min"), QStringLiteral("20000"),
+    QVERIFY(startCluster({.arguments = {QStringLiteral("--replication-mode"), QStringLiteral("async"),
+                                        QStringLiteral("--election-timeout-min"), QStringLiteral("20000"),
                                         QStringLiteral("--election-timeout-max"), QStringLiteral("20500"),
                                         QStringLiteral("--write-timeout"), QStringLiteral("1000")}}));
     const int leader = cluster().awaitLeader();
@@ -102,8 +104,8 @@ void TestModes::asyncIsBounded()
         for (int connection = 0; connection < connections; ++connection) {
             HttpClient& client = *clients[static_cast<std::size_t>(connection)];
             const QByteArray id = idOf(connection, i).toUtf8();
-            const QByteArray body =
-                R"({"msg_id":")" + id + R"(","payload":{"for":)" + padding + '"' + id + R"("}})";
+            const QByteArray body = R"({"recipient":"all","msg_id":")" + id + R"(","payload":{"for":)" +
+                                    padding + '"' + id + R"("}})";
             QVERIFY2(client.write(client.format("POST", "/send", body), QDeadlineTimer(sendPatience)),
                      qPrintable(client.error()));
         }
@@ -192,7 +194,7 @@ void TestModes::ackOfTheRequest()
     QVERIFY(leader >= 0);
     const auto send = [&](const char* ack, const QString& id) {
         return cluster().client(leader).sendRaw(QByteArray("/send?ack=") + ack,
-                                                R"({"msg_id":")" + id.toUtf8() + R"("})");
+                                                R"({"recipient":"all","msg_id":")" + id.toUtf8() + R"("})");
     };
     for (const char* ack : {"leader", "quorum", "all"}) {
         const SendReply reply = send(ack, QLatin1String(ack));

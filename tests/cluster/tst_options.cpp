@@ -245,7 +245,7 @@ void TestOptions::precedence()
     // The file says all four; a variable and the command line each overrule one; spelling does not matter.
     const QString path = folder_.filePath(QStringLiteral("node.toml"));
     QVERIFY(writeFile(
-        path, "id = \"from-file\"\nreplication_mode = \"sync_quorum\"\nquorum = 5\nhost = \"127.0.0.1\"\n"));
+        path, "id = \"from-file\"\nreplication_mode = \"async\"\nquorum = 5\nhost = \"127.0.0.1\"\n"));
     QProcessEnvironment variables;
     variables.insert(QStringLiteral("DSMSG_CONFIG"), path);
     variables.insert(QStringLiteral("DSMSG_QUORUM"), QStringLiteral("4"));
@@ -264,7 +264,7 @@ void TestOptions::precedence()
              process.log());
     QCOMPARE(status->nodeId, QStringLiteral("from-command-line"));
     QCOMPARE(status->json[QLatin1String("quorum")].toInt(), 4);
-    QCOMPARE(status->json[QLatin1String("replication_mode")].toString(), QStringLiteral("sync_quorum"));
+    QCOMPARE(status->json[QLatin1String("replication_mode")].toString(), QStringLiteral("async"));
     QVERIFY(QFile::exists(folder_.filePath(QStringLiteral("data/raft.db"))));
 }
 

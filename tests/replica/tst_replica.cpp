@@ -192,7 +192,9 @@ private Q_SLOTS:
     /// An asynchronous leader predicts no seqs while a settle request waits to send messages.
     void whoGaveUpHoldsUpNobody()
     {
-        Voter node;
+        Settings settings;
+        settings.mode = ReplicationMode::Async;
+        Voter node({}, settings);
         node.wait(10s);
         node.report(node.toBeApplied.back());
         node.publish(); // the state is slow to predict its seq

@@ -30,7 +30,7 @@ CommandLine commandLine()
         "Exit codes: 0 restored; 1 refused: the backup is damaged, --without-token names no token, or DIR is not empty;\n"
         "2 wrong usage; 3 the disk is full or failed; 130 interrupted.",
         "  dsmsg restore monday.backup --data-dir /var/lib/dsmsg/n1 --id n1 --url http://10.0.0.1:8000\n"
-        "  dsmsg-node --id n1 --data-dir /var/lib/dsmsg/n1 --host 10.0.0.1 --port 8000 --replication-mode sync_quorum",
+        "  dsmsg-node --id n1 --data-dir /var/lib/dsmsg/n1 --host 10.0.0.1 --port 8000",
         "",
         CommandLine::Operand::Path};
     static constexpr CommandLine::Option options[] = {

@@ -24,7 +24,6 @@ host = "%2"
 port = %3
 advertise = "http://%4"
 %5
-replication-mode = "sync_quorum"
 on-follower = "forward"
 room = "%6"
 

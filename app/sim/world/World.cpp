@@ -50,8 +50,7 @@ replica::Settings drawSettings(Random& random, int nodes)
 {
     replica::Settings settings;
     settings.raft = drawCore(random);
-    if (random.chance(3, 4))
-        settings.mode = replica::ReplicationMode::SyncQuorum;
+    settings.mode = replica::modeOf(random.chance(3, 4));
     settings.quorum = random.chance(1, 10) ? static_cast<std::uint32_t>(nodes) : 2;
     settings.time.roundInterval = milliseconds(random.between(1000, 15000));
     settings.writeTimeout = milliseconds(random.between(300, 3000));

@@ -62,7 +62,7 @@ start_node() {
     chmod go= "$cluster_dir" # data and logs are for their owner
     local IFS=,
     setsid "$node_program" --host 127.0.0.1 --port $((cluster_base + $1)) --id "$name" --peers "${peers[*]}" \
-        --replication_mode sync_quorum --quorum 2 --on-follower forward --data-dir "$cluster_dir/$name" \
+        --quorum 2 --on-follower forward --data-dir "$cluster_dir/$name" \
         "${room_options[@]}" "${node_options[@]}" </dev/null >>"$cluster_dir/$name.log" 2>&1 &
     printf '%s\n' "$!" >"$(pid_file "$1")"
     disown "$!" # bash would announce its death by kill -9 on our terminal

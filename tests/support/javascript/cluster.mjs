@@ -50,7 +50,7 @@ export async function dsmsg(...words) {
 
 export class Cluster {
     #folder;
-    #options = ["--replication-mode", "sync_quorum", "--ordering-window", "200"];
+    #options = ["--ordering-window", "200"];
     #nodes = [];
     #crashes = [];
 

@@ -149,7 +149,6 @@ class Node:
 class Cluster:
     """Started nodes n0, n1, ... in a temporary folder. The end of `with` stops them.
 
-    They acknowledge after a quorum, unless `options` name another replication mode.
     `inside` is the place of the folder, by default that of other temporary files.
     """
 
@@ -159,9 +158,8 @@ class Cluster:
         self._exits = contextlib.ExitStack()
         temporary = tempfile.TemporaryDirectory(prefix="dsmsg-", dir=inside)
         self.folder = Path(self._exits.enter_context(temporary))
-        mode = () if "--replication-mode" in options else ("--replication-mode", "sync_quorum")
         self.nodes = [
-            self.node_type(self.folder, f"n{n}", *mode, *options, programs=programs, token=token)
+            self.node_type(self.folder, f"n{n}", *options, programs=programs, token=token)
             for n in range(size)
         ]
         self.urls = [node.url for node in self.nodes]
