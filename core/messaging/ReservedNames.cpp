@@ -21,14 +21,10 @@ std::string whyReserved(const Access& access, const Token* token, std::string_vi
     if (token != nullptr && getsNotices(recipient) && std::ranges::none_of(token->grants, namesIt))
         return "the cluster reports on its endpoints to " + std::string(recipient) +
                "; to send there, a token needs a right with exactly that name";
-    const auto isQueue = [recipient] {
-        return recipient.starts_with(sharePrefix) || recipient.starts_with(endpointPrefix) ||
-               recipient == endpointPool;
-    };
-    if (token != nullptr && token->isUser() && isQueue() &&
-        std::ranges::count(token->grants, Act::Send, &Grant::act) > 0)
+    if (recipient.starts_with(sharePrefix) || recipient.starts_with(endpointPrefix) ||
+        recipient == endpointPool)
         return "the cluster's own queues have names like " + std::string(recipient) +
-               "; choose another topic";
+               "; send to a topic that the queue's filter selects";
     const TokenPtr hook = token != nullptr && token->hook ? nullptr : access.exclusiveHookOf(recipient);
     if (!hook)
         return {};

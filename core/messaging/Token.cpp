@@ -82,10 +82,10 @@ bool Grant::reaches(std::string_view name, std::string_view principal) const
 {
     if (!covers(name))
         return false;
+    if (act == Act::Send) // a broadcast reaches other tenants, so no wildcard covers it
+        return name != everybody || names == name;
     if (names == "*" || names == name)
         return true;
-    if (act == Act::Send)
-        return name != everybody;
     return ownerOfReplyAddress(name).value_or(principal) == principal ||
            names.starts_with(privateReplyPrefix);
 }

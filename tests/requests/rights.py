@@ -48,6 +48,8 @@ class Caller:
 
     def may_send(self, recipient, sender):
         own = sender in (self.name, "unknown")
+        if recipient == "all" and not self.administers and "send:all" not in self.allow:
+            return False
         return self.may("send", recipient) and (own or self.may("as", sender))
 
     def __str__(self):

@@ -44,11 +44,19 @@ class ReservedNamesTest(UsersTest):
 
     def test_no_protocol_sends_under_the_names_of_the_cluster(self):
         wide = self.cluster.token("wide", "send,consume,publish:#,publish:$SYS/#")
-        for recipient in (AUDIT, "dsmsg.endpoints", "dsmsg.deliveries", "$SYS/broker/uptime"):
+        for recipient in (AUDIT, "dsmsg.endpoints", "dsmsg.deliveries", "$SYS/broker/uptime",
+                          "$endpoint/shop", "$endpoints", "$share/g/a"):
             with self.subTest(recipient):
                 self.assert_no_way_to(recipient, wide)
         self.cluster.token("drill", "send:dsmsg.endpoints").send("dsmsg.endpoints", "drill")
         wide.send("$SYS/broker/connection/a/state", "a bridge")
+
+    def test_a_broadcast_needs_its_right_by_name(self):
+        for name, allow, status in (("any", "send", 403), ("prefix", "send:a*", 403),
+                                    ("crier", "send:all", 200)):
+            sender = self.cluster.token(name, allow).at_follower
+            self.assert_status(sender.ask("POST", "/send", {"recipient": "all"}), status)
+            self.assert_status(sender.ask("POST", "/in/all", b"x"), status)
 
     def test_an_exclusive_hook_is_the_only_sender_also_beside_earlier_wills_and_schedules(self):
         mortal = self.device(self.root, "mortal", will=("pushes", "forged"))
