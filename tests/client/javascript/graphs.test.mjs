@@ -147,7 +147,7 @@ test("a node without graphs never gets a job that it would run at once", async (
 });
 
 test("a worker reports nothing that release 1.1 would misread", async (t) => {
-    const own = await relayed(t, () => false, (text) => text.replace('"release":"1.2"', '"release":"1.1"'));
+    const own = await relayed(t, () => false, (text) => text.replace('"release":"2.0"', '"release":"1.1"'));
     const queue = client.queue("older");
     await queue.configure({ attempts: 1 });
     const [, graph] = await client.sendMany(["group", "graph"].map((payload) => ({ payload, recipient: "older", group: "a" })));

@@ -123,4 +123,4 @@ class TestNames(ClusterTest):
         self.queue.schedule("tick", 1, job={"name": "digest"})
         taken = await_that(lambda: self.client.request("POST", "/queue/q/take", {"wait": 5}))
         self.assertEqual(taken["messages"][0]["job"], {"name": "digest"})
-        self.assertEqual(taken["release"], "1.2")
+        self.assertEqual(taken["release"], "2.0")
