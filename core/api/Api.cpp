@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/api/Api.h"
 
+#include "core/api/Parameters.h"
 #include "core/http/Credentials.h"
 #include "core/http/MethodName.h"
 
@@ -30,12 +31,10 @@ std::vector<http::RoutePattern> patternsOf(const front::Front& front)
 /// Begins the request's audit entry. A query or body that the route ignores is left out: it may hold secrets.
 void beginAudit(const Route& route, const Request& request, front::Client& client)
 {
-    const auto has = [&](std::string_view part) { return route.signature.contains(part); };
     std::string did = std::string(http::methodName(request.method)) + ' ' + request.path;
-    if (has("query") && !request.query.empty())
+    if (route.signature.contains("query") && !request.query.empty())
         did += '?' + request.query;
-    client.beginAudit(route.operation, std::move(did),
-                      has("body") && !has("body?: {}") ? request.body : std::string_view());
+    client.beginAudit(route.operation, std::move(did), route.readsBody() ? request.body : std::string_view());
 }
 
 void handleWhenFresh(const Route& route, const Request& request, const Caller& caller)
@@ -134,6 +133,8 @@ void Api::dispatch(const Request& request, Caller caller)
     }
     if (caller.client.isAudited(operation))
         beginAudit(*route, request, caller.client);
+    if (const auto refusal = checkParameters(*route, request, limits_))
+        return caller.refuse(*refusal);
     if (request.method == Method::Get && !operation.byLeader && !operation.isPublic() &&
         request.prefersFresh())
         return handleWhenFresh(*route, request, caller);

@@ -33,8 +33,7 @@ void BatchWrites::submit(const Request& request, const Caller& caller, bool isGr
     auto ack = replica::AckLevel::Default;
     if (const auto refusal = readAckParameter(request.query, limits_, ack))
         return sink_.answer(to, refusalResponse(*refusal));
-    auto read = readBatch(request.header("content-type"), request.body, limits_,
-                          isGraph ? DraftForm::InGraph : DraftForm::Sent);
+    auto read = readBatch(request.header("content-type"), request.body, limits_);
     if (const auto* refusal = std::get_if<Refusal>(&read))
         return sink_.answer(to, refusalResponse(*refusal));
 

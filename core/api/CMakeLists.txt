@@ -2,7 +2,7 @@
 dsmsg_layer(api HEADERS dsmsg_precompiled_gateway
   SOURCES AckLevels.cpp AckLevels.h Api.cpp Api.h BatchWrites.cpp BatchWrites.h Caller.h Failures.cpp Failures.h FeedPosition.cpp
           FeedPosition.h LongAnswers.cpp LongAnswers.h MessagesQuery.cpp MessagesQuery.h Names.h PageReader.cpp PageReader.h QueryFlag.h
-          RaftHeaders.h Routes.cpp Routes.h SingleWrites.cpp SingleWrites.h SteeringGuard.cpp SteeringGuard.h
+          Parameters.cpp Parameters.h RaftHeaders.h Routes.cpp Routes.h SingleWrites.cpp SingleWrites.h SteeringGuard.cpp SteeringGuard.h
           hooks/Delivery.cpp hooks/Delivery.h hooks/HookCounts.h
           json/BatchReader.cpp json/BatchReader.h json/DraftReader.cpp json/DraftReader.h json/FilterReader.cpp json/FilterReader.h
           json/MessageJson.cpp json/MessageJson.h json/NoticeJson.cpp json/NoticeJson.h json/ArgumentReader.cpp json/ArgumentReader.h

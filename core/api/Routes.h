@@ -26,6 +26,8 @@ struct Route
     std::string_view signature;
     std::string_view rules{}; ///< what the signature cannot say; in openapi/rules
     bool anyBody = false;     ///< the body is kept byte for byte; else it is text, converted to UTF-8
+
+    bool readsBody() const { return signature.contains("body") && !signature.contains("body?: {}"); }
 };
 
 std::span<const Route> allRoutes();

@@ -115,13 +115,13 @@ bool isUtf8(std::string_view text)
 
 Result<void> readMembers(std::string_view text, std::uint32_t depthMax,
                          std::span<const std::string_view> names, std::span<JsonValue> values,
-                         OtherMembers* others, std::size_t watched, const ArrayReader* array)
+                         OtherMembers* others, const ArrayReader* array)
 {
     DSMSG_ASSERT(names.size() == values.size(), "readMembers() needs a value for each name");
     if (!isUtf8(text))
         return Error{Error::Kind::Invalid, "bad JSON: the body is not UTF-8"};
     MemberScanner scanner(text, depthMax, array);
-    if (scanner.object(names, values, watched) && !scanner.atEnd())
+    if (scanner.object(names, values) && !scanner.atEnd())
         scanner.fail("unexpected data after the object");
     if (!scanner.problem().empty())
         return badJson(scanner);

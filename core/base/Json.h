@@ -25,8 +25,7 @@ namespace dsmsg {
 struct OtherMembers
 {
     std::string_view first;
-    std::string_view misspelt; ///< a member's name that is one typo away from an absent wanted name
-    std::string_view meant;    ///< that wanted name
+    std::string_view repeated; ///< a wanted member that the object has twice
 };
 
 /// Reads a member that is a large array while its object is validated, so that it is scanned only once.
@@ -41,12 +40,10 @@ struct ArrayReader
 bool isUtf8(std::string_view text);
 
 /// Validates `text` as one JSON object and sets values[i] to the last member called names[i]. Both spans have
-/// the same length. `others` may be null; `watched` is as in MemberScanner. Invalid: the text says at which
-/// byte and why.
+/// the same length. `others` may be null. Invalid: the text says at which byte and why.
 Result<void> readMembers(std::string_view text, std::uint32_t depthMax,
                          std::span<const std::string_view> names, std::span<JsonValue> values,
-                         OtherMembers* others = nullptr, std::size_t watched = SIZE_MAX,
-                         const ArrayReader* array = nullptr);
+                         OtherMembers* others = nullptr, const ArrayReader* array = nullptr);
 
 /// Validates `text` as one JSON value; that value without the spaces around it.
 Result<std::string_view> readValue(std::string_view text, std::uint32_t depthMax);

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Reads the members of an object that are asked for, and notes its other members, which may be misspelt.
+// Reads the members of an object that are asked for, and notes whether it has others.
 #pragma once
 
 #include <cstddef>
 #include <span>
 #include <string_view>
-#include <utility>
-#include <vector>
 
 #include "core/base/Json.h"
 
@@ -23,23 +21,14 @@ public:
     }
 
     /// Scans the object at the current place, spaces before it included, and sets values[i] to the last
-    /// member called names[i]. Both have the same length. Only the first `watched` names count as meant by a
-    /// misspelt member.
-    bool object(std::span<const std::string_view> names, std::span<JsonValue> values,
-                std::size_t watched = SIZE_MAX);
+    /// member called names[i]. Both have the same length.
+    bool object(std::span<const std::string_view> names, std::span<JsonValue> values);
     /// The members of the last object() that have none of the wanted names.
     const OtherMembers& others() const { return others_; }
 
 private:
-    bool members(std::span<const std::string_view> names, std::span<JsonValue> values);
-    void noteOther(std::string_view rawName, std::span<const std::string_view> names);
-    void findMisspelt(std::span<const std::string_view> names, std::span<const JsonValue> values,
-                      std::size_t watched);
-
     const ArrayReader* array_;
     OtherMembers others_;
-    std::vector<std::pair<std::string_view, std::size_t>>
-        nearMisses_; ///< a member's name, and the index of the wanted name that it resembles
 };
 
 } // namespace dsmsg

@@ -4,6 +4,7 @@
 #include <QPointer>
 
 #include "core/messaging/Allowance.h"
+#include "core/messaging/Repeats.h"
 
 namespace dsmsg::front {
 
@@ -72,12 +73,13 @@ void SubmissionQueue::submit(replica::Submission&& submission, OutcomeReceiver& 
     }
     waitingBytes_ += bytes;
     if (account == nullptr) {
-        submission.token = waiting_.add({&receiver, tag, bytes});
+        submission.token = waiting_.add({&receiver, tag, bytes, submission.draft.keepFirst});
         return passOn(std::move(submission));
     }
 
     const auto now = std::chrono::steady_clock::now();
-    submission.token = waiting_.add({&receiver, tag, bytes, account->number, now});
+    submission.token =
+        waiting_.add({&receiver, tag, bytes, submission.draft.keepFirst, account->number, now});
     Party& party = parties_[account->number];
     ++party.messages;
     party.bytes += bytes;
@@ -140,7 +142,13 @@ void SubmissionQueue::settle(replica::CorrelationId token, const SendResult& res
         if (--party->second.messages == 0)
             parties_.erase(party);
     }
-    waiting->receiver->settled({waiting->tag, waiting->bytes, result});
+    const auto* accepted = std::get_if<replica::Accepted>(&result);
+    if (accepted == nullptr || !accepted->differs || waiting->keepsFirst)
+        return waiting->receiver->settled({waiting->tag, waiting->bytes, result});
+    const SendResult conflict =
+        replica::Denied{replica::Denied::Cause::Conflict,
+                        idBelongsToAnother(accepted->message.msgId, messaging::Difference::Content)};
+    waiting->receiver->settled({waiting->tag, waiting->bytes, conflict});
 }
 
 void SubmissionQueue::flush()

@@ -68,6 +68,7 @@ private:
         OutcomeReceiver* receiver = nullptr;
         ReplyTag tag;
         std::size_t bytes = 0;
+        bool keepsFirst = false;   ///< Draft::keepFirst
         std::uint64_t account = 0; ///< its number
         FairWindow::Time
             since{}; ///< when it was held back, and later when it was passed on; only with an account

@@ -3,7 +3,7 @@ dsmsg_layer(messaging WITHOUT_MOC
   SOURCES Access.cpp Access.h Allowance.cpp Allowance.h AppliedEntry.h Bridges.cpp Bridges.h Command.cpp Command.h DeliveryOrder.cpp
           DeliveryOrder.h Draft.cpp Draft.h FromLeader.h Hook.cpp Hook.h KeyNumbers.h Leaf.h Lineage.cpp Lineage.h Message.cpp Message.h
           MessageCodec.cpp MessageCodec.h Orders.cpp Orders.h PagedMap.cpp PagedMap.h Payload.cpp Payload.h Properties.cpp Properties.h
-          ReservedNames.cpp ReservedNames.h RowsRead.h
+          Repeats.cpp Repeats.h ReservedNames.cpp ReservedNames.h RowsRead.h
           SeqSet.cpp SeqSet.h StatePart.h Store.h Token.cpp Token.h Users.cpp Users.h
           compat/ArrayForms.h compat/ChunkVersions.h compat/CommandVersions.h
           jobs/Endpoint.cpp jobs/Endpoint.h jobs/Group.h jobs/JobHistory.h jobs/JobLinks.h

@@ -27,12 +27,6 @@ std::string flawOf(const Draft& draft, UnixTime now)
     return draft.ttl && draft.at >= now + *draft.ttl ? neverDue : flawOf(draft);
 }
 
-std::string idBelongsToAnother(const std::string& msgId)
-{
-    return "another message has the id \"" + msgId +
-           "\", so this one was not stored; give each message its own id";
-}
-
 std::string keyOf(const Draft& draft)
 {
     if (!draft.job || draft.job->unique.empty() || !draft.key.empty())

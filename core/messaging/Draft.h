@@ -24,14 +24,14 @@ struct Draft : Properties
     /// A worker sends it inside a job, so it passes a full room and may use a part of the disk's reserve.
     /// The audit sets it, too. It is not stored.
     bool fromJob = false;
+    /// A known id with other content is a duplicate, and no conflict (Repeats.h). It is not stored.
+    bool keepFirst = false;
 };
 
 /// Why the draft's times are invalid, regardless of when it arrives; empty: they are valid.
 std::string flawOf(const Draft& draft);
 /// Like flawOf(draft), but also checks the times against an arrival at `now`.
 std::string flawOf(const Draft& draft, UnixTime now);
-/// The sentence for Denied::Cause::Conflict. It shows nothing of the first message.
-std::string idBelongsToAnother(const std::string& msgId);
 
 /// The key that the message will have. Jobs of one unique name share one, so that a job that replaces a
 /// running one waits for its end.

@@ -221,12 +221,6 @@ void forEachEncoded(CborReader& reader, const auto& read)
 
 } // namespace
 
-std::optional<std::int8_t> nearestPriority(double number)
-{
-    const double whole = std::round(std::clamp<double>(number, -priorityMax, priorityMax));
-    return std::isnan(whole) || whole == 0 ? std::nullopt : std::optional(static_cast<std::int8_t>(whole));
-}
-
 bool hasTagged(const Properties& properties)
 {
     bool has = false;

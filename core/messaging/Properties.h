@@ -94,20 +94,6 @@ bool isSet(const Value& value)
         return static_cast<bool>(value);
 }
 
-/// Whether a value that is not text is ignored for this property. That holds for "group", which clients may
-/// have sent with any type before it became a property.
-template <class Value>
-constexpr bool ignoresOtherThanText(Value Properties::*member)
-{
-    if constexpr (std::is_same_v<Value, std::string>)
-        return member == &Properties::group;
-    else
-        return false;
-}
-
-/// The priority that is nearest to a client's number; none for 0 and for NaN.
-std::optional<std::int8_t> nearestPriority(double number);
-
 /// Whether any tagged property (Property::isTagged()) is set.
 bool hasTagged(const Properties& properties);
 Need needOf(const Properties& properties);

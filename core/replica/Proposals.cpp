@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/base/Assert.h"
+#include "core/messaging/Repeats.h"
 #include "core/replica/Stamping.h"
 
 namespace dsmsg::replica {
@@ -12,8 +13,6 @@ namespace {
 
 constexpr std::size_t latencySamples = 1000;
 constexpr const char* noQuorum = "replication quorum not achieved";
-constexpr const char* firstUnread =
-    "the message is stored already, but its first copy could not be read in time";
 
 std::size_t sizeOf(const messaging::Message& m)
 {
@@ -21,28 +20,29 @@ std::size_t sizeOf(const messaging::Message& m)
     return framing + messaging::contentBytes(m) + m.key.size() + 6 * m.headers.size();
 }
 
-Denied conflict(const std::string& msgId)
-{
-    return {Denied::Cause::Conflict, messaging::idBelongsToAnother(msgId)};
-}
-
-/// The answer to a duplicate with these marks. `accepted` holds its id and the fields that do not come from
-/// the first copy.
-SendResult repeated(const messaging::StoredMessage& first, messaging::Marks marks, bool hasTokens,
+/// The answer to a duplicate. The front refuses one that differs, unless its sender keeps the first.
+SendResult compared(const messaging::Fingerprint& first, const messaging::Fingerprint& repeat,
                     Accepted accepted)
 {
-    const messaging::Marks ofFirst = first.marks().value_or(marks);
-    std::string msgId = std::move(accepted.message.msgId);
-    if (hasTokens && ofFirst.recipient != marks.recipient)
-        return conflict(msgId);
-    accepted.message = Echo::of(first.message);
+    const messaging::Difference difference = differenceOf(first, repeat);
+    if (difference == messaging::Difference::Recipient)
+        return Denied{Denied::Cause::Conflict, idBelongsToAnother(accepted.message.msgId, difference)};
+    accepted.differs = !accepted.yielded && difference == messaging::Difference::Content;
+    return accepted;
+}
+
+/// The same after the first copy is stored. `accepted` holds the duplicate's id, and the fields that do not
+/// come from the first copy.
+SendResult repeated(const messaging::StoredMessage& first, const messaging::Fingerprint& repeat,
+                    Accepted accepted)
+{
+    std::string msgId = std::exchange(accepted.message, Echo::of(first.message)).msgId;
     if (!accepted.yielded || first.expired)
         accepted.message.msgId = std::move(msgId);
     accepted.receipt.term = first.term;
     accepted.receipt.index = first.index;
     accepted.expired = first.expired;
-    accepted.differs = !accepted.yielded && ofFirst != marks;
-    return accepted;
+    return compared(fingerprintOf(first, repeat), repeat, std::move(accepted));
 }
 
 Unavailable fateUnknown()
@@ -55,9 +55,13 @@ Unavailable fateUnknown()
 void Proposals::add(Submission&& submission, AckLevel level, Instant now, UnixTime receiveTs,
                     const messaging::Correction& correction)
 {
-    const bool fromJob = submission.draft.fromJob;
-    queue_.push_back({messageOf(std::move(submission.draft), receiveTs, correction),
-                      {submission.token, level, now, false, fromJob}});
+    const Waiter waiter{submission.token,
+                        level,
+                        now,
+                        false,
+                        submission.draft.fromJob,
+                        messaging::handlingMark(submission.draft)};
+    queue_.push_back({messageOf(std::move(submission.draft), receiveTs, correction), waiter});
     ++open_;
 }
 
@@ -121,11 +125,8 @@ Proposals::Batch Proposals::takeBatch()
 
 void Proposals::admitted(std::vector<Foreseen> foreseen, const std::vector<messaging::Message>& messages)
 {
-    for (std::size_t i = 0; i < foreseen.size(); ++i) {
-        foreseen[i].marks = foreseen[i].duplicate
-                                ? messaging::marksOf(messages[i])
-                                : messaging::Marks{messaging::recipientMark(messages[i].recipient)};
-    }
+    for (std::size_t i = 0; i < foreseen.size(); ++i)
+        foreseen[i].marks = messaging::marksOf(messages[i]);
     const auto entry = std::ranges::find_if(pipeline_, [](const Entry& e) { return !e.foreseen && !e.at; });
     DSMSG_ASSERT(entry != pipeline_.end() && foreseen.size() == entry->messages.size(),
                  "an admission answers no batch");
@@ -179,7 +180,11 @@ void Proposals::lookedUp(Seq seq, const std::optional<messaging::StoredMessage>&
     if (found == awaitingFirst_.end())
         return;
     for (AwaitingFirst& waiting : found->second) {
-        if (first && first->isForgotten()) { // the original recipient is no longer known
+        if (!first) { // without it, the message may be another one
+            answer(waiting.waiter, fateUnknown());
+            continue;
+        }
+        if (first->isForgotten()) { // the original recipient is no longer known
             answer(
                 waiting.waiter,
                 Unavailable{Unavailable::Fate::Rejected,
@@ -196,10 +201,9 @@ void Proposals::lookedUp(Seq seq, const std::optional<messaging::StoredMessage>&
         accepted.yielded = waiting.yielded;
         accepted.leaderUrl = waiting.leaderUrl;
         accepted.message.msgId = waiting.msgId;
-        if (first)
-            accepted.receipt.durableOn = waiting.holders;
-        answer(waiting.waiter, first ? repeated(*first, waiting.marks, waiting.hasTokens, std::move(accepted))
-                                     : std::move(accepted));
+        accepted.receipt.durableOn = waiting.holders;
+        answer(waiting.waiter,
+               repeated(*first, {waiting.marks, waiting.waiter.handling}, std::move(accepted)));
     }
     awaitingFirst_.erase(found);
 }
@@ -263,8 +267,8 @@ void Proposals::awaitFirst(Entry& entry, std::size_t position, const messaging::
     auto& waiting = awaitingFirst_[repeat.seq];
     if (waiting.empty())
         lookups_.push_back(repeat.seq);
-    waiting.push_back({waiter, entry.messages[position].msgId, repeat.marks, facts.hasTokens, facts.leaderUrl,
-                       holders, repeat.yielded});
+    waiting.push_back(
+        {waiter, entry.messages[position].msgId, repeat.marks, facts.leaderUrl, holders, repeat.yielded});
     waiter.answered = true;
     --entry.unanswered;
 }
@@ -308,12 +312,11 @@ void Proposals::answerForeseen(Entry& entry, std::size_t position, const Facts& 
     accepted.leaderUrl = facts.leaderUrl;
     recordLatency(now - waiter.since);
     --entry.unanswered;
+    const messaging::Fingerprint own{foreseen.marks, waiter.handling};
     if (foreseen.first)
-        answer(waiter, repeated(*foreseen.first, foreseen.marks, facts.hasTokens, std::move(accepted)));
-    else if (facts.hasTokens && (*home->foreseen)[place].marks.recipient != foreseen.marks.recipient)
-        answer(waiter, conflict(accepted.message.msgId));
-    else
-        answer(waiter, std::move(accepted));
+        return answer(waiter, repeated(*foreseen.first, own, std::move(accepted)));
+    const messaging::Fingerprint first{(*home->foreseen)[place].marks, home->waiters[place].handling};
+    answer(waiter, compared(first, own, std::move(accepted)));
 }
 
 void Proposals::expire(const Facts& facts, Instant now)
@@ -340,15 +343,12 @@ void Proposals::expire(const Facts& facts, Instant now)
 
 void Proposals::expireLookups(Instant now)
 {
-    // Happens only when the store does not answer any more: the first copy is committed, but cannot be shown.
+    // Happens only when the store does not answer any more. The first copy may be another message.
     for (auto& [seq, waiting] : awaitingFirst_) {
-        std::erase_if(waiting, [&, first = seq](AwaitingFirst& one) {
+        std::erase_if(waiting, [&](AwaitingFirst& one) {
             if (now - one.waiter.since < limits_.writeTimeout)
                 return false;
-            answer(one.waiter,
-                   one.hasTokens || one.yielded // the first copy may be another recipient's
-                       ? fateUnknown()
-                       : Unavailable{Unavailable::Fate::Committed, firstUnread, false, first, {}});
+            answer(one.waiter, fateUnknown());
             return true;
         });
     }
@@ -358,9 +358,7 @@ void Proposals::expireLookups(Instant now)
 void Proposals::giveUp(Entry& entry, std::size_t position, const Facts& facts)
 {
     Unavailable verdict = fateUnknown();
-    // With tokens, the first copy of a duplicate may be another recipient's.
-    if (entry.result && !(facts.hasTokens && (*entry.result)[position].duplicate) &&
-        !(*entry.result)[position].yielded) {
+    if (entry.result && !(*entry.result)[position].duplicate) { // the first copy may be another message
         verdict.fate = Unavailable::Fate::Committed;
         verdict.seq = (*entry.result)[position].seq;
         verdict.receipt = Receipt{entry.at->term, entry.at->index, facts.holders(entry.at->index)};

@@ -26,7 +26,7 @@ struct Foreseen
     Seq seq;
     bool duplicate = false;
     std::optional<messaging::StoredMessage> first; ///< of a duplicate that is applied already
-    messaging::Marks marks{};                      ///< for a new message, only the recipient's mark
+    messaging::Marks marks{};                      ///< set by admitted()
 };
 
 class Proposals
@@ -53,7 +53,6 @@ public:
         bool maySkipQuorum =
             true; ///< false: a voter is set to sync_quorum, so even AckLevel::Leader awaits a quorum
         Constant<std::string> leaderUrl;
-        bool hasTokens = false; ///< with tokens, an id of another recipient's message is denied
     };
 
     explicit Proposals(Limits limits)
@@ -127,6 +126,7 @@ private:
         Instant since;
         bool answered = false;
         bool fromJob = false;
+        std::uint32_t handling = 0; ///< messaging::handlingMark() of its message
     };
     struct Queued
     {
@@ -149,7 +149,6 @@ private:
         Waiter waiter;
         std::string msgId; ///< an expired first copy no longer has it
         messaging::Marks marks;
-        bool hasTokens; ///< see Facts::hasTokens
         Constant<std::string> leaderUrl;
         Holders holders;
         bool yielded = false;

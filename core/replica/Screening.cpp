@@ -4,6 +4,7 @@
 #include <map>
 
 #include "core/messaging/Command.h"
+#include "core/messaging/Repeats.h"
 #include "core/messaging/ReservedNames.h"
 #include "core/replica/Levels.h"
 
@@ -171,15 +172,17 @@ void Screening::bind(LeaderRequest& request, const messaging::Credential& creden
 
 bool Screening::mayConflict(std::span<const messaging::Message> messages) const
 {
-    if (access_->open() || messages.empty())
+    if (messages.empty())
         return false;
-    std::map<std::pair<std::string_view, std::string_view>, std::string_view> recipients; // by id and space
+    std::map<std::pair<std::string_view, std::string_view>, const messaging::Message*> byId; // and space
     for (const messaging::Message& message : messages)
-        recipients.try_emplace({message.msgId, message.idSpace}, message.recipient);
+        byId.try_emplace({message.msgId, message.idSpace}, &message);
     const auto conflicts = [&](std::string_view encoded) {
         const auto other = messaging::decodeMessage(encoded);
-        const auto same = other ? recipients.find({other->msgId, other->idSpace}) : recipients.end();
-        return same != recipients.end() && same->second != other->recipient;
+        const auto same = other ? byId.find({other->msgId, other->idSpace}) : byId.end();
+        return same != byId.end() &&
+               differenceOf(fingerprintOf(other->toMessage()), fingerprintOf(*same->second)) !=
+                   messaging::Difference::None;
     };
     const LogIndex last = engine_.core().status(engine_.now()).last;
     for (LogIndex next = engine_.applied().index.next(); next <= last;) {

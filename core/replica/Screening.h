@@ -43,7 +43,6 @@ public:
     }
     /// whyNoRoom() and charge() in one, on a copy of the gates, for another thread.
     std::function<std::string(std::string_view recipient, std::size_t bytes)> copyOfGates() const;
-    bool hasTokens() const { return !access_->open(); }
     /// Whether Draft::fromJob counts for this client.
     bool isWorker(const messaging::Credential& credential) const;
     /// The answer to a submission that arrives at `now` and is not taken; none: it is taken.
@@ -57,7 +56,7 @@ public:
     void placeId(Draft& draft, const messaging::Credential& credential) const;
     /// Completes the request of a client that is not denied with what follows from its token.
     void bind(LeaderRequest& request, const messaging::Credential& credential) const;
-    /// With tokens: whether an entry that is not applied yet may give one of these ids to another recipient.
+    /// Whether an entry that is not applied yet may give one of these ids to another message.
     bool mayConflict(std::span<const messaging::Message> messages) const;
 
     void applied(const StateReport& report) override;

@@ -74,7 +74,7 @@ struct Accepted
     Receipt receipt; ///< the first copy's when `duplicate`
     Constant<std::string> leaderUrl;
     bool expired = false; ///< a duplicate, and the first copy has been removed
-    bool differs = false; ///< a duplicate, and the first copy has another payload, sender or recipient
+    bool differs = false; ///< a duplicate with other content: see messaging::Difference
     bool yielded = false; ///< a duplicate by its unique name; `message` is the open job of that name
 };
 
@@ -104,7 +104,7 @@ struct Denied
         Invalid,
         Unauthenticated,
         Forbidden,
-        Conflict, ///< its id belongs to a message for another recipient
+        Conflict, ///< its id belongs to another message
         NoRoom,   ///< the room or a quota is full for its recipient; it can succeed once consumers catch up
     };
     Cause cause = Cause::Invalid;

@@ -226,7 +226,6 @@ Proposals::Facts Writes::facts() const
     facts.quorum = raft::effectiveQuorum(facts.voters, settings_.quorum);
     facts.maySkipQuorum = !core.anySyncs();
     facts.leaderUrl = url_;
-    facts.hasTokens = screening_.hasTokens();
     return facts;
 }
 

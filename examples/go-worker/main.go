@@ -42,13 +42,13 @@ func invoiceFor(ctx context.Context, job api.Job) ([]api.Draft, error) {
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
-	return []api.Draft{{Recipient: new("invoices"), Payload: map[string]int64{"order": given.Number}}}, nil
+	return []api.Draft{{Recipient: "invoices", Payload: map[string]int64{"order": given.Number}}}, nil
 }
 
 func sendOrders(ctx context.Context, nodes *cluster, count int64) error {
 	for number := range count {
 		// The id is made once, outside the retries. So a repeat after a lost answer stores nothing.
-		draft := api.Draft{Recipient: new(queue), MsgId: new(rand.Text()), Payload: order{Number: number}}
+		draft := api.Draft{Recipient: queue, MsgId: new(rand.Text()), Payload: order{Number: number}}
 		_, err := ask(ctx, nodes, func(ctx context.Context, node *api.ClientWithResponses) (*api.PostSendResponse, error) {
 			return node.PostSendWithResponse(ctx, &api.PostSendParams{Ack: new(api.PostSendParamsAckQuorum)}, draft)
 		})

@@ -28,18 +28,21 @@ def sending(s: Session) -> None:
         "priority": 1, "group": "g",
     }
     s.ask("POST /send?ack=all", rich)
-    s.ask("POST /send?ack=quorum", rich | {"payload": "other"})
-    s.ask("POST /send", {"headers": [["a", 1], ["a", True]], "delay": 0, "from_job": True})
-    s.ask("POST /send?ack=leader", {"ts": 1, "clock": {"offset": 0, "error": 0.1}})
+    s.ask("POST /send?ack=quorum", rich | {"payload": "other", "keep_first": True})
+    s.ask("POST /send", rich | {"payload": "other"}, 409)
+    s.ask("POST /send", {"recipient": "all", "headers": [["a", 1], ["a", True]], "delay": 0,
+                         "from_job": True})
+    s.ask("POST /send?ack=leader",
+          {"recipient": "all", "ts": 1, "clock": {"offset": 0, "error": 0.1}})
     s.ask("POST /send?ack=some", {}, 400)
     s.ask("POST /send", {"recipent": "bob"}, 400)
-    s.ask("POST /send", {"headers": {"via": ["x"] * 257}}, 413)
+    s.ask("POST /send", {"recipient": "all", "headers": {"via": ["x"] * 257}}, 413)
     s.ask("POST /send", {}, 415, headers={"Content-Encoding": "br"})
     s.ask("POST /send/batch?ack=quorum", {"messages": [{"recipient": "bob"}, rich]})
-    s.ask("POST /send/batch", b'{"payload":1}\n{"ttl":-1}\n',
+    s.ask("POST /send/batch", b'{"recipient":"all"}\n{"ttl":-1}\n',
           headers={"Content-Type": "application/x-ndjson"})
     s.ask("POST /send/batch", {"messages": [{"ttl": -1}, {"headers": {"a": ["x"] * 257}}]}, 400)
-    s.ask("POST /replicate", {"msg": {"msg_id": "copy", "original_ts": 2}})
+    s.ask("POST /replicate", {"msg": {"recipient": "all", "msg_id": "copy", "original_ts": 2}})
     s.ask("POST /replicate", {"msg": rich | {"payload": "other"}})
     s.ask("POST /replicate", {}, 400)
     hook = "POST /in/hooks?msg_id=hook&sender=shop&ttl=3600&key=k&header=a:1&header=a:2"
@@ -75,7 +78,7 @@ def reading(s: Session) -> None:
 
 
 def streams(s: Session) -> None:
-    last = s.ask("POST /send?ack=all", {"msg_id": "last"})["seq"]
+    last = s.ask("POST /send?ack=all", {"recipient": "all", "msg_id": "last"})["seq"]
     s.ask("GET /events?after=0", until=b'"last"')
     s.ask(f"GET /events?cluster_id={OTHER_CLUSTER}", headers={"Last-Event-ID": "s:1"},
           until=b'"last"')
@@ -99,7 +102,8 @@ def streams(s: Session) -> None:
     s.ask("GET /mqtt", None, 426)
     s.ask("GET /ws", None, 426)
     s.frame({"type": "sub", "sub": 1, "after": last - 1, "credit": 1})
-    s.frame({"type": "pub", "ref": 1, "ack": "quorum", "message": {"headers": {"a": "1"}}})
+    s.frame({"type": "pub", "ref": 1, "ack": "quorum",
+             "message": {"recipient": "all", "headers": {"a": "1"}}})
     s.frame({"type": "pub", "ref": 1, "message": {"ttl": -1}})
     s.frame({"type": "pub", "ref": 1})
 
@@ -535,8 +539,8 @@ def full_disk(s: Session) -> None:
     for node in reversed(cluster.nodes):  # the leader last, or it hands over
         cluster.must("POST", "/faults", {"kind": "disk_full", "for_s": HOUR}, node=node)
         cluster.await_that(lambda: knows_of(node), f"the disk of {node.name} has room")
-    s.ask("POST /send", {}, 507)
-    s.ask("POST /send/batch", {"messages": [{}]}, 507)
+    s.ask("POST /send", {"recipient": "all"}, 507)
+    s.ask("POST /send/batch", {"messages": [{"recipient": "all"}]}, 507)
 
 
 def alone(s: Session) -> None:
@@ -548,8 +552,8 @@ def alone(s: Session) -> None:
     cluster.await_that(lambda: not cluster.ask(s.node, "GET", "/readyz").done, "it is still ready")
     s.ask("GET /readyz", None, 503)
     s.ask("POST /time/sync", None, 206)
-    s.ask("POST /send", {}, 503)
-    s.ask("POST /send/batch", {"messages": [{}]}, 503)
+    s.ask("POST /send", {"recipient": "all"}, 503)
+    s.ask("POST /send/batch", {"messages": [{"recipient": "all"}]}, 503)
     s.ask("POST /queue/jobs/take", None, 503)
 
 

@@ -34,7 +34,7 @@ def redirected():
     with SteeredCluster(Setup(False, "redirect", "async")) as cluster:
         cluster.await_health()
         session = Session(cluster, next(n for n in cluster.nodes if n is not cluster.leading), {})
-        session.ask("POST /send", {}, 307)
+        session.ask("POST /send", {"recipient": "all"}, 307)
         return session
 
 

@@ -101,7 +101,10 @@ private Q_SLOTS:
     {
         QVERIFY(startSecured());
         const int leader = cluster().awaitLeader();
-        QVERIFY(cluster().client(leader).send({}).ok()); // a message for the new node to catch up on
+        QVERIFY(cluster()
+                    .client(leader)
+                    .send(messageOf(QStringLiteral("first")))
+                    .ok()); // a message for the new node to catch up on
         const int joined = cluster().join();
         QVERIFY(joined >= 0);
         QVERIFY(cluster().awaitVoters(joined, {QStringLiteral("n1"), QStringLiteral("n2"),

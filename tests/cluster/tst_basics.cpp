@@ -57,8 +57,8 @@ void TestBasics::aFollowerRedirects()
     QCOMPARE(redirect.http.header("access-control-allow-origin"), QByteArray("*"));
 
     // The query goes with it.
-    const SendReply asked =
-        cluster().client(follower).sendRaw("/send?ack=all", R"({"msg_id":"second"})", sendPatience);
+    const SendReply asked = cluster().client(follower).sendRaw(
+        "/send?ack=all", R"({"recipient":"all","msg_id":"second"})", sendPatience);
     QCOMPARE(QString::fromLatin1(asked.http.header("location")),
              cluster().url(leader) + QStringLiteral("/send?ack=all"));
 
@@ -127,6 +127,8 @@ void TestBasics::aRepeatGetsTheFirstSeq()
 
     const auto repeat = [&](const char* when) {
         const QJsonObject other{{QStringLiteral("msg_id"), id},
+                                {QStringLiteral("recipient"), QStringLiteral("all")},
+                                {QStringLiteral("keep_first"), true},
                                 {QStringLiteral("sender"), QStringLiteral("somebody else")},
                                 {QStringLiteral("payload"), QStringLiteral("something else")}};
         const SendReply again = cluster().client(leader).send(other);
@@ -211,6 +213,7 @@ void TestBasics::theVerifierNoticesALie()
     QVERIFY(startCluster({.nodes = 1}));
     QVERIFY(cluster().awaitLeader() >= 0);
     const QJsonObject foreign{{QStringLiteral("msg_id"), QStringLiteral("b")},
+                              {QStringLiteral("recipient"), QStringLiteral("all")},
                               {QStringLiteral("payload"), QStringLiteral("not what was promised")}};
     QVERIFY(cluster().client(0).send(messageOf(QStringLiteral("a"))).ok());
     QVERIFY(cluster().client(0).send(foreign).ok());

@@ -110,7 +110,7 @@ QByteArray pageWriting(const QStringList& nodes, int messages)
            "'.split(' ');\n"
            "const send = (node, id) => fetch(node + '/send', {\n"
            "  method: 'POST', redirect: 'error', headers: {'Content-Type': 'application/json'},\n"
-           "  body: JSON.stringify({msg_id: id})}).then(answer => answer.ok, () => false);\n"
+           "  body: JSON.stringify({recipient: 'all', msg_id: id})}).then(answer => answer.ok, () => false);\n"
            "(async () => {\n"
            "  for (let i = 0; i < " +
            QByteArray::number(messages) +
@@ -133,7 +133,7 @@ QByteArray pageWithToken(const QString& node, const char* token)
            "const report = text => fetch('/seen', {method: 'POST', body: text});\n"
            "(async () => {\n"
            "  const {ticket} = await (await fetch(node + '/ticket', {method: 'POST', headers})).json();\n"
-           "  await fetch(node + '/send', {method: 'POST', headers, body: '{\"msg_id\":\"one\"}'});\n"
+           "  await fetch(node + '/send', {method: 'POST', headers, body: '{\"recipient\":\"all\",\"msg_id\":\"one\"}'});\n"
            "  const events = new EventSource(node + '/events?after=0&ticket=' + ticket);\n"
            "  events.onmessage = e => report('event ' + JSON.parse(e.data).msg_id);\n"
            "  const socket = new WebSocket(node.replace('http', 'ws') + '/ws?ticket=' + ticket);\n"

@@ -49,7 +49,7 @@ void TestForwarding::anyNodeTakesAnyWrite_data()
     };
     row("send", "POST", "/send", R"({"recipient":"bob"})", "receipt");
     row("batch", "POST", "/send/batch", R"({"messages":[{"payload":1},{"payload":2}]})", "results");
-    row("replicate", "POST", "/replicate", R"({"msg":{"payload":3}})", "seq");
+    row("replicate", "POST", "/replicate", R"({"msg":{"recipient":"all","payload":3}})", "seq");
     row("acknowledgement", "POST", "/inbox/bob/ack", R"({"seq":1})", "cursor");
     row("cursor", "POST", "/inbox/a%2Fb/cursor", R"({"seq":"last"})", "cursor");
     row("cursor removed", "DELETE", "/inbox/a%2Fb", "", "cursor");
@@ -92,7 +92,7 @@ void TestForwarding::theLeaderIsNamedToThoseWhoReachIt()
     // A client behind a proxy, a mapped port or a tunnel is not told the leader's URL.
     HttpClient& client = cluster().client(follower).http();
     const QDeadlineTimer deadline(patienceMs);
-    QVERIFY(client.write(order("POST", "/send", "{}"), deadline));
+    QVERIFY(client.write(order("POST", "/send", R"({"recipient":"all"})"), deadline));
     const QJsonObject far = client.receive(deadline).json();
     QVERIFY(far.contains(QLatin1String("seq")) && !far.contains(QLatin1String("leader_url")));
 }

@@ -53,15 +53,16 @@ std::vector<Bad> badRequests()
         {"too deep", "POST", "/send", "{\"payload\":" + deep + "}", 400},
         {"half a surrogate", "POST", "/send", R"({"msg_id":"\ud800"})", 400},
         {"msg_id of a wrong type", "POST", "/send", R"({"msg_id":true})", 400},
-        {"msg_id too long", "POST", "/send", "{\"msg_id\":\"" + longName + "\"}", 400},
+        {"msg_id too long", "POST", "/send", R"({"recipient":"all","msg_id":")" + longName + "\"}", 400},
         {"sender of a wrong type", "POST", "/send", R"({"sender":[]})", 400},
         {"recipient too long", "POST", "/send", "{\"recipient\":\"" + longName + "\"}", 400},
         {"ts of a wrong type", "POST", "/send", R"({"ts":"now"})", 400},
         {"ts beyond a double", "POST", "/send", R"({"ts":1e999})", 400},
         {"ts not a number", "POST", "/send", R"({"ts":NaN})", 400},
-        {"payload too large", "POST", "/send", "{\"payload\":\"" + QByteArray((1 << 20) + 1, 'x') + "\"}",
-         413},
-        {"body too large", "POST", "/send", "{\"payload\":\"" + QByteArray(9 << 20, 'x') + "\"}", 413},
+        {"payload too large", "POST", "/send",
+         R"({"recipient":"all","payload":")" + QByteArray((1 << 20) + 1, 'x') + "\"}", 413},
+        {"body too large", "POST", "/send",
+         R"({"recipient":"all","payload":")" + QByteArray(9 << 20, 'x') + "\"}", 413},
         {"replicate without msg", "POST", "/replicate", "{}", 400},
         {"unknown route", "GET", "/nowhere", "", 404},
         {"unknown route, posted", "POST", "/send/elsewhere", "{}", 404},
@@ -143,7 +144,8 @@ void TestInput::payloadsComeBackToTheDigit()
     const int leader = cluster().awaitLeader();
     QVERIFY(leader >= 0);
     for (const QByteArray& payload : payloads) {
-        const SendReply reply = cluster().client(leader).sendRaw("/send", "{\"payload\":" + payload + "}");
+        const SendReply reply =
+            cluster().client(leader).sendRaw("/send", R"({"recipient":"all","payload":)" + payload + "}");
         QVERIFY2(reply.ok(), qPrintable(reply.text()));
     }
     QVERIFY(cluster().awaitEqual());
@@ -171,7 +173,8 @@ void TestInput::oldAndFarTimestamps()
     QVERIFY(cluster().awaitLeader() >= 0);
     // Years ago, the epoch, before it, and far ahead: nothing is refused for its time.
     for (const char* ts : {"1000000000.25", "0", "-1.5", "17000000000"}) {
-        const SendReply reply = cluster().client(0).sendRaw("/send", QByteArray("{\"ts\":") + ts + "}");
+        const SendReply reply =
+            cluster().client(0).sendRaw("/send", QByteArray(R"({"recipient":"all","ts":)") + ts + "}");
         QVERIFY2(reply.ok(), qPrintable(reply.text()));
         QCOMPARE(reply.json[QLatin1String("original_ts")].toDouble(), QByteArray(ts).toDouble());
     }
@@ -202,8 +205,11 @@ void TestInput::aKnownIdWithOtherContentIsSaid()
     }));
     QCOMPARE(differs(first), nothing);
     QCOMPARE(differs(R"({"msg_id":"a","recipient":"bob","payload":{"order":12},"ts":5})"), nothing);
-    QCOMPARE(differs(R"({"msg_id":"a","recipient":"bob","payload":{"order":13}})"), QJsonValue(true));
-    QCOMPARE(differs(R"({"msg_id":"a","recipient":"eve","payload":{"order":12}})"), QJsonValue(true));
+    QCOMPARE(differs(R"({"msg_id":"a","recipient":"bob","payload":{"order":13},"keep_first":true})"),
+             QJsonValue(true));
+    for (const char* another : {R"({"msg_id":"a","recipient":"bob","payload":{"order":13}})",
+                                R"({"msg_id":"a","recipient":"eve","payload":{"order":12}})"})
+        QCOMPARE(cluster().client(0).sendRaw("/send", another).http.status, 409);
 }
 
 DSMSG_SUITE(TestInput)

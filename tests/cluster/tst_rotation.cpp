@@ -59,7 +59,8 @@ private:
             request.setSslConfiguration(tls);
             request.setHeader(QNetworkRequest::ContentTypeHeader, QByteArray("application/json"));
             request.setAttribute(QNetworkRequest::Http2AllowedAttribute, false);
-            const std::unique_ptr<QNetworkReply> reply(network.post(request, QByteArray(R"({"payload":1})")));
+            const std::unique_ptr<QNetworkReply> reply(
+                network.post(request, QByteArray(R"({"recipient":"all","payload":1})")));
             QObject::connect(reply.get(), &QNetworkReply::finished, &loop, &QEventLoop::quit);
             loop.exec();
             if (reply->error() != QNetworkReply::NoError)

@@ -18,7 +18,8 @@ namespace {
 constexpr unsigned bareLoginFiles = 1024;
 QByteArray bodyOf(const QString& id)
 {
-    return R"({"msg_id":")" + id.toUtf8() + R"(","payload":{"for":")" + id.toUtf8() + R"("}})";
+    return R"({"recipient":"all","msg_id":")" + id.toUtf8() + R"(","payload":{"for":")" + id.toUtf8() +
+           R"("}})";
 }
 
 } // namespace

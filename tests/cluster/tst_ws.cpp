@@ -174,7 +174,7 @@ void TestClusterWs::batchesGoThroughTheLeader()
     const int follower = cluster().othersThan(leader).front();
     QByteArray body;
     for (int i = 0; i < 100; ++i)
-        body += R"({"msg_id":"b)" + QByteArray::number(i % 50) + "\"}\n";
+        body += R"({"recipient":"all","msg_id":"b)" + QByteArray::number(i % 50) + "\"}\n";
     HttpReply redirect = cluster().client(follower).http().post("/send/batch?ack=all", body, sendPatience);
     QCOMPARE(redirect.status, 307);
     QCOMPARE(QString::fromUtf8(redirect.header("location")),

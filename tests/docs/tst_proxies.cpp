@@ -119,7 +119,8 @@ void TestProxies::everyConfigurationWorks()
     QString answer;
     const auto send = [&](const QString& base) {
         const QString id = QStringLiteral("m%1").arg(++sent);
-        answer = shellOutput(QStringLiteral("curl -sk -m 10 -d '{\"msg_id\":\"%1\"}' %2/send").arg(id, base));
+        answer = shellOutput(
+            QStringLiteral(R"(curl -sk -m 10 -d '{"recipient":"all","msg_id":"%1"}' %2/send)").arg(id, base));
         return answer.contains(QLatin1String("\"committed\":true"));
     };
     for (const QString& base : {QStringLiteral("http://127.0.0.1:%1").arg(plain),

@@ -59,8 +59,8 @@ FakeGateway::Result asThePayloadSays(FakeGateway& gateway, const replica::Submis
 /// A batch whose second element has so many arrays in each other.
 QByteArray nested(const char* before, int levels, const char* after)
 {
-    return QByteArray(R"({"messages":[{},)") + before + QByteArray(levels, '[') + QByteArray(levels, ']') +
-           after + "]}";
+    return QByteArray(R"({"messages":[{"recipient":"all"},)") + before + QByteArray(levels, '[') +
+           QByteArray(levels, ']') + after + "]}";
 }
 
 void obeyPayloads(TestServer& server)
@@ -99,7 +99,9 @@ private Q_SLOTS:
 void TestBatch::everyMessageHasItsResult()
 {
     const TestServer server;
-    const Answer answer = post(server, R"({"messages":[{"msg_id":"a","payload":1},{"payload":"x"}]})");
+    const Answer answer = post(
+        server,
+        R"({"messages":[{"recipient":"all","msg_id":"a","payload":1},{"recipient":"all","payload":"x"}]})");
     QCOMPARE(answer.status, 200);
     QCOMPARE(wrongTypes(json(answer), "status:s results:a leader_url:s"), QString());
     QCOMPARE(json(answer)[QLatin1String("status")].toString(), QStringLiteral("ok"));
@@ -118,7 +120,8 @@ void TestBatch::whoPrefersItGetsShortResults()
     TestServer server;
     obeyPayloads(server);
     const Answer answer =
-        post(server, R"({"messages":[{},{"payload":"unknown"}]})", "Prefer: return=minimal\r\n");
+        post(server, R"({"messages":[{"recipient":"all"},{"recipient":"all","payload":"unknown"}]})",
+             "Prefer: return=minimal\r\n");
     QCOMPARE(answer.header("preference-applied"), std::string("return=minimal"));
     QCOMPARE(
         resultOf(answer, 0),
@@ -133,7 +136,7 @@ void TestBatch::resultsKeepTheirPlaces()
     RawClient client(server);
     std::string body;
     for (int i = 0; i < 100; ++i)
-        body += "{\"msg_id\":\"m" + std::to_string(i) + "\"}\n";
+        body += R"({"recipient":"all","msg_id":"m)" + std::to_string(i) + "\"}\n";
     client.send(request("POST", "/send/batch", body, lines));
     QVERIFY(server.waitFor([](FakeGateway& gateway, api::Api&) { return gateway.held.size() == 100; }));
     server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.release(true); });
@@ -146,7 +149,9 @@ void TestBatch::resultsKeepTheirPlaces()
 void TestBatch::aBatchIsOneSubmission()
 {
     TestServer server;
-    QCOMPARE(letters(json(post(server, R"({"messages":[{},{},{}]})"))), std::string("ooo"));
+    QCOMPARE(letters(json(post(
+                 server, R"({"messages":[{"recipient":"all"},{"recipient":"all"},{"recipient":"all"}]})"))),
+             std::string("ooo"));
     server.inHttp(
         [](FakeGateway& gateway, api::Api&) { QCOMPARE(gateway.batches, std::vector<std::size_t>{3}); });
 }
@@ -159,24 +164,30 @@ void TestBatch::formsOfTheBody_data()
     const QByteArray none;
     const auto stated = QByteArray::fromStdString(lines);
     const QByteArray curl = "Content-Type: application/x-www-form-urlencoded\r\n";
-    QTest::newRow("object") << none << QByteArray("{\"messages\":[{},{}]}") << QByteArray("oo");
+    QTest::newRow("object") << none << QByteArray(R"({"messages":[{"recipient":"all"},{"recipient":"all"}]})")
+                            << QByteArray("oo");
     QTest::newRow("object over lines")
-        << none << QByteArray("\n{\n\"messages\":[\n{},\n{}]\n}\n") << QByteArray("oo");
-    QTest::newRow("object that says more")
-        << none << QByteArray("{\"x\":[{}],\"messages\":[{}]}") << QByteArray("o");
-    QTest::newRow("the last of two lists")
-        << none << QByteArray(R"({"messages":[{},{}],"messages":[1,{}],"x":[{}]})") << QByteArray("bo");
+        << none << QByteArray("\n{\n\"messages\":[\n{\"recipient\":\"all\"},\n{\"recipient\":\"all\"}]\n}\n")
+        << QByteArray("oo");
     QTest::newRow("a payload as deep as may be")
-        << none << nested("{\"payload\":", 254, "}") << QByteArray("oo");
+        << none << nested(R"({"recipient":"all","payload":)", 254, "}") << QByteArray("oo");
     QTest::newRow("an array as deep as may be") << none << nested("", 255, "") << QByteArray("ob");
-    QTest::newRow("stated lines") << stated << QByteArray("{}\n{}\r\n\n{}") << QByteArray("ooo");
-    QTest::newRow("one stated line") << stated << QByteArray("{}") << QByteArray("o");
+    QTest::newRow("stated lines")
+        << stated
+        << QByteArray("{\"recipient\":\"all\"}\n{\"recipient\":\"all\"}\r\n\n{\"recipient\":\"all\"}")
+        << QByteArray("ooo");
+    QTest::newRow("one stated line") << stated << QByteArray(R"({"recipient":"all"})") << QByteArray("o");
     QTest::newRow("lines as curl sends them")
-        << curl << QByteArray("{\"payload\":1}\n{}\n") << QByteArray("oo");
-    QTest::newRow("a bad line") << stated << QByteArray("{}\n{\n{}\n\"x\"\n") << QByteArray("obob");
+        << curl << QByteArray("{\"recipient\":\"all\",\"payload\":1}\n{\"recipient\":\"all\"}\n")
+        << QByteArray("oo");
+    QTest::newRow("a bad line") << stated
+                                << QByteArray("{\"recipient\":\"all\"}\n{\n{\"recipient\":\"all\"}\n\"x\"\n")
+                                << QByteArray("obob");
     QTest::newRow("a line that is not UTF-8")
-        << stated << QByteArray("{\"payload\":\"\xff\"}\n{}") << QByteArray("bo");
-    QTest::newRow("a bad line, not stated") << none << QByteArray("{}\n}\n{}") << QByteArray("obo");
+        << stated << QByteArray("{\"recipient\":\"all\",\"payload\":\"\xff\"}\n{\"recipient\":\"all\"}")
+        << QByteArray("bo");
+    QTest::newRow("a bad line, not stated")
+        << none << QByteArray("{\"recipient\":\"all\"}\n}\n{\"recipient\":\"all\"}") << QByteArray("obo");
 }
 
 void TestBatch::formsOfTheBody()
@@ -195,9 +206,10 @@ void TestBatch::badMessagesSpoilNoOthers()
     ServerOptions options;
     options.limits.payloadBytesMax = 10;
     const TestServer server(options);
-    const Answer answer =
-        post(server, R"({"messages":[{"msg_id":"a"},{"msg_id":true},3,{"ts":"now"},null,[],)"
-                     R"({"payload":"longer than ten"},{"msg_id":"b","payload":[1e400]}]})");
+    const Answer answer = post(
+        server,
+        R"({"messages":[{"recipient":"all","msg_id":"a"},{"recipient":"all","msg_id":true},3,{"recipient":"all","ts":"now"},null,[],)"
+        R"({"recipient":"all","payload":"longer than ten"},{"recipient":"all","msg_id":"b","payload":[1e400]}]})");
     QCOMPARE(answer.status, 200);
     QCOMPARE(json(answer)[QLatin1String("status")].toString(), QStringLiteral("partial"));
     QCOMPARE(letters(json(answer)), std::string("obbbbbbo"));
@@ -212,6 +224,9 @@ void TestBatch::badBodiesAreRefusedWhole_data()
     QTest::newRow("empty") << QByteArray(" ");
     QTest::newRow("array") << QByteArray("[{}]");
     QTest::newRow("no messages") << QByteArray("{\"payload\":1}");
+    QTest::newRow("another member") << QByteArray(R"({"recipient":"a","messages":[{"recipient":"b"}]})");
+    QTest::newRow("two lists") << QByteArray(
+        R"({"messages":[{"recipient":"a"}],"messages":[{"recipient":"b"}]})");
     QTest::newRow("no array") << QByteArray("{\"messages\":{}}");
     QTest::newRow("no message in it") << QByteArray("{\"messages\":[]}");
     QTest::newRow("malformed at its end") << QByteArray("{\"messages\":[{},{}]");
@@ -269,7 +284,8 @@ void TestBatch::statusOfTheWhole()
     obeyPayloads(server);
     std::string body;
     for (const QByteArray& payload : payloads.split(' '))
-        body += payload == "bad" ? "7\n" : "{\"payload\":\"" + payload.toStdString() + "\"}\n";
+        body +=
+            payload == "bad" ? "7\n" : R"({"recipient":"all","payload":")" + payload.toStdString() + "\"}\n";
     const Answer answer = post(server, body, lines);
     QCOMPARE(answer.status, status);
     QCOMPARE(json(answer)[QLatin1String("status")].toString(), word);
@@ -281,8 +297,8 @@ void TestBatch::redirectKeepsTheQuery()
 {
     TestServer server;
     obeyPayloads(server);
-    const Answer answer =
-        post(server, R"({"messages":[{"payload":"redirected"}]})", {}, "/send/batch?ack=all");
+    const Answer answer = post(server, R"({"messages":[{"recipient":"all","payload":"redirected"}]})", {},
+                               "/send/batch?ack=all");
     QCOMPARE(answer.status, 307);
     QCOMPARE(answer.header("location"), std::string("http://127.0.0.1:9/send/batch?ack=all"));
 }
@@ -296,9 +312,13 @@ void TestBatch::acknowledgementLevels()
                                                      : replica::Unavailable{};
         };
     });
-    QCOMPARE(post(server, "{}\n{}", lines, "/send/batch?ack=all").status, 200);
-    QCOMPARE(post(server, "{}\n{}", lines).status, 503);
-    QCOMPARE(post(server, "{}\n{}", lines, "/send/batch?ack=some").status, 400);
+    QCOMPARE(
+        post(server, "{\"recipient\":\"all\"}\n{\"recipient\":\"all\"}", lines, "/send/batch?ack=all").status,
+        200);
+    QCOMPARE(post(server, "{\"recipient\":\"all\"}\n{\"recipient\":\"all\"}", lines).status, 503);
+    QCOMPARE(post(server, "{\"recipient\":\"all\"}\n{\"recipient\":\"all\"}", lines, "/send/batch?ack=some")
+                 .status,
+             400);
 }
 
 void TestBatch::boundOnMessages()
@@ -306,10 +326,26 @@ void TestBatch::boundOnMessages()
     ServerOptions options;
     options.limits.batchMessagesMax = 3;
     const TestServer server(options);
-    QCOMPARE(post(server, "{}\n{}\n{}\n", lines).status, 200);
-    QCOMPARE(post(server, "{}\n{}\n{}\n{}\n", lines).status, 413);
-    QCOMPARE(post(server, R"({"messages":[{},{},{}]})").status, 200);
-    QCOMPARE(post(server, R"({"messages":[{},{},{},{}]})").status, 413);
+    QCOMPARE(
+        post(server, "{\"recipient\":\"all\"}\n{\"recipient\":\"all\"}\n{\"recipient\":\"all\"}\n", lines)
+            .status,
+        200);
+    QCOMPARE(
+        post(
+            server,
+            "{\"recipient\":\"all\"}\n{\"recipient\":\"all\"}\n{\"recipient\":\"all\"}\n{\"recipient\":\"all\"}\n",
+            lines)
+            .status,
+        413);
+    QCOMPARE(
+        post(server, R"({"messages":[{"recipient":"all"},{"recipient":"all"},{"recipient":"all"}]})").status,
+        200);
+    QCOMPARE(
+        post(
+            server,
+            R"({"messages":[{"recipient":"all"},{"recipient":"all"},{"recipient":"all"},{"recipient":"all"}]})")
+            .status,
+        413);
 }
 
 void TestBatch::boundsOfTheQueueHoldForEach()
@@ -317,11 +353,13 @@ void TestBatch::boundsOfTheQueueHoldForEach()
     ServerOptions options;
     options.limits.pendingSubmissionsMax = 2;
     const TestServer server(options);
-    const Answer answer = post(server, "{}\n{}\n{}\n", lines);
+    const Answer answer =
+        post(server, "{\"recipient\":\"all\"}\n{\"recipient\":\"all\"}\n{\"recipient\":\"all\"}\n", lines);
     QCOMPARE(answer.status, 200);
     QCOMPARE(letters(json(answer)), std::string("ooe"));
     QCOMPARE(resultOf(answer, 2)[QLatin1String("outcome")].toString(), QStringLiteral("rejected"));
-    QCOMPARE(letters(json(post(server, "{}\n{}\n", lines))), std::string("oo"));
+    QCOMPARE(letters(json(post(server, "{\"recipient\":\"all\"}\n{\"recipient\":\"all\"}\n", lines))),
+             std::string("oo"));
 }
 
 } // namespace dsmsg::test

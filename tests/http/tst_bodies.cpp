@@ -76,19 +76,16 @@ void TestBodies::areReadAsTheyWereMeant_data()
                         const std::string& headers = {}) { QTest::newRow(name) << body << headers << draft; };
     add("byte-order mark", "\xef\xbb\xbf{\"msg_id\":\"a\",\"recipient\":\"bob\"}", "a unknown>bob \"\"");
     std::string utf16 = "\xff\xfe";
-    for (const char c : "{\"msg_id\":\"a\",\"payload\":7}"s)
+    for (const char c : R"({"recipient":"all","msg_id":"a","payload":7})"s)
         utf16 += {c, '\0'};
     add("UTF-16", utf16, "a unknown>all 7");
     add("ids and names that are numbers", R"({"msg_id":17,"sender":2,"recipient":3})", "17 2>3 \"\"");
-    add("a time in quotes", R"({"msg_id":"a","ts":"1700000000.5"})",
+    add("a time in quotes", R"({"recipient":"all","msg_id":"a","ts":"1700000000.5"})",
         "a unknown>all \"\" of 1700000000500000");
-    add("members that are not ours", R"({"msg_id":"a","to":"bob","id":1,"block":2,"tl":3,"data":4})",
-        "a unknown>all \"\"");
-    add("a slip beside the right name", R"({"msg_id":"a","recipient":"bob","recepient":"eve"})",
-        "a unknown>bob \"\"");
-    add("deflate", qCompress("{\"msg_id\":\"a\"}").mid(4).toStdString(), "a unknown>all \"\"",
-        "Content-Encoding: deflate\r\n");
-    add("not encoded", R"({"msg_id":"a"})", "a unknown>all \"\"", "Content-Encoding: Identity\r\n");
+    add("deflate", qCompress(R"({"recipient":"all","msg_id":"a"})").mid(4).toStdString(),
+        "a unknown>all \"\"", "Content-Encoding: deflate\r\n");
+    add("not encoded", R"({"recipient":"all","msg_id":"a"})", "a unknown>all \"\"",
+        "Content-Encoding: Identity\r\n");
 }
 
 void TestBodies::areReadAsTheyWereMeant()
@@ -113,7 +110,15 @@ void TestBodies::areRefusedInWords_data()
     };
     add("a slip in a name", R"({"recepient":"bob","payload":1})", 400, "did you mean recipient?");
     add("capitals", R"({"Payload":1})", 400, "did you mean payload?");
-    add("camel case", R"({"other":1,"msgId":"a"})", 400, "did you mean msg_id?");
+    add("camel case", R"({"msgId":"a"})", 400, "did you mean msg_id?");
+    add("a slip beside the right name", R"({"recipient":"bob","recepient":"eve"})", 400, "recepient");
+    add("another word for the recipient", R"({"to":"bob"})", 400, "did you mean recipient?");
+    add("another word for the payload", R"({"recipient":"bob","body":1})", 400, "did you mean payload?");
+    add("an option of the job", R"({"recipient":"bob","attempts":1})", 400, "belongs inside job");
+    add("two recipients", R"({"recipient":"bob","recipient":"eve"})", 400, "is given twice");
+    add("no recipient", R"({"payload":1})", 400, "recipient is missing");
+    add("a null recipient", R"({"recipient":null})", 400, "recipient is missing");
+    add("an empty recipient", R"({"recipient":""})", 400, "recipient is missing");
     add("milliseconds", R"({"ts":1797566808500})", 400,
         "ts is in the year 58932: send seconds, not milliseconds");
     add("microseconds", R"({"ts":1797566808500000})", 400, "send seconds, not");
@@ -138,7 +143,7 @@ void TestBodies::areRefusedInWords()
 
 void TestBodies::linesOfAJoinedFileAreAllRead()
 {
-    const std::string marked = "\xef\xbb\xbf{\"msg_id\":\"a\"}\r\n";
+    const std::string marked = "\xef\xbb\xbf{\"recipient\":\"all\",\"msg_id\":\"a\"}\r\n";
     const Sent sent = post("/send/batch", marked + "\r\n" + marked);
     QCOMPARE(sent.answer.status, 200);
     QCOMPARE(sent.drafts, std::vector(2, "a unknown>all \"\""s));

@@ -40,7 +40,7 @@ class TestHeaders : public QObject
     }
     static Sent sendWith(const std::string& headers)
     {
-        return post("/send", R"({"headers":)" + headers + "}");
+        return post("/send", R"({"recipient":"all","headers":)" + headers + "}");
     }
     static QByteArray listed(const messaging::Headers& headers)
     {
@@ -111,13 +111,6 @@ private Q_SLOTS:
         QCOMPARE(sized(0, 1), 400);
     }
 
-    /// A member "header" is ignored, as older clients expect. Other misspelled names are still refused.
-    void aMemberCalledHeaderIsNoSlip()
-    {
-        QCOMPARE(post("/send", R"({"header":"x"})").answer.status, 200);
-        QCOMPARE(post("/send", R"({"header":"x","recipent":"bob"})").answer.status, 400);
-    }
-
     /// A bridge tells by this answer whether a node knows headers.
     void wrongHeadersAreNamedBeforeALongId()
     {
@@ -135,7 +128,8 @@ private Q_SLOTS:
 
         // The largest one fits in its JSON form, too, as an export has it.
         const std::string bytes(http::HttpLimits().payloadBytesMax, '\xff');
-        const Sent sent = post("/send", R"({"payload":)" + messaging::jsonFormOf("image/png", bytes) + "}");
+        const Sent sent = post("/send", R"({"recipient":"all","payload":)" +
+                                            messaging::jsonFormOf("image/png", bytes) + "}");
         QVERIFY(sent.draft.payload == bytes);
     }
 
@@ -146,38 +140,40 @@ private Q_SLOTS:
         const auto row = [](const char* given, const char* expected) {
             QTest::newRow(given) << QByteArray(given) << QByteArray(expected);
         };
-        row(R"({"priority":5,"group":"acme"})", "5/acme");
-        row(R"({"priority":-2.6})", "-3/");
-        row(R"({"priority":300})", "9/");
-        row(R"({"priority":-1e30})", "-9/");
-        for (const char* none :
-             {R"({"priority":0,"group":""})", R"({"priority":0.4})", R"({"priority":null,"group":null})",
-              R"({"priority":"high","group":7})", R"({"priority":"5","group":true})",
-              R"({"priority":[1],"group":{"a":"b"}})", R"({"priorty":1,"groups":"a"})"})
-            row(none, "/");
+        row(R"("priority":5,"group":"acme")", "5/acme");
+        row(R"("priority":-9.0)", "-9/");
+        row(R"("priority":0,"group":"")", "/");
+        row(R"("priority":null,"group":null)", "/");
+        for (const char* wrong : {R"("priority":-2.6)", R"("priority":10)", R"("priority":-1e30)",
+                                  R"("priority":"5")", R"("priority":[1])", R"("group":true)",
+                                  R"("group":{"a":"b"})", R"("priorty":1)", R"("job":"x")"})
+            row(wrong, "refused");
     }
     void priorityAndGroupAreTheSameInJsonAndCbor()
     {
         QFETCH(const QByteArray, given);
         QFETCH(const QByteArray, expected);
-        const Sent sent = post("/send", given.toStdString());
-        QCOMPARE(sent.answer.status, 200);
-        QCOMPARE(rankOf(sent.draft), expected);
-        QCOMPARE(rankOf(post("/replicate", R"({"msg":)" + given.toStdString() + "}").draft), expected);
+        const QByteArray message = R"({"recipient":"jobs",)" + given + "}";
+        const auto rankIn = [](const Sent& sent) {
+            return sent.answer.status == 400 ? QByteArray("refused") : rankOf(sent.draft);
+        };
+        QCOMPARE(rankIn(post("/send", message.toStdString())), expected);
+        QCOMPARE(rankIn(post("/replicate", R"({"msg":)" + message.toStdString() + "}")), expected);
 
-        const auto frame = QJsonDocument::fromJson(R"({"type":"pub","ref":1,"message":)" + given + "}");
+        const auto frame = QJsonDocument::fromJson(R"({"type":"pub","ref":1,"message":)" + message + "}");
         const auto read =
             api::readCborFrame(QCborValue::fromJsonValue(frame.object()).toCbor().toStdString(), {});
         const auto* draft = std::get_if<replica::Draft>(&std::get<api::PubFrame>(read).messages.at(0));
-        QVERIFY(draft != nullptr);
-        QCOMPARE(rankOf(*draft), expected);
+        QCOMPARE(draft != nullptr ? rankOf(*draft) : QByteArray("refused"), expected);
     }
 
     void priorityAndGroupHaveBounds()
     {
-        QCOMPARE(rankOf(post("/send", R"({"priority":-1e999})").draft), QByteArray("-9/"));
+        QCOMPARE(post("/send", R"({"recipient":"jobs","priority":-1e999})").answer.status, 400);
         const auto withGroupOf = [](std::size_t bytes) {
-            return post("/send", R"({"group":)" + ('"' + std::string(bytes, 'g') + '"') + "}").answer.status;
+            return post("/send",
+                        R"({"recipient":"all","group":)" + ('"' + std::string(bytes, 'g') + '"') + "}")
+                .answer.status;
         };
         QCOMPARE(withGroupOf(256), 200);
         QCOMPARE(withGroupOf(257), 400);
@@ -185,13 +181,14 @@ private Q_SLOTS:
 
     void aWebhookNamesWhatItsQueueNeeds()
     {
-        const Sent taken = post("/in/jobs?delay=1.5&key=k&priority=-12&group=a%20b", "1");
+        const Sent taken = post("/in/jobs?delay=1.5&key=k&priority=-9&group=a%20b", "1");
         QCOMPARE(rankOf(taken.draft), QByteArray("-9/a b"));
         QVERIFY(taken.draft.delay == Duration(1'500'000) && taken.draft.key == "k");
-        const Sent timed = post("/in/jobs?at=1700000000&priority=high", "1");
+        const Sent timed = post("/in/jobs?at=1700000000", "1");
         QVERIFY(timed.draft.at == UnixTime(std::chrono::seconds(1'700'000'000)) && !timed.draft.priority);
-        for (const char* query : {"delay=-1", "delay=soon", "delay=1e13", "at=soon", "at=1700000000000",
-                                  "at=1700000000&delay=1", "ttl=1&delay=2", "group=%FF"})
+        for (const char* query :
+             {"delay=-1", "delay=soon", "delay=1e13", "at=soon", "at=1700000000000", "at=1700000000&delay=1",
+              "ttl=1&delay=2", "group=%FF", "priority=high", "priority=-12", "priority=1.5", "keep_first=1"})
             QVERIFY2(post(std::string("/in/jobs?") + query, "1").answer.status == 400, query);
         QCOMPARE(post("/in/jobs?group=" + std::string(257, 'g'), "1").answer.status, 400);
     }

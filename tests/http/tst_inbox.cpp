@@ -179,7 +179,7 @@ private Q_SLOTS:
         post(server, "/inbox/bob/ack", R"({"seq":4})");
         QCOMPARE(cursorOf(post(server, "/inbox/bob/cursor", R"({"seq":1})")), 1);
         QCOMPARE(seqsOf(json(get(server, "/inbox/bob"))), (QList<int>{3, 4}));
-        post(server, "/send", "{}");
+        post(server, "/send", R"({"recipient":"all"})");
         QCOMPARE(cursorOf(post(server, "/inbox/bob/cursor", R"({"seq":"last"})")), 1);
         QCOMPARE(cursorOf(remove(server, "/inbox/bob")), 0);
         server.inHttp([](FakeGateway& gateway, api::Api&) { QVERIFY(gateway.cursors.empty()); });
@@ -469,10 +469,10 @@ private Q_SLOTS:
     void aMessageMayHaveATtl()
     {
         TestServer server;
-        QCOMPARE(post(server, "/send", R"({"msg_id":"a","ttl":1.25})").status, 200);
+        QCOMPARE(post(server, "/send", R"({"recipient":"all","msg_id":"a","ttl":1.25})").status, 200);
         for (const char* ttl : {"0", "-1", "\"1 h\"", "1e300", "true"})
             QCOMPARE(post(server, "/send", std::string(R"({"ttl":)") + ttl + "}").status, 400);
-        QCOMPARE(post(server, "/send", R"({"ttl":null})").status, 200);
+        QCOMPARE(post(server, "/send", R"({"recipient":"all","ttl":null})").status, 200);
         ServerOptions kept = mixed();
         kept.messages[0].message.ttl = 1500ms;
         const TestServer reading(kept);
@@ -491,9 +491,9 @@ private Q_SLOTS:
                 return gateway.accept(submission);
             };
         });
-        post(server, "/send", R"({"ttl":1.25})");
-        post(server, "/send", R"({"ttl":0.0000001})"); // not less than there is
-        post(server, "/send", "{}");
+        post(server, "/send", R"({"recipient":"all","ttl":1.25})");
+        post(server, "/send", R"({"recipient":"all","ttl":0.0000001})"); // not less than there is
+        post(server, "/send", R"({"recipient":"all"})");
         QCOMPARE(seen, (std::vector<std::optional<Duration>>{1250ms, 1us, std::nullopt}));
     }
 
@@ -507,10 +507,11 @@ private Q_SLOTS:
                 return accepted;
             };
         });
-        const QJsonObject gone = json(post(server, "/send", R"({"msg_id":"gone"})"));
+        const QJsonObject gone = json(post(server, "/send", R"({"recipient":"all","msg_id":"gone"})"));
         QCOMPARE(gone[QLatin1String("expired")], QJsonValue(true));
         QCOMPARE(gone[QLatin1String("msg_id")].toString(), QStringLiteral("gone"));
-        QVERIFY(!json(post(server, "/send", R"({"msg_id":"new"})")).contains(QLatin1String("expired")));
+        QVERIFY(!json(post(server, "/send", R"({"recipient":"all","msg_id":"new"})"))
+                     .contains(QLatin1String("expired")));
     }
 };
 

@@ -40,7 +40,7 @@ private Q_SLOTS:
         };
         row("POST", "/cluster/retention", R"({"recipent":"bob","max_messages":1})",
             "unknown member \"recipent\"; did you mean recipient? Known here: recipient, max_age, max_messages, "
-            "max_bytes, forget_ids_after, last_value, unstored, quota, filter and warning. Nothing was changed.");
+            "max_bytes, forget_ids_after, last_value, unstored, quota, filter and warning.");
         row("POST", "/cluster/retention?recipient=bob", R"({"max_messages":1})", "parameter \"recipient\"");
         row("DELETE", "/cluster/retention?recipent=bob", "", "did you mean recipient?");
         row("DELETE", "/cluster/retention", R"({"recipient":"bob"})", "in the query");
@@ -82,13 +82,6 @@ private Q_SLOTS:
             const messaging::RetentionRule first{std::nullopt, {{}, 9, 0}};
             QCOMPARE(gateway.retention.rules, std::vector<messaging::RetentionRule>{first});
         });
-    }
-
-    /// Existing clients send members of their own with their messages.
-    void aMessageMaySayMore()
-    {
-        const TestServer server;
-        QCOMPARE(ask(server, request("POST", "/send", R"({"payload":1,"trace":"x"})", jsonBody)).status, 200);
     }
 
     /// Routes that take no arguments have always taken any body.

@@ -17,7 +17,7 @@ std::string postOf(std::string_view origin, std::string_view target = "/send")
     std::string headers = "Content-Type: text/plain\r\n";
     if (!origin.empty())
         headers.append("Origin: ").append(origin).append("\r\n");
-    return request("POST", target, "{}", headers);
+    return request("POST", target, R"({"recipient":"all"})", headers);
 }
 
 std::size_t stored(TestServer& server)

@@ -138,8 +138,8 @@ void TestProtocol::continueWaitsForEarlierAnswers()
     TestServer server;
     server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = true; });
     RawClient client(server);
-    client.send(request("POST", "/send", "{}") +
-                "POST /send HTTP/1.1\r\nHost: a\r\nExpect: 100-continue\r\nContent-Length: 2\r\n\r\n");
+    client.send(request("POST", "/send", R"({"recipient":"all"})") +
+                "POST /send HTTP/1.1\r\nHost: a\r\nExpect: 100-continue\r\nContent-Length: 19\r\n\r\n");
     QVERIFY(server.waitFor([](FakeGateway& gateway, api::Api&) { return gateway.held.size() == 1; }));
     server.inHttp([](FakeGateway& gateway, api::Api&) {
         gateway.hold = false;
@@ -147,7 +147,7 @@ void TestProtocol::continueWaitsForEarlierAnswers()
     });
     QCOMPARE(client.answer()->status, 200);
     QCOMPARE(client.answer(true)->status, 100);
-    client.send("{}");
+    client.send(R"({"recipient":"all"})");
     QCOMPARE(client.answer()->status, 200);
 }
 
@@ -323,15 +323,15 @@ void TestProtocol::chunkedBodyIsTakenApart()
     TestServer server;
     RawClient client(server);
     client.send("POST /send HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: Chunked\r\n\r\n"
-                "d;name=value\r\n{\"payload\":\"1\r\n3\r\n23\"\r\n1\r\n}\r\n0\r\nTrailer: x\r\n\r\n" +
+                "f;name=value\r\n{\"recipient\":\"1\r\n3\r\n23\"\r\n1\r\n}\r\n0\r\nTrailer: x\r\n\r\n" +
                 request("GET", "/livez"));
     QCOMPARE(client.answer()->status, 200);
     QCOMPARE(client.answer()->body, std::string(R"({"status":"ok"})"));
     server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = true; });
     client.send(
-        "POST /send HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n11\r\n{\"payload\":\"1234\"\r\n1\r\n}\r\n0\r\n\r\n");
+        "POST /send HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n13\r\n{\"recipient\":\"1234\"\r\n1\r\n}\r\n0\r\n\r\n");
     QVERIFY(server.waitFor([](FakeGateway& gateway, api::Api&) {
-        return gateway.held.size() == 1 && gateway.held[0].draft.payload == "\"1234\"";
+        return gateway.held.size() == 1 && gateway.held[0].draft.recipient == "1234";
     }));
 }
 
@@ -339,10 +339,11 @@ void TestProtocol::bytesOneAtATime()
 {
     const TestServer server;
     RawClient client(server);
-    for (const std::string& bytes :
-         {request("POST", "/send", R"({"payload":[1,2]})"),
-          std::string(
-              "POST /send HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n2\r\n{}\r\n0\r\n\r\n")}) {
+    for (
+        const std::string& bytes :
+        {request("POST", "/send", R"({"recipient":"all","payload":[1,2]})"),
+         std::string(
+             "POST /send HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\nf\r\n{\"recipient\":1}\r\n0\r\n\r\n")}) {
         for (const char c : bytes)
             client.send(std::string_view(&c, 1));
         const auto answer = client.answer();
@@ -429,7 +430,7 @@ void TestProtocol::pipelinedBeyondTheBoundIsNotRead()
     RawClient client(server);
     std::string many;
     for (int i = 0; i < 20; ++i)
-        many += request("POST", "/send", "{}");
+        many += request("POST", "/send", R"({"recipient":"all"})");
     client.send(many);
     QVERIFY(server.waitFor([](FakeGateway& gateway, api::Api&) { return gateway.held.size() == 4; }));
     server.inHttp([](FakeGateway&, api::Api& front) { QCOMPARE(front.server().counters().requests, 4U); });
@@ -451,7 +452,7 @@ void TestProtocol::corsOnEveryAnswer_data()
     const std::string origin = "Origin: http://dash\r\n";
     row("200", request("GET", "/livez", {}, origin), 200);
     row("204", request("OPTIONS", "/send", {}, origin), 204);
-    row("307", request("POST", "/send", "{}", origin), 307);
+    row("307", request("POST", "/send", R"({"recipient":"all"})", origin), 307);
     row("400", request("POST", "/send", "{", origin), 400);
     row("400 framing", request("GET", "/livez", {}, origin + "Content-Length: x\r\n"), 400);
     row("404", request("GET", "/nothing", {}, origin), 404);
@@ -499,7 +500,9 @@ void TestProtocol::onlyAllowedOrigins()
 void TestProtocol::deepJsonIs400()
 {
     const TestServer server;
-    QCOMPARE(ask(server, request("POST", "/send", R"({"payload":)" + nested(200) + "}")).status, 200);
+    QCOMPARE(
+        ask(server, request("POST", "/send", R"({"recipient":"all","payload":)" + nested(200) + "}")).status,
+        200);
     QCOMPARE(ask(server, request("POST", "/send", R"({"payload":)" + nested(100'000) + "}")).status, 400);
     QCOMPARE(ask(server, request("POST", "/send", std::string(1'000'000, '['))).status, 400);
 }

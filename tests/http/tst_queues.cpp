@@ -50,7 +50,7 @@ private Q_SLOTS:
         QCOMPARE(to(server, "POST", "/queue/q/take", "").status, 200);
         const Answer settled = to(
             server, "POST", "/queue/q/settle",
-            R"({"results":[{"lease":"5.6","do":"retry","after":0,"reason":"r"}],"send":[{"msg_id":"m"}]})");
+            R"({"results":[{"lease":"5.6","do":"retry","after":0,"reason":"r"}],"send":[{"recipient":"all","msg_id":"m"}]})");
         QCOMPARE(json(settled)[QLatin1String("results")][0][QLatin1String("state")].toString(),
                  QStringLiteral("waiting"));
         const auto& settle = std::get<queues::SettleJobs>(wish);
@@ -128,8 +128,8 @@ private Q_SLOTS:
         row("PUT", "/queue/q/schedules", R"({"name":"n"})", "needs name and cron");
         row("PUT", "/queue/q/schedules", R"({"name":"n","cron":"@daily","message":{"msg_id":"m"}})",
             "msg_id");
-        row("POST", "/send", R"({"delay":1,"at":1})", "give delay or at, not both");
-        row("POST", "/send", R"({"at":1700000000000})", "at");
+        row("POST", "/send", R"({"recipient":"all","delay":1,"at":1})", "give delay or at, not both");
+        row("POST", "/send", R"({"recipient":"all","at":1700000000000})", "at");
     }
     void whatIsWrongIsRefusedInWords()
     {

@@ -172,7 +172,7 @@ void TestRoutes::whoPrefersItGetsAShortAnswer()
     const TestServer server;
     RawClient client(server);
     client.send("POST /send HTTP/1.1\r\nHost: a\r\nPrefer: respond-async, Return=minimal\r\n"
-                "Content-Length: 15\r\n\r\n{\"payload\":\"x\"}");
+                "Content-Length: 17\r\n\r\n{\"recipient\":\"x\"}");
     const auto answer = client.answer();
     QVERIFY(answer);
     QCOMPARE(answer->header("preference-applied"), std::string("return=minimal"));
@@ -184,7 +184,8 @@ void TestRoutes::sendDefaults()
 {
     TestServer server;
     for (const char* body :
-         {"{}", R"({"sender":null,"recipient":null,"msg_id":null,"ts":null})", R"({"msg_id":""})"}) {
+         {R"({"recipient":"all"})", R"({"sender":null,"recipient":"all","msg_id":null,"ts":null})",
+          R"({"recipient":"all","msg_id":""})"}) {
         server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = true; });
         RawClient client(server);
         client.send(request("POST", "/send", body));
@@ -208,15 +209,15 @@ void TestRoutes::sendKeepsWhatItIsGiven()
     TestServer server;
     server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = true; });
     RawClient client(server);
-    client.send(request(
-        "POST", "/send",
-        R"({"msg_id":"m\u00e9","sender":"a\"b","recipient":"","ts":1700000000.5,"payload":null,"other":[1]})"));
+    client.send(
+        request("POST", "/send",
+                R"({"msg_id":"m\u00e9","sender":"a\"b","recipient":" ","ts":1700000000.5,"payload":null})"));
     QVERIFY(server.waitFor([](FakeGateway& gateway, api::Api&) { return gateway.held.size() == 1; }));
     server.inHttp([](FakeGateway& gateway, api::Api&) {
         const replica::Draft& draft = gateway.held[0].draft;
         QCOMPARE(draft.msgId, std::string("m\xc3\xa9"));
         QCOMPARE(draft.sender, std::string("a\"b"));
-        QCOMPARE(draft.recipient, std::string());
+        QCOMPARE(draft.recipient, std::string(" "));
         QCOMPARE(draft.payload, std::string("null"));
         QCOMPARE(draft.ts->time_since_epoch().count(), 1'700'000'000'500'000);
     });
@@ -238,7 +239,7 @@ void TestRoutes::payloadsGoThroughToTheDigit()
     TestServer server(options);
     server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = true; });
     RawClient client(server);
-    client.send(request("POST", "/send", "{\"payload\": " + payload.toStdString() + " }"));
+    client.send(request("POST", "/send", R"({"recipient":"all","payload": )" + payload.toStdString() + " }"));
     QVERIFY(server.waitFor([](FakeGateway& gateway, api::Api&) { return gateway.held.size() == 1; }));
     server.inHttp([&payload](FakeGateway& gateway, api::Api&) {
         QCOMPARE(gateway.held[0].draft.payload, payload.toStdString());
@@ -321,7 +322,7 @@ void TestRoutes::timestampsOfASend()
     TestServer server;
     server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = true; });
     RawClient client(server);
-    client.send(request("POST", "/send", "{\"ts\":" + ts.toStdString() + "}"));
+    client.send(request("POST", "/send", R"({"recipient":"all","ts":)" + ts.toStdString() + "}"));
     QVERIFY(server.waitFor([](FakeGateway& gateway, api::Api&) { return gateway.held.size() == 1; }));
     server.inHttp([micros](FakeGateway& gateway, api::Api&) {
         QCOMPARE(gateway.held[0].draft.ts->time_since_epoch().count(), micros);
@@ -338,13 +339,13 @@ void TestRoutes::sendRedirectsWithItsQuery()
             return replica::Redirected{"http://127.0.0.1:8001"};
         };
     });
-    const Answer answer = ask(server, request("POST", "/send?ack=all&x=%20y", "{}"));
+    const Answer answer = ask(server, request("POST", "/send?ack=%61ll", R"({"recipient":"all"})"));
     QCOMPARE(answer.status, 307);
-    QCOMPARE(answer.header("location"), std::string("http://127.0.0.1:8001/send?ack=all&x=%20y"));
+    QCOMPARE(answer.header("location"), std::string("http://127.0.0.1:8001/send?ack=%61ll"));
     QCOMPARE(json(answer)[QStringLiteral("status")].toString(), QStringLiteral("redirect"));
     QCOMPARE(json(answer)[QStringLiteral("leader_url")].toString(), QStringLiteral("http://127.0.0.1:8001"));
     QCOMPARE(json(answer)[QStringLiteral("reason")].toString(), QStringLiteral("node_is_not_leader"));
-    QCOMPARE(ask(server, request("POST", "/replicate", R"({"msg":{}})")).header("location"),
+    QCOMPARE(ask(server, request("POST", "/replicate", R"({"msg":{"recipient":"all"}})")).header("location"),
              std::string("http://127.0.0.1:8001/replicate"));
 }
 
@@ -389,7 +390,7 @@ void TestRoutes::sendRefusals()
     server.inHttp([&refusal](FakeGateway& gateway, api::Api&) {
         gateway.decide = [refusal](const replica::Submission&) { return refusal; };
     });
-    const Answer answer = ask(server, request("POST", "/send", "{}"));
+    const Answer answer = ask(server, request("POST", "/send", R"({"recipient":"all"})"));
     QCOMPARE(answer.status, status);
     QCOMPARE(answer.header("retry-after"), std::string("1"));
     const QJsonObject body = json(answer);
@@ -405,8 +406,10 @@ void TestRoutes::acknowledgementLevels()
     TestServer server;
     server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = true; });
     RawClient client(server);
-    client.send(request("POST", "/send", "{}") + request("POST", "/send?ack=leader", "{}") +
-                request("POST", "/send?ack=quorum", "{}") + request("POST", "/send?ack=all", "{}"));
+    client.send(request("POST", "/send", R"({"recipient":"all"})") +
+                request("POST", "/send?ack=leader", R"({"recipient":"all"})") +
+                request("POST", "/send?ack=quorum", R"({"recipient":"all"})") +
+                request("POST", "/send?ack=all", R"({"recipient":"all"})"));
     QVERIFY(server.waitFor([](FakeGateway& gateway, api::Api&) { return gateway.held.size() == 4; }));
     server.inHttp([](FakeGateway& gateway, api::Api&) {
         const std::array levels{replica::AckLevel::Default, replica::AckLevel::Leader,
@@ -543,14 +546,16 @@ void TestRoutes::pageBodyIsBounded()
 void TestRoutes::replicate()
 {
     TestServer server;
-    const Answer answer =
-        ask(server, request("POST", "/replicate",
-                            R"({"msg":{"msg_id":"m","seq":77,"corrected_ts":1,"ts":2,"original_ts":3}})"));
+    const Answer answer = ask(
+        server,
+        request(
+            "POST", "/replicate",
+            R"({"msg":{"recipient":"all","msg_id":"m","seq":77,"corrected_ts":1,"ts":2,"original_ts":3}})"));
     QCOMPARE(answer.status, 200);
     QCOMPARE(answer.body, std::string(R"({"status":"ok","seq":1,"msg_id":"m"})"));
     server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = true; });
     RawClient client(server);
-    client.send(request("POST", "/replicate", R"({"msg":{"ts":2,"original_ts":3}})"));
+    client.send(request("POST", "/replicate", R"({"msg":{"recipient":"all","ts":2,"original_ts":3}})"));
     QVERIFY(server.waitFor([](FakeGateway& gateway, api::Api&) { return gateway.held.size() == 1; }));
     server.inHttp([](FakeGateway& gateway, api::Api&) {
         QCOMPARE(gateway.held[0].draft.ts->time_since_epoch().count(), 3'000'000);

@@ -18,7 +18,7 @@ constexpr const char* greedy = "127.0.0.2";
 constexpr int pipelined = 50;          ///< below the limit of one connection
 constexpr std::size_t shareOfTwo = 64; ///< while the other one asks for little
 
-const std::string oneSend = request("POST", "/send", "{\"payload\":1}");
+const std::string oneSend = request("POST", "/send", R"({"recipient":"all","payload":1})");
 
 void holdAll(TestServer& server)
 {

@@ -28,7 +28,8 @@ QJsonObject pub(int ref, int count = 1)
 {
     QJsonArray messages;
     for (int i = 0; i < count; ++i)
-        messages.append(QJsonObject{{QStringLiteral("msg_id"), QStringLiteral("m%1").arg(ref + i)}});
+        messages.append(QJsonObject{{QStringLiteral("recipient"), QStringLiteral("all")},
+                                    {QStringLiteral("msg_id"), QStringLiteral("m%1").arg(ref + i)}});
     return {{QStringLiteral("type"), QStringLiteral("pub")},
             {QStringLiteral("ref"), ref},
             {QStringLiteral("messages"), messages}};
@@ -175,7 +176,7 @@ void TestWs::aSingleMessage()
     const TestServer server;
     WsClient client(url(server), QStringLiteral("dsmsg.json"));
     QVERIFY(client.open());
-    client.send(frame(R"({"type":"pub","ref":5,"message":{"payload":[1]}})"));
+    client.send(frame(R"({"type":"pub","ref":5,"message":{"recipient":"all","payload":[1]}})"));
     QCOMPARE(client.results(1)[0].toObject()[QLatin1String("ref")].toInt(), 5);
 }
 
@@ -185,7 +186,7 @@ void TestWs::whoPrefersItGetsShortResults()
     RawClient client(server);
     client.send(upgradeRequest("Prefer: return=minimal\r\n"));
     QCOMPARE(client.answer(true).value_or(Answer{}).status, 101);
-    client.send(rawFrame(0x81, R"({"type":"pub","ref":7,"message":{}})"));
+    client.send(rawFrame(0x81, R"({"type":"pub","ref":7,"message":{"recipient":"all"}})"));
     const std::string_view result = R"([{"ref":7,"status":"ok","seq":1,"committed":true,"duplicate":false}])";
     while (client.leftover().find(result) == std::string::npos)
         QVERIFY2(client.waitBytes(5000), client.leftover().c_str());
@@ -236,11 +237,11 @@ void TestWs::payloadsKeepTheirDigits()
     WsClient cbor(url(server), QStringLiteral("dsmsg.cbor"));
     QVERIFY(json.open());
     QVERIFY(cbor.open());
-    json.sendText(QStringLiteral(R"({"type":"pub","ref":0,"messages":[{"payload":%1}]})")
+    json.sendText(QStringLiteral(R"({"type":"pub","ref":0,"messages":[{"recipient":"all","payload":%1}]})")
                       .arg(QString::fromUtf8(digits)));
     const QCborMap message{{QStringLiteral("payload"), " " + digits + "\n"},
                            {QStringLiteral("ts"), 1.5},
-                           {QStringLiteral("else"), QCborArray{1, QCborMap{{1, 2}}}}};
+                           {QStringLiteral("recipient"), QStringLiteral("all")}};
     cbor.sendBinary(QCborMap{{QStringLiteral("type"), QStringLiteral("pub")},
                              {QStringLiteral("ref"), 0},
                              {QStringLiteral("messages"), QCborArray{message}}}
@@ -258,7 +259,8 @@ void TestWs::badMessagesSpoilNoOthers()
     const TestServer server;
     WsClient client(url(server));
     QVERIFY(client.open());
-    client.send(frame(R"({"type":"pub","ref":1,"messages":[{},{"sender":true},7,{"msg_id":"z"}]})"));
+    client.send(frame(
+        R"({"type":"pub","ref":1,"messages":[{"recipient":"all"},{"recipient":"all","sender":true},7,{"recipient":"all","msg_id":"z"}]})"));
     QMap<int, QString> statuses;
     for (const QJsonValue& result : client.results(4))
         statuses[result[QLatin1String("ref")].toInt()] = result[QLatin1String("status")].toString();
@@ -266,7 +268,8 @@ void TestWs::badMessagesSpoilNoOthers()
 
     WsClient cbor(url(server), QStringLiteral("dsmsg.cbor"));
     QVERIFY(cbor.open());
-    const QCborArray messages{QCborMap(), QCborMap{{QStringLiteral("payload"), QByteArray("{")}},
+    const QCborArray messages{QCborMap{{QStringLiteral("recipient"), QStringLiteral("all")}},
+                              QCborMap{{QStringLiteral("payload"), QByteArray("{")}},
                               QCborMap{{QStringLiteral("payload"), QStringLiteral("text")}},
                               QCborMap{{QStringLiteral("ts"), qInf()}}, 3};
     cbor.sendBinary(QCborMap{{QStringLiteral("type"), QStringLiteral("pub")},
@@ -308,7 +311,7 @@ void TestWs::acknowledgementLevels()
     server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = true; });
     WsClient client(url(server));
     QVERIFY(client.open());
-    client.send(frame(R"({"type":"pub","ref":0,"ack":"all","messages":[{}]})"));
+    client.send(frame(R"({"type":"pub","ref":0,"ack":"all","messages":[{"recipient":"all"}]})"));
     QTRY_VERIFY(server.waitFor([](FakeGateway& gateway, api::Api&) { return gateway.held.size() == 1; }));
     server.inHttp(
         [](FakeGateway& gateway, api::Api&) { QCOMPARE(gateway.held[0].ack, replica::AckLevel::All); });
@@ -345,7 +348,8 @@ void TestWs::windowBytesAreBounded()
     server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = true; });
     WsClient client(url(server));
     QVERIFY(client.open());
-    client.send(frame(R"({"type":"pub","ref":0,"messages":[{"payload":"longer than ten"},{"payload":1}]})"));
+    client.send(frame(
+        R"({"type":"pub","ref":0,"messages":[{"recipient":"all","payload":"longer than ten"},{"recipient":"all","payload":1}]})"));
     QCOMPARE(client.results(1)[0].toObject()[QLatin1String("ref")].toInt(), 1);
 }
 

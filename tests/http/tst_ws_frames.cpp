@@ -186,7 +186,8 @@ void TestWsFrames::bentFramesSpoilNobodyElse()
         if (bender.below(2) == 0)
             stranger.abort();
     }
-    decent.send(QJsonDocument::fromJson(R"({"type":"pub","ref":1,"messages":[{}]})").object());
+    decent.send(
+        QJsonDocument::fromJson(R"({"type":"pub","ref":1,"messages":[{"recipient":"all"}]})").object());
     QCOMPARE(decent.results(1).size(), 1);
 }
 

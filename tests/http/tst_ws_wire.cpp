@@ -44,7 +44,8 @@ constexpr unsigned lastFrame = 0x80;
 constexpr unsigned textFrame = 1;
 constexpr unsigned pingFrame = 0x89;
 
-const std::string published = R"({"type":"pub","ref":1,"message":{"msg_id":"a","payload":"é€😀"}})";
+const std::string published =
+    R"({"type":"pub","ref":1,"message":{"recipient":"all","msg_id":"a","payload":"é€😀"}})";
 
 bool awaitText(RawClient& client, std::string_view text)
 {
@@ -103,7 +104,7 @@ private Q_SLOTS:
         TestServer server;
         server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = true; });
         RawClient client(server);
-        client.send(request("POST", "/send", "{}") + upgradeOf() +
+        client.send(request("POST", "/send", R"({"recipient":"all"})") + upgradeOf() +
                     maskedFrame(lastFrame | textFrame, R"({"type":"credit","sub":9,"n":1})"));
         QVERIFY(server.waitFor([](FakeGateway& gateway, api::Api&) { return gateway.held.size() == 1; }));
         server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.release(false); });

@@ -44,7 +44,8 @@ class LongLog(Cluster):
         return self.began + seq / 100
 
     def send(self, *messages):
-        drafts = [{"ts": self.time_of(seq), "msg_id": f"m{seq}", "payload": "x" * 100, **message}
+        drafts = [{"ts": self.time_of(seq), "msg_id": f"m{seq}", "payload": "x" * 100,
+                   "recipient": "all", **message}
                   for seq, message in enumerate(messages, self.last + 1)]
         self.ok("POST", "/send/batch", {"messages": drafts})
         self.last += len(drafts)

@@ -36,7 +36,7 @@ class Lists(LimitTest):
             return "POST", f"/inbox/{name}/ack", {"seq": seq}
 
         self.start()
-        self.all_ok(("POST", "/send", {"msg_id": name}) for name in "ab")
+        self.all_ok(("POST", "/send", {"recipient": "all", "msg_id": name}) for name in "ab")
         self.all_ok(ack(f"i{n}") for n in range(50_000))
         self.hand_over(self.refill_follower())
         reason = self.refused(507, *ack("new"))

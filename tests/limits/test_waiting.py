@@ -50,7 +50,7 @@ class Waiting(LimitTest):
             links.append(link)
         for follower in self.followers:
             self.cluster.restart(follower)
-            self.ok("POST", "/send?ack=all", {}, node=follower)
+            self.ok("POST", "/send?ack=all", {"recipient": "all"}, node=follower)
         for link in links:
             link.close()
         self.check_work("other")

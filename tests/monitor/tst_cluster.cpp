@@ -127,7 +127,9 @@ private Q_SLOTS:
         QSignalSpy found(&monitor, &ClusterMonitor::leaderFound);
         constexpr int sent = 50;
         for (int i = 0; i < sent; ++i)
-            QVERIFY(cluster().client(leader).send({}).seq > 0);
+            QVERIFY(
+                cluster().client(leader).send({{QStringLiteral("recipient"), QStringLiteral("all")}}).seq >
+                0);
         NodeState* dead = monitor.nodes()->byId(ProcessCluster::id(leader));
         QTRY_VERIFY(dead->figures().durableIndex > sent);
         cluster().kill(leader);
@@ -216,9 +218,9 @@ private Q_SLOTS:
         call.setCluster(&monitor);
         call.setNode(monitor.nodes()->byId(ProcessCluster::id(cluster().othersThan(leader).front())));
         test::aim(call, QStringLiteral("POST"), QStringLiteral("/send"));
-        call.setBody(QVariantMap{{QStringLiteral("payload"), QStringLiteral("it's")}});
+        call.setBody(QVariantMap{{QStringLiteral("recipient"), QStringLiteral("it's")}});
         QSignalSpy redirected(&monitor, &ClusterMonitor::redirected);
-        QVERIFY2(call.curl().endsWith(QStringLiteral("'{\"payload\":\"it'\\''s\"}' ") +
+        QVERIFY2(call.curl().endsWith(QStringLiteral("'{\"recipient\":\"it'\\''s\"}' ") +
                                       call.node()->url().toString() + QStringLiteral("/send")),
                  qPrintable(call.curl()));
         call.run();

@@ -146,7 +146,7 @@ int TestFaultLab::send() const
     request.method = client::HttpRequest::Method::Post;
     request.url = leader() != nullptr ? leader()->url() : embedded_->urls().first();
     request.url.setPath(QStringLiteral("/send"));
-    request.body = R"({"payload":1})";
+    request.body = R"({"recipient":"all","payload":1})";
     std::optional<int> status;
     QObject owner;
     requests_->start(request, &owner, [&](const client::HttpReply& reply) { status = reply.status; });

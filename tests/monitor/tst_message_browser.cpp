@@ -162,7 +162,7 @@ void TestMessageBrowser::aBurstDoesNotBlock()
     for (int batch = 0; batch < batches; ++batch) {
         QByteArray body;
         for (int i = 0; i < perBatch; ++i)
-            body += "{\"payload\":{\"batch\":" + QByteArray::number(batch) +
+            body += R"({"recipient":"all","payload":{"batch":)" + QByteArray::number(batch) +
                     ",\"n\":" + QByteArray::number(i) + "}}\n";
         bodies.append(body);
     }

@@ -296,8 +296,8 @@ void TestMessagesPage::whatWasRemovedMeanwhileIsSaid()
         for (int i = 0; i < 3; ++i) {
             request.body.clear();
             for (int j = 0; j < 6; ++j)
-                request.body += "{\"msg_id\":\"large-" + QByteArray::number(6 * i + j) + "\",\"payload\":\"" +
-                                QByteArray(800'000, 'x') + "\"}\n";
+                request.body += R"({"recipient":"all","msg_id":"large-)" + QByteArray::number(6 * i + j) +
+                                "\",\"payload\":\"" + QByteArray(800'000, 'x') + "\"}\n";
             client_->request(request, client::Client::To::Leader, ignore);
         }
     };

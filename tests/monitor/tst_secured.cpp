@@ -54,7 +54,7 @@ private Q_SLOTS:
         ApiCall send;
         send.setCluster(&monitor_);
         test::aim(send, QStringLiteral("POST"), QStringLiteral("/send"));
-        send.setBody(QVariantMap{{QStringLiteral("payload"), 1}});
+        send.setBody(QVariantMap{{QStringLiteral("recipient"), QStringLiteral("all")}});
         for (NodeState* node : monitor_.nodes()->nodes()) { // two of them redirect
             send.setNode(node);
             send.run();

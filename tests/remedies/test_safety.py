@@ -44,7 +44,7 @@ class Safety(unittest.TestCase):
         follower = next(node for node in others if node is not leader)
         follower.pause()
         for path in "/send", "/send?ack=leader":
-            self.assertEqual(self.link(leader).ask("POST", path, {}).status, 503)
+            self.assertEqual(self.link(leader).ask("POST", path, {"recipient": "all"}).status, 503)
         follower.resume()
         self.assertIn('"n0" has a different replication mode',
                       dsmsg(cluster.folder, "status", "--node", cluster.addresses).stdout)
@@ -83,7 +83,7 @@ class Safety(unittest.TestCase):
         await_that(lambda: (status(leader)["redundancy"] or {}).get("working") == 3)
         frozen.pause()
         await_that(lambda: "T (stopped)" in Path(f"/proc/{frozen.process.pid}/status").read_text())
-        self.assertEqual(self.link(leader).ask("POST", "/send", {}).status, 200)
+        self.assertEqual(self.link(leader).ask("POST", "/send", {"recipient": "all"}).status, 200)
         refusal = self.link(leader).ask("DELETE", f"/cluster/members?id={healthy.name}")
         self.assertEqual(refusal.status, 409)
         frozen.resume()

@@ -59,6 +59,17 @@ Desk::Desk(std::size_t entriesInFlight, std::size_t batchMessages, std::size_t b
 {
 }
 
+messaging::StoredMessage stored(std::uint64_t seq, std::uint64_t index)
+{
+    messaging::StoredMessage first;
+    first.message.msgId = "first";
+    first.message.payload = "1";
+    first.seq = Seq(seq);
+    first.term = Term(1);
+    first.index = LogIndex(index);
+    return first;
+}
+
 void Desk::send(CorrelationId token, const std::string& id, AckLevel level, const std::string& payload)
 {
     Submission submission;
@@ -81,7 +92,7 @@ void Desk::apply(std::uint64_t index, const std::vector<std::string>& seqs, std:
     entry.index = LogIndex(index);
     entry.term = Term(term);
     for (const std::string& seq : seqs)
-        entry.messages.push_back({Seq(std::stoull(seq)), seq.ends_with('d')});
+        entry.messages.push_back({Seq(std::stoull(seq)), seq.ends_with('d'), marksOf(stored(0, 0).message)});
     commit = std::max(commit, entry.index);
     proposals.applied({entry});
 }

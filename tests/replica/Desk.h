@@ -44,5 +44,7 @@ private:
 };
 
 std::string describe(const Outcome& outcome);
+/// The first copy of what Desk::send() sends by default.
+messaging::StoredMessage stored(std::uint64_t seq, std::uint64_t index);
 
 } // namespace dsmsg::replica::testing

@@ -11,20 +11,6 @@ using namespace dsmsg;
 using namespace dsmsg::replica;
 using namespace dsmsg::replica::testing;
 
-namespace {
-
-messaging::StoredMessage stored(std::uint64_t seq, std::uint64_t index)
-{
-    messaging::StoredMessage first;
-    first.message.msgId = "first";
-    first.seq = Seq(seq);
-    first.term = Term(1);
-    first.index = LogIndex(index);
-    return first;
-}
-
-} // namespace
-
 class TestAcknowledgement : public QObject
 {
     Q_OBJECT
@@ -137,7 +123,7 @@ private Q_SLOTS:
         QCOMPARE(desk.proposals.size(), std::size_t(0));
     }
 
-    void aDuplicateWhoseFirstCopyIsGoneIsStillADuplicate()
+    void aDuplicateWhoseFirstCopyCannotBeReadMayBeAnotherMessage()
     {
         Desk desk;
         desk.send(1, "a");
@@ -146,7 +132,7 @@ private Q_SLOTS:
         desk.durable(9, 9, 0);
         desk.settle();
         desk.proposals.lookedUp(Seq(2), std::nullopt);
-        QCOMPARE(desk.answers(), std::string("1:accepted duplicate seq 2 at 0"));
+        QCOMPARE(desk.answers(), std::string("1:unknown"));
     }
 
     /// What is left of a removed message does not know its id; whoever asks for it does.

@@ -140,12 +140,12 @@ private Q_SLOTS:
         desk.settle();
         desk.proposals.leadershipLost("stepped down");
         QCOMPARE(desk.answers(), std::string());
-        desk.proposals.lookedUp(Seq(2), std::nullopt);
-        QCOMPARE(desk.answers(), std::string("1:accepted duplicate seq 2 at 0"));
+        desk.proposals.lookedUp(Seq(2), stored(2, 5));
+        QCOMPARE(desk.answers(), std::string("1:accepted duplicate seq 2 at 5 on n1,n2"));
     }
 
     /// The store that should have the first copy does not answer any more.
-    void aLookupThatNeverComesExpiresAsCommitted()
+    void aLookupThatNeverComesExpiresAsUnknown()
     {
         Desk desk;
         desk.send(1, "a");
@@ -155,7 +155,7 @@ private Q_SLOTS:
         desk.settle();
         desk.now += writeTimeout;
         desk.expire();
-        QCOMPARE(desk.answers(), std::string("1:committed seq 2"));
+        QCOMPARE(desk.answers(), std::string("1:unknown"));
         QVERIFY(desk.proposals.empty());
         desk.proposals.lookedUp(Seq(2), std::nullopt);
         QCOMPARE(desk.answers(), std::string());

@@ -268,7 +268,8 @@ private Q_SLOTS:
             for (int step = 0; step < 150; ++step) {
                 office.sendMany("q", int(random() % 6), [&](messaging::Message& message, int) {
                     message.group = char('a' + random() % 12);
-                    message.priority = messaging::nearestPriority(double(random() % 3));
+                    if (const auto priority = static_cast<std::int8_t>(random() % 3); priority != 0)
+                        message.priority = priority;
                     ++open[message.group[0]];
                 });
                 for (auto left = random() % 5; left > 0 && !running.empty(); --left) {

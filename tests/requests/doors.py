@@ -45,7 +45,7 @@ def _name_in(message, member, default):
 
 
 def recipient_of(message):
-    return _name_in(message, "recipient", "all")
+    return _name_in(message, "recipient", "")
 
 
 def is_allowed(request):

@@ -94,8 +94,6 @@ class Ledger:
         repeated = result.get("duplicate", True)  # the short answer of /replicate does not say
         if stored is None:
             return None if repeated or "ttl" in message else f"there is no seq {result['seq']}"
-        if repeated and not self._cluster.setup.tokens:
-            return None
         if stored["recipient"] != recipient_of(message):
             return f"seq {result['seq']} is a message to {stored['recipient']!r}"
         payload = message.get("payload")

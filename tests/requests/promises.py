@@ -15,7 +15,7 @@ _BACKLOG = 600_000
 
 
 def repeated_ids(run):
-    """With tokens, every sending operation refuses the id of another recipient's message."""
+    """Every sending operation refuses the id of another recipient's message."""
     cluster, samples = run.cluster, run.samples
     worker = next(caller for caller in run.narrow if "as:boss" in caller.allow)
     cases = itertools.product(run.named(*DOORS), (False, True), (worker, run.root), (False, True))

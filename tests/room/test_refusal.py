@@ -47,7 +47,7 @@ class RefusalTest(RoomTest):
         worker = self.cluster.token("worker", "send:hog,consume:other").at_follower
         sender = self.cluster.token("sender", "send:hog").at_follower
         self.assert_status(worker.ask("POST", "/send", HOG | {"from_job": True}), 200)
-        self.assert_status(worker.ask("POST", "/send", HOG | {"from_job": "17"}), 507)
+        self.assert_status(worker.ask("POST", "/send", HOG | {"from_job": "17"}), 400)
         self.assert_status(sender.ask("POST", "/send", HOG | {"from_job": True}), 507)
 
     def test_a_settlement_sends_to_the_refused_queue(self) -> None:

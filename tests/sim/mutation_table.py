@@ -386,9 +386,9 @@ MUTATIONS: list[tuple[str, str | list[str], str | list[str], str | list[str]]] =
      ["decision.creates || decision.head == nullptr;", "if (decision.head == nullptr || (allowed"],
      ["decision.creates;", "if ((allowed"]),
     ("admission: a conflicting id is acknowledged", "replica/Proposals.cpp",
-     "if (hasTokens && ofFirst.recipient != marks.recipient)", "if (false)"),
+     "if (difference == messaging::Difference::Recipient)", "if (false)"),
     ("admission: a conflicting id is acknowledged while the first copy is on its way", "replica/Proposals.cpp",
-     "else if (facts.hasTokens && (*home->foreseen)[place].marks.recipient != foreseen.marks.recipient)", "else if (false)"),
+     "answer(waiter, compared(first, own, std::move(accepted)));", "answer(waiter, std::move(accepted));"),
     ("admission: a wiped node takes its tokens for current", "replica/TokenWatch.cpp", "    if (hasOwnState())\n", "    if (true)\n"),
     # Forgotten ids and dropped jobs
     ("forgetting: an id is forgotten before its time", "state/retention/ForgettingScan.cpp",

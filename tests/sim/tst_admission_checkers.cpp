@@ -42,7 +42,7 @@ struct Gate : Drawing
     Jobs jobs{committed};
     TokenHistory tokens{committed};
     Rights rights{committed, tokens};
-    IdConflicts ids{committed, removals, tokens};
+    IdConflicts ids{committed, removals};
     KnownTokens known{tokens};
 
     void commit(const std::vector<messaging::Message>& messages,
@@ -157,11 +157,9 @@ private Q_SLOTS:
         replica::Accepted accepted;
         accepted.committed = true;
         gate.send({"1", "bob"});
-        gate.submit({"1", "ann"}); // without tokens it is a duplicate
         gate.close();
         gate.removeByRule(Seq(2));
         gate.ids.onOutcome(gate.cluster, {"1", "bob"}, accepted);
-        gate.ids.onOutcome(gate.cluster, {"1", "ann"}, accepted);
         HOLDS(gate.ids);
         gate.submit({"1", "eve"});
         gate.ids.onOutcome(gate.cluster, {"1", "eve"}, accepted);

@@ -167,13 +167,17 @@ class TeamsTest(unittest.TestCase):
     """The tests of a class share one cluster, so each uses names of its own."""
 
     options: tuple[str, ...] = ()
+    has_tokens = True
     cluster: SharedCluster
     root: Principal
 
     @classmethod
     def setUpClass(cls) -> None:
         cls.cluster = cls.enterClassContext(SharedCluster(*cls.options))
-        cls.cluster.close_to_strangers()
+        if cls.has_tokens:
+            cls.cluster.close_to_strangers()
+        else:
+            cls.cluster.find_leader()
         cls.root = cls.cluster.root
 
     def held(self, connection: Closable) -> Closable:

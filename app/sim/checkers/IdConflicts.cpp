@@ -8,7 +8,7 @@ void IdConflicts::onSubmission(const ClusterView&, const replica::Submission& su
     const replica::Draft& draft = submission.draft;
     std::map<std::string, Sent>& rivals = sent_[draft.msgId];
     const bool taken = committed_.find(draft.msgId) != nullptr;
-    if (!rivals.try_emplace(draft.recipient, Sent{tokens_.hasTokens(), taken}).second)
+    if (!rivals.try_emplace(draft.recipient, Sent{taken}).second)
         return;
     for (auto& [recipient, sent] : rivals)
         sent.contested = sent.contested || (!taken && rivals.size() > 1);
@@ -43,8 +43,7 @@ void IdConflicts::checkAcknowledged(const Address& address)
 {
     const auto& [msgId, recipient] = address;
     const Placed* placed = committed_.find(msgId);
-    if (placed == nullptr || committed_.wasForgotten(msgId) || !committed_.yieldedTo(msgId).empty() ||
-        !sent_[msgId][recipient].withTokens)
+    if (placed == nullptr || committed_.wasForgotten(msgId) || !committed_.yieldedTo(msgId).empty())
         return;
     const Removals::Known& first = removals_.messages()[placed->seq.value - 1];
     if (first.recipient != recipient)

@@ -1,25 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// With tokens, a message is not acknowledged if its id belongs to a message for another recipient: neither
-// after that one was removed, nor by an asynchronous leader. A message that had its id first is not denied
-// for it.
+// A message is not acknowledged if its id belongs to a message for another recipient: neither after that one
+// was removed, nor by an asynchronous leader. A message that had its id first is not denied for it.
 #pragma once
 
 #include <map>
 #include <vector>
 
 #include "app/sim/checkers/Removals.h"
-#include "app/sim/checkers/TokenHistory.h"
 
 namespace dsmsg::sim {
 
 class IdConflicts final : public Checker
 {
 public:
-    IdConflicts(const CommittedLog& committed, const Removals& removals, const TokenHistory& tokens)
+    IdConflicts(const CommittedLog& committed, const Removals& removals)
         : committed_(committed)
         , removals_(removals)
-        , tokens_(tokens)
     {
     }
     std::string name() const override { return "IdConflicts"; }
@@ -30,14 +27,12 @@ public:
 private:
     struct Sent
     {
-        bool withTokens = false; ///< the cluster had tokens when the message was first submitted
-        bool contested = false;  ///< a message for another recipient may have got the id first
+        bool contested = false; ///< a message for another recipient may have got the id first
     };
     void checkAcknowledged(const Address& address);
 
     const CommittedLog& committed_;
     const Removals& removals_;
-    const TokenHistory& tokens_;
     std::map<std::string, std::map<std::string, Sent>> sent_;    ///< by id and recipient
     std::multimap<LogIndex, std::pair<Term, Address>> foreseen_; ///< acknowledged, but not committed yet
 };

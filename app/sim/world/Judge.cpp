@@ -82,7 +82,7 @@ Judge::Judge(const ClusterView& cluster)
     tokenHistory_ = tokenHistory.get();
     checkers_.push_back(std::move(tokenHistory));
     checkers_.push_back(std::make_unique<Rights>(*committed_, *tokenHistory_));
-    checkers_.push_back(std::make_unique<IdConflicts>(*committed_, *removals_, *tokenHistory_));
+    checkers_.push_back(std::make_unique<IdConflicts>(*committed_, *removals_));
     checkers_.push_back(std::make_unique<KnownTokens>(*tokenHistory_));
     checkers_.push_back(std::make_unique<BoundedMemory>());
 }

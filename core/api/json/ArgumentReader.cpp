@@ -11,36 +11,44 @@ namespace {
 /// The most characters of an unknown name that an answer repeats.
 constexpr qsizetype shownMax = 64;
 
-/// The refusal of an unknown name, which suggests the nearest of `names`. `what`: "member" or "parameter".
-Refusal unknownName(const char* what, std::string_view name, Names names)
+} // namespace
+
+[[gnu::cold]] Refusal unknownName(const char* what, std::string_view name, Names names,
+                                  std::string_view meant)
 {
     const QString typed = QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size())).left(shownMax);
     QStringList known;
     for (const std::string_view each : names)
         known.append(QString::fromUtf8(each.data(), static_cast<qsizetype>(each.size())));
     QString reason = QStringLiteral("unknown %1 \"%2\"").arg(QLatin1String(what), typed);
-    if (const QString meant = nearest(typed, known); !meant.isEmpty())
-        reason += QStringLiteral("; did you mean %1?").arg(meant);
+    if (const QString near = meant.empty() ? nearest(typed.toLower(), known) : QString::fromUtf8(meant);
+        !near.isEmpty())
+        reason += QStringLiteral("; did you mean %1?").arg(near);
     else
         reason += QLatin1Char('.');
     const QString last = known.isEmpty() ? QStringLiteral("none") : known.takeLast();
     reason +=
-        QStringLiteral(" Known here: %1. Nothing was changed.")
+        QStringLiteral(" Known here: %1.")
             .arg(known.isEmpty() ? last : known.join(QStringLiteral(", ")) + QStringLiteral(" and ") + last);
     return {400, reason.toStdString()};
 }
 
-} // namespace
+std::optional<Refusal> checkMembers(const OtherMembers& others, Names names)
+{
+    if (!others.first.empty())
+        return unknownName("member", decodeString(others.first).value_or(std::string(others.first)), names);
+    if (!others.repeated.empty())
+        return Refusal{400, "the member " + std::string(others.repeated) + " is given twice; give it once"};
+    return std::nullopt;
+}
 
 std::optional<Refusal> readArguments(std::string_view body, const HttpLimits& limits, Names names,
-                                     std::span<JsonValue> values)
+                                     std::span<JsonValue> values, const ArrayReader* array)
 {
     OtherMembers others;
-    if (const auto read = readMembers(body, limits.jsonDepthMax, names, values, &others); !read)
+    if (const auto read = readMembers(body, limits.jsonDepthMax, names, values, &others, array); !read)
         return Refusal{400, read.error().text};
-    if (others.first.empty())
-        return std::nullopt;
-    return unknownName("member", decodeString(others.first).value_or(std::string(others.first)), names);
+    return checkMembers(others, names);
 }
 
 std::optional<Refusal> readText(std::string_view name, const JsonValue& value, std::size_t bytesMax,
@@ -54,29 +62,6 @@ std::optional<Refusal> readText(std::string_view name, const JsonValue& value, s
                                 " bytes"};
     text = *decoded;
     return std::nullopt;
-}
-
-std::optional<Refusal> checkParameters(const Request& request, const HttpLimits& limits, Names names)
-{
-    const auto query = Query::parse(request.query, limits.queryPairsMax);
-    if (!query)
-        return Refusal{400, query.error().text};
-    if (const auto unknown = query->findOther(names))
-        return unknownName("parameter", *unknown, names);
-    OtherMembers members;
-    const bool isObject = readMembers(request.body, limits.jsonDepthMax, {}, {}, &members).ok();
-    if (request.method == Method::Delete && request.query.empty() && isObject && !members.first.empty())
-        return Refusal{400, "DELETE takes its arguments in the query, as " + request.path +
-                                "?name=value, and none in a body. Nothing was changed."};
-    return std::nullopt;
-}
-
-std::optional<Refusal> checkNoArguments(const Request& request, const HttpLimits& limits)
-{
-    if (auto refusal = checkParameters(request, limits, {}))
-        return refusal;
-    const bool isObject = readMembers(request.body, limits.jsonDepthMax, {}, {}).ok();
-    return isObject ? readArguments(request.body, limits, {}, {}) : std::nullopt;
 }
 
 std::optional<Refusal> checkPlainName(std::string_view name)

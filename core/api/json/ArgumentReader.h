@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Reads the arguments of administrative requests. A name that its route does not know is refused and never
-// ignored, because without it the request means something else: a rule of retention for "recipent" would be
-// one for all recipients.
+// Reads the members of a request. A name that its route does not know is refused and never ignored, because
+// without it the request means something else: a rule of retention for "recipent" would be one for all
+// recipients.
 #pragma once
 
 #include <optional>
@@ -16,15 +16,14 @@ namespace dsmsg::api {
 
 using Names = std::span<const std::string_view>;
 
-/// As readMembers(), and no other member may be there.
+/// The refusal of an unknown name. It suggests `meant`, or else the nearest of `names`. `what`: "member" or
+/// "parameter".
+Refusal unknownName(const char* what, std::string_view name, Names names, std::string_view meant = {});
+/// Refuses a member that is none of `names`, and one that is given twice.
+std::optional<Refusal> checkMembers(const OtherMembers& others, Names names);
+/// As readMembers(), with checkMembers().
 std::optional<Refusal> readArguments(std::string_view body, const HttpLimits& limits, Names names,
-                                     std::span<JsonValue> values);
-/// Refuses a parameter that is not in `names`. Also refuses a DELETE with no query but members in its body,
-/// because they would be ignored.
-std::optional<Refusal> checkParameters(const Request& request, const HttpLimits& limits, Names names);
-/// For a request that takes no arguments: no parameter, and no member where the body is an object. Any other
-/// body is ignored.
-std::optional<Refusal> checkNoArguments(const Request& request, const HttpLimits& limits);
+                                     std::span<JsonValue> values, const ArrayReader* array = nullptr);
 
 /// Leaves `text` as it is when the value is missing.
 std::optional<Refusal> readText(std::string_view name, const JsonValue& value, std::size_t bytesMax,

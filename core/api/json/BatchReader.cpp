@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/api/json/ArgumentReader.h"
 #include "core/base/HeaderText.h"
 #include "core/base/Json.h"
 #include "core/base/PlainText.h"
@@ -46,7 +47,7 @@ Refusal tooMany(const HttpLimits& limits)
     return {413, "a batch holds at most " + std::to_string(limits.batchMessagesMax) + " messages"};
 }
 
-Batch readLines(std::string_view body, const HttpLimits& limits, DraftForm form)
+Batch readLines(std::string_view body, const HttpLimits& limits)
 {
     std::vector<DraftOrRefusal> messages;
     while (!body.empty()) {
@@ -58,7 +59,7 @@ Batch readLines(std::string_view body, const HttpLimits& limits, DraftForm form)
         if (messages.size() == limits.batchMessagesMax)
             return tooMany(limits);
         replica::Draft draft;
-        if (auto refusal = readDraft(line, form, limits, draft))
+        if (auto refusal = readDraft(line, DraftForm::Sent, limits, draft))
             messages.emplace_back(std::move(*refusal));
         else
             messages.emplace_back(std::move(draft));
@@ -68,16 +69,14 @@ Batch readLines(std::string_view body, const HttpLimits& limits, DraftForm form)
     return messages;
 }
 
-Batch readObject(std::string_view body, const HttpLimits& limits, DraftForm form)
+Batch readObject(std::string_view body, const HttpLimits& limits)
 {
     constexpr std::array<std::string_view, 1> names{"messages"};
     std::array<JsonValue, 1> values;
     std::vector<DraftOrRefusal> messages;
-    const ArrayReader array{0,
-                            [&](std::string_view text) { return readDrafts(text, limits, messages, form); }};
-    if (const auto read = readMembers(body, limits.jsonDepthMax, names, values, nullptr, SIZE_MAX, &array);
-        !read)
-        return Refusal{400, read.error().text};
+    const ArrayReader array{0, [&](std::string_view text) { return readDrafts(text, limits, messages); }};
+    if (auto refusal = readArguments(body, limits, names, values, &array))
+        return std::move(*refusal);
     if (values[0].kind != JsonKind::Array)
         return Refusal{400, "messages must be an array of messages; or send one message a line as "
                             "application/x-ndjson"};
@@ -90,11 +89,11 @@ Batch readObject(std::string_view body, const HttpLimits& limits, DraftForm form
 
 } // namespace
 
-Batch readBatch(std::string_view contentType, std::string_view body, const HttpLimits& limits, DraftForm form)
+Batch readBatch(std::string_view contentType, std::string_view body, const HttpLimits& limits)
 {
     if (statesLines(contentType) || looksLikeLines(body, limits))
-        return readLines(body, limits, form);
-    return readObject(body, limits, form);
+        return readLines(body, limits);
+    return readObject(body, limits);
 }
 
 } // namespace dsmsg::api

@@ -17,7 +17,6 @@ namespace dsmsg::api {
 
 /// The messages in their order, at least one; or why the body as a whole is refused.
 std::variant<std::vector<DraftOrRefusal>, Refusal> readBatch(std::string_view contentType,
-                                                             std::string_view body, const HttpLimits& limits,
-                                                             DraftForm form = DraftForm::Sent);
+                                                             std::string_view body, const HttpLimits& limits);
 
 } // namespace dsmsg::api

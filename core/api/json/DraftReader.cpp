@@ -3,9 +3,12 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 
+#include "core/api/json/ArgumentReader.h"
 #include "core/api/json/RecordJson.h"
 #include "core/api/json/Seconds.h"
+#include "core/base/HeaderText.h"
 #include "core/base/MemberScanner.h"
 
 namespace dsmsg::api {
@@ -19,41 +22,39 @@ enum Member : std::size_t
     Recipient,
     Payload,
     Ts,
-    OriginalTs,
     Clock,
     Delay,
+    FromJob,
+    KeepFirst,
     FirstProperty
 };
 
-constexpr std::size_t countMembers(const auto& counts)
-{
+constexpr std::size_t memberCount = [] {
     std::size_t count = FirstProperty;
-    messaging::forEachProperty([&](const messaging::Property& property, auto) {
-        count += !property.name.empty() && counts(property) ? 1U : 0U;
-    });
+    messaging::forEachProperty(
+        [&](const messaging::Property& property, auto) { count += property.name.empty() ? 0U : 1U; });
     return count;
-}
+}();
 
-constexpr std::size_t fromJobMember = countMembers([](const messaging::Property&) { return true; });
-constexpr std::size_t misplacedAfter = fromJobMember + 1;
-constexpr std::size_t memberCount = misplacedAfter + 1;
-/// Only the untagged properties are checked for misspellings. Programs may have sent a member such as
-/// "header" before a property got a similar name, and must go on working.
-constexpr std::size_t watchedCount =
-    countMembers([](const messaging::Property& one) { return !one.isTagged(); });
+/// What a stored message has besides.
+constexpr std::array<std::string_view, 10> storedNames{
+    "original_ts",  "seq",  "corrected_ts", "receive_ts", "correction_metadata",
+    "delivery_seq", "late", "clamped",      "term",       "index"};
 
-constexpr auto memberNames = [] {
-    std::array<std::string_view, memberCount> names{"msg_id", "sender",      "recipient", "payload",
-                                                    "ts",     "original_ts", "clock",     "delay"};
+/// The members of a message that is sent, and then `storedNames`.
+constexpr auto allNames = [] {
+    std::array<std::string_view, memberCount + storedNames.size()> names{
+        "msg_id", "sender", "recipient", "payload", "ts", "clock", "delay", "from_job", "keep_first"};
     std::size_t next = FirstProperty;
     messaging::forEachProperty([&](const messaging::Property& property, auto) {
         if (!property.name.empty())
             names[next++] = property.name;
     });
-    names[fromJobMember] = "from_job";
-    names[misplacedAfter] = "after";
+    std::ranges::copy(storedNames, names.begin() + memberCount);
     return names;
 }();
+constexpr std::span memberNames = std::span(allNames).first<memberCount>();
+constexpr std::size_t originalTsMember = memberCount;
 
 /// Not inlined: with a constant name, GCC 12 wrongly warns that the text is copied out of bounds.
 [[gnu::noinline]] Refusal wrongField(std::string_view name, std::string_view complaint)
@@ -113,14 +114,12 @@ std::optional<Refusal> readField(std::string_view name, const JsonValue& value, 
     return std::nullopt;
 }
 
-/// Reads the priority. A value that is no number is ignored: older programs may use that name for other data.
-std::optional<Refusal> readField(std::string_view, const JsonValue& value, std::optional<std::int8_t>& out)
+std::optional<Refusal> readField(std::string_view name, const JsonValue& value,
+                                 std::optional<std::int8_t>& out)
 {
-    if (value.kind != JsonKind::Number)
+    if (value.missing() || (value.kind == JsonKind::Number && setPriority(out, decodeDouble(value.raw))))
         return std::nullopt;
-    const double beyond = value.raw.starts_with('-') ? -messaging::priorityMax : messaging::priorityMax;
-    out = messaging::nearestPriority(decodeDouble(value.raw).value_or(beyond));
-    return std::nullopt;
+    return wrongField(name, priorityComplaint);
 }
 
 /// Appends one header. False: its name or value is no valid text. At most one header beyond the limit is
@@ -176,9 +175,10 @@ std::optional<Refusal> readClock(const JsonValue& value, const HttpLimits& limit
         return std::nullopt;
     constexpr std::array<std::string_view, 2> names{"offset", "error"};
     std::array<JsonValue, 2> members;
-    const bool object = value.kind == JsonKind::Object &&
-                        readMembers(value.raw, limits.jsonDepthMax, names, members).ok() &&
-                        members[0].kind == JsonKind::Number && members[1].kind == JsonKind::Number;
+    if (auto refusal =
+            value.kind == JsonKind::Object ? readArguments(value.raw, limits, names, members) : std::nullopt)
+        return Refusal{400, "clock: " + refusal->reason};
+    const bool object = members[0].kind == JsonKind::Number && members[1].kind == JsonKind::Number;
     const auto offset = object ? decodeDouble(members[0].raw) : std::nullopt;
     const auto error = object ? decodeDouble(members[1].raw) : std::nullopt;
     if (!offset || !error)
@@ -187,8 +187,8 @@ std::optional<Refusal> readClock(const JsonValue& value, const HttpLimits& limit
     return std::nullopt;
 }
 
-std::optional<Refusal> readProperties(std::span<const JsonValue> values, DraftForm form,
-                                      const HttpLimits& limits, replica::Draft& draft)
+std::optional<Refusal> readProperties(std::span<const JsonValue> values, const HttpLimits& limits,
+                                      replica::Draft& draft)
 {
     std::optional<Refusal> refusal;
     std::size_t next = FirstProperty;
@@ -196,15 +196,14 @@ std::optional<Refusal> readProperties(std::span<const JsonValue> values, DraftFo
         if (refusal || property.name.empty())
             return;
         const JsonValue& value = values[next++];
-        if (value.kind == JsonKind::Absent)
+        if (value.missing())
             return;
-        if constexpr (std::is_same_v<decltype(member), decltype(&messaging::Properties::job)>) {
-            // A "job" that is no object is ignored: older programs may use that name for other data.
-            if (value.kind == JsonKind::Object)
-                refusal = readJobOptions(value.raw, limits, draft, form);
-        } else if (value.kind == JsonKind::String || !messaging::ignoresOtherThanText(member)) {
+        if constexpr (!std::is_same_v<decltype(member), decltype(&messaging::Properties::job)>)
             refusal = readField(property.name, value, draft.*member);
-        }
+        else if (value.kind == JsonKind::Object)
+            refusal = readJobOptions(value.raw, limits, draft);
+        else
+            refusal = wrongField(property.name, jobComplaint);
     });
     if (refusal || values[Delay].missing())
         return refusal;
@@ -218,33 +217,57 @@ std::optional<Refusal> readProperties(std::span<const JsonValue> values, DraftFo
 std::optional<Refusal> readValues(const OtherMembers& others, std::span<const JsonValue> values,
                                   DraftForm form, const HttpLimits& limits, replica::Draft& draft)
 {
-    if (!others.misspelt.empty())
-        return Refusal{400, "unknown member " + std::string(others.misspelt) + "; did you mean " +
-                                std::string(others.meant) + "?"};
-    if (form == DraftForm::InGraph && !values[misplacedAfter].missing())
-        return Refusal{400, R"(after belongs inside job, as in "job":{"after":["resize-1"]})"};
+    if (!others.first.empty())
+        return unknownInMessage(decodeString(others.first).value_or(std::string(others.first)));
+    if (!others.repeated.empty())
+        return checkMembers(others, memberNames);
     if (values[Sender].missing())
         draft.sender = messaging::unnamedSender;
-    if (values[Recipient].missing())
-        draft.recipient = messaging::everybody;
     for (const auto& [member, target] : {std::pair(MsgId, &draft.msgId), std::pair(Sender, &draft.sender),
                                          std::pair(Recipient, &draft.recipient)})
         if (auto refusal = readField(memberNames[member], values[member], *target))
             return refusal;
-    const bool original = form == DraftForm::Replicated && !values[OriginalTs].missing();
-    if (auto refusal = readField(memberNames[Ts], values[original ? OriginalTs : Ts], draft.ts))
+    const bool original = form == DraftForm::Replicated && !values[originalTsMember].missing();
+    const std::size_t ts = original ? originalTsMember : std::size_t{Ts};
+    if (auto refusal = readField(allNames[ts], values[ts], draft.ts))
         return refusal;
     if (auto refusal = readClock(values[Clock], limits, draft.clock))
         return refusal;
-    if (auto refusal = readProperties(values, form, limits, draft))
+    if (auto refusal = readProperties(values, limits, draft))
         return refusal;
-    // Any other value is ignored: older programs may use that name for other data.
-    draft.fromJob = values[fromJobMember].raw == "true";
+    for (const auto& [member, flag] :
+         {std::pair(FromJob, &draft.fromJob), std::pair(KeepFirst, &draft.keepFirst)})
+        if (auto refusal = readField(memberNames[member], values[member], *flag))
+            return refusal;
+    if (draft.recipient.empty() && (form != DraftForm::Unaddressed || !values[Recipient].missing()))
+        return Refusal{400, recipientMissing};
     setJsonPayload(draft, values[Payload].raw);
     return std::nullopt;
 }
 
 } // namespace
+
+[[gnu::cold]] Refusal unknownInMessage(std::string_view name)
+{
+    if (std::ranges::count(messaging::JobOptions::table.fields, name, &messaging::Field::name) > 0)
+        return {400, "the member \"" + std::string(name) + R"(" belongs inside job, as in "job":{")" +
+                         std::string(name) + "\":...}"};
+    // The words that other systems use.
+    const std::string_view meant = isOneOf(name, {"to", "queue", "topic", "subject", "channel"}) ? "recipient"
+                                   : isOneOf(name, {"body", "data", "message", "text", "value"}) ? "payload"
+                                   : isOneOf(name, {"id", "message_id", "job_id", "jobId"})      ? "msg_id"
+                                   : name == "from"                                              ? "sender"
+                                                                                                 : "";
+    return unknownName("member", name, memberNames, meant);
+}
+
+bool setPriority(std::optional<std::int8_t>& priority, std::optional<double> number)
+{
+    if (!number || std::abs(*number) > messaging::priorityMax || std::trunc(*number) != *number)
+        return false;
+    priority = *number == 0 ? std::nullopt : std::optional(static_cast<std::int8_t>(*number));
+    return true;
+}
 
 void setJsonPayload(replica::Draft& draft, std::string_view json)
 {
@@ -254,11 +277,10 @@ void setJsonPayload(replica::Draft& draft, std::string_view json)
 }
 
 std::optional<Refusal> readJobOptions(std::string_view object, const HttpLimits& limits,
-                                      replica::Draft& draft, DraftForm form)
+                                      replica::Draft& draft)
 {
     messaging::Patch<messaging::JobOptions> given;
-    if (const auto refusal = form == DraftForm::InGraph ? readRecords(object, limits, {targetOf(given)})
-                                                        : readLeniently(object, limits, targetOf(given)))
+    if (const auto refusal = readRecords(object, limits, {targetOf(given)}))
         return Refusal{400, "job: " + refusal->reason};
     messaging::JobOptions& options = given.values;
     if (options.unique.empty() && (options.replace || given.gives(options.unique)))
@@ -278,16 +300,17 @@ std::optional<Refusal> readJobOptions(std::string_view object, const HttpLimits&
 std::optional<Refusal> readDraft(std::string_view json, DraftForm form, const HttpLimits& limits,
                                  replica::Draft& draft)
 {
-    std::array<JsonValue, memberCount> values;
+    std::array<JsonValue, allNames.size()> values;
+    const std::size_t count = form == DraftForm::Replicated ? allNames.size() : memberCount;
     OtherMembers others;
-    if (const auto read = readMembers(json, limits.jsonDepthMax, memberNames, values, &others, watchedCount);
+    if (const auto read = readMembers(json, limits.jsonDepthMax, std::span(allNames).first(count),
+                                      std::span(values).first(count), &others);
         !read)
         return Refusal{400, read.error().text};
     return readValues(others, values, form, limits, draft);
 }
 
-std::size_t readDrafts(std::string_view text, const HttpLimits& limits, std::vector<DraftOrRefusal>& out,
-                       DraftForm form)
+std::size_t readDrafts(std::string_view text, const HttpLimits& limits, std::vector<DraftOrRefusal>& out)
 {
     out.clear();
     const std::uint32_t elementDepthMax = limits.jsonDepthMax - 1;
@@ -304,11 +327,11 @@ std::size_t readDrafts(std::string_view text, const HttpLimits& limits, std::vec
                 return 0;
             continue;
         }
-        if (!scanner.object(memberNames, values, watchedCount))
+        if (!scanner.object(memberNames, values))
             return 0;
         DraftOrRefusal& message = out.emplace_back();
         auto& draft = std::get<replica::Draft>(message);
-        if (auto refusal = readValues(scanner.others(), values, form, limits, draft))
+        if (auto refusal = readValues(scanner.others(), values, DraftForm::Sent, limits, draft))
             message = std::move(*refusal);
     } while (out.size() <= limits.batchMessagesMax && scanner.take(','));
     return scanner.take(']') ? scanner.position() : 0;

@@ -248,24 +248,6 @@ std::optional<Refusal> readRecords(std::string_view body, const HttpLimits& limi
     return readObject(body, {}, limits, targets, others, otherValues);
 }
 
-std::optional<Refusal> readLeniently(std::string_view object, const HttpLimits& limits, const Target& target)
-{
-    const std::vector<BodyMember> members = membersIn({}, {&target, 1});
-    std::vector<std::string_view> names;
-    std::ranges::transform(members, std::back_inserter(names), &BodyMember::name);
-    std::vector<JsonValue> values(names.size());
-    OtherMembers others;
-    if (const auto read = readMembers(object, limits.jsonDepthMax, names, values, &others); !read)
-        return Refusal{400, read.error().text};
-    if (!others.misspelt.empty())
-        return Refusal{400, std::string(others.misspelt) + " is unknown; did you mean " +
-                                std::string(others.meant) + "?"};
-    std::optional<Refusal> refusal;
-    for (std::size_t i = 0; i < members.size() && !refusal; ++i)
-        refusal = values[i].missing() ? std::nullopt : readField(values[i], members[i], limits);
-    return refusal;
-}
-
 std::optional<Refusal> readList(std::string_view body, const HttpLimits& limits, std::string_view name,
                                 std::size_t most,
                                 const std::function<std::optional<Refusal>(std::string_view)>& read)

@@ -27,9 +27,6 @@ Target targetOf(messaging::Patch<Struct>& patch)
 std::optional<Refusal> readRecords(std::string_view body, const HttpLimits& limits,
                                    std::initializer_list<Target> targets, Names others = {},
                                    std::span<JsonValue> otherValues = {});
-/// Reads an object inside a message. As in the message, an unknown member is refused only if it looks like a
-/// typo.
-std::optional<Refusal> readLeniently(std::string_view object, const HttpLimits& limits, const Target& target);
 /// Reads a body whose one member `name` lists 1 to `most` objects. A refusal names the place of its object.
 std::optional<Refusal> readList(std::string_view body, const HttpLimits& limits, std::string_view name,
                                 std::size_t most,

@@ -172,4 +172,25 @@ void readDefinitions(std::string_view text, Definitions& definitions)
     }
 }
 
+Type resolved(const Type& type, const Definitions& definitions)
+{
+    if (type.kind != Type::Kind::Reference)
+        return type;
+    const auto found = definitions.find(type.text);
+    DSMSG_ASSERT(found != definitions.end(), "a schema or a route names a schema that is not defined");
+    return resolved(found->second, definitions);
+}
+
+std::vector<Member> membersOf(const Type& object, const Definitions& definitions)
+{
+    std::vector<Member> all;
+    for (const Member& member : resolved(object, definitions).members) {
+        for (Member& one : member.name.empty() ? membersOf(member.type, definitions) : std::vector{member}) {
+            one.presence = std::max(one.presence, member.presence);
+            all.push_back(std::move(one));
+        }
+    }
+    return all;
+}
+
 } // namespace dsmsg::api::openapi

@@ -76,4 +76,9 @@ Type readType(std::string_view text);
 std::vector<Member> readMembers(std::string_view text);
 void readDefinitions(std::string_view text, Definitions& definitions);
 
+/// The type itself, or the definition that it refers to.
+Type resolved(const Type& type, const Definitions& definitions);
+/// The members of an object, or of a reference to one, including those that it copies from others.
+std::vector<Member> membersOf(const Type& object, const Definitions& definitions);
+
 } // namespace dsmsg::api::openapi

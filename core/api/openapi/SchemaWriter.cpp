@@ -13,27 +13,6 @@ SchemaWriter::SchemaWriter(JsonWriter& json, Definitions definitions)
 {
 }
 
-Type SchemaWriter::resolved(const Type& type) const
-{
-    if (type.kind != Type::Kind::Reference)
-        return type;
-    const auto found = definitions_.find(type.text);
-    DSMSG_ASSERT(found != definitions_.end(), "a schema or a route names a schema that is not defined");
-    return resolved(found->second);
-}
-
-std::vector<Member> SchemaWriter::membersOf(const Type& object) const
-{
-    std::vector<Member> all;
-    for (const Member& member : resolved(object).members) {
-        for (Member& one : member.name.empty() ? membersOf(member.type) : std::vector{member}) {
-            one.presence = std::max(one.presence, member.presence);
-            all.push_back(std::move(one));
-        }
-    }
-    return all;
-}
-
 void SchemaWriter::write(const Type& type, Flow flow)
 {
     json_.beginObject();

@@ -23,8 +23,10 @@ class SchemaWriter
 public:
     SchemaWriter(JsonWriter& json, Definitions definitions);
 
-    /// The members of an object, or of a reference to one, including those that it copies from others.
-    std::vector<Member> membersOf(const Type& object) const;
+    std::vector<Member> membersOf(const Type& object) const
+    {
+        return openapi::membersOf(object, definitions_);
+    }
 
     void write(const Type& type, Flow flow);
     /// Writes the member's type with its description.
@@ -41,7 +43,7 @@ private:
         Allowed
     };
 
-    Type resolved(const Type& type) const;
+    Type resolved(const Type& type) const { return openapi::resolved(type, definitions_); }
     void writeKeywords(const Type& type, Flow flow, Null null = Null::Refused);
     void writeType(std::string_view name, Null null);
     void writeValues(const Type& value, Flow flow);

@@ -27,7 +27,7 @@ struct Forms
 Forms formsOf(std::string messaging::Properties::*) { return {"text", "text"}; }
 Forms formsOf(std::optional<Duration> messaging::Properties::*) { return {"num", "num"}; }
 Forms formsOf(std::optional<UnixTime> messaging::Properties::*) { return {"num", "num"}; }
-Forms formsOf(std::optional<std::int8_t> messaging::Properties::*) { return {"num", "int"}; }
+Forms formsOf(std::optional<std::int8_t> messaging::Properties::*) { return {"int", "int"}; }
 Forms formsOf(bool messaging::Properties::*) { return {"bool", "bool"}; }
 Forms formsOf(Boxed<messaging::JobOptions> messaging::Properties::*) { return {"JobOptions", "ShownJobOptions"}; }
 Forms formsOf(messaging::Headers messaging::Properties::*) { return {"GivenHeaders|null", "Headers"}; } // ogen cannot leave out a bare GivenHeaders

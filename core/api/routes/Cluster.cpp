@@ -23,13 +23,10 @@ Response membersResponse(const raft::Configuration& configuration)
     return json.finish();
 }
 
-constexpr std::array<std::string_view, 1> onlyForce{"force"};
-
 /// Checks a request that steers the members, and reads its parameter `force`.
-std::optional<Refusal> readForce(const Request& request, const Caller& caller, Names parameters,
-                                 bool& isForced)
+std::optional<Refusal> readForce(const Request& request, const Caller& caller, bool& isForced)
 {
-    if (auto refusal = changeRefusal(request, caller, parameters))
+    if (auto refusal = changeRefusal(request, caller))
         return refusal;
     return readQueryFlag(*Query::parse(request.query, caller.limits().queryPairsMax), "force", isForced);
 }
@@ -45,7 +42,7 @@ void listMembers(const Request&, const Caller& caller)
 void changeMembers(const Request& request, const Caller& caller)
 {
     replica::ChangeMembers change;
-    if (const auto refusal = readForce(request, caller, onlyForce, change.isForced))
+    if (const auto refusal = readForce(request, caller, change.isForced))
         return caller.refuse(*refusal);
     if (const auto refusal = readMemberChanges(request.body, caller.limits(), change))
         return caller.refuse(*refusal);
@@ -54,9 +51,8 @@ void changeMembers(const Request& request, const Caller& caller)
 
 void removeMember(const Request& request, const Caller& caller)
 {
-    constexpr std::array<std::string_view, 2> parameters{"id", "force"};
     bool isForced = false;
-    if (const auto refusal = readForce(request, caller, parameters, isForced))
+    if (const auto refusal = readForce(request, caller, isForced))
         return caller.refuse(*refusal);
     const auto query = Query::parse(request.query, caller.limits().queryPairsMax);
     const auto id = query->find("id");
@@ -74,7 +70,7 @@ void transferLeadership(const Request& request, const Caller& caller)
     std::array<JsonValue, 1> values;
     const std::string_view body = request.body.empty() ? "{}" : request.body;
     bool isForced = false;
-    if (const auto refusal = readForce(request, caller, onlyForce, isForced))
+    if (const auto refusal = readForce(request, caller, isForced))
         return caller.refuse(*refusal);
     if (const auto refusal = readArguments(body, caller.limits(), names, values))
         return caller.refuse(*refusal);
@@ -91,8 +87,6 @@ void compactLog(const Request& request, const Caller& caller)
 {
     if (const auto refused = steeringRefusal(request, caller.services.allowedOrigins))
         return caller.refuse(*refused);
-    if (const auto refusal = checkNoArguments(request, caller.limits()))
-        return caller.refuse(*refusal);
     caller.ask(replica::CompactLog{}, [](const Result<LogIndex>& first) {
         if (!first)
             return errorResponse(first.error());

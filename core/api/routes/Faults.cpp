@@ -81,8 +81,7 @@ void injectFault(const Request& request, const Caller& caller)
 
 void healFaults(const Request& request, const Caller& caller)
 {
-    constexpr std::array<std::string_view, 1> parameters{"id"};
-    if (const auto refusal = changeRefusal(request, caller, parameters))
+    if (const auto refusal = changeRefusal(request, caller))
         return caller.refuse(*refusal);
     const auto query = Query::parse(request.query, caller.limits().queryPairsMax);
     const auto named = query->find("id");

@@ -79,6 +79,7 @@ replica::Draft draftOfDelivery(const Request& request, const HookCall& call, con
     draft.sender = token.name;
     draft.recipient = token.grants.front().names;
     draft.idSpace = token.idSpace;
+    draft.keepFirst = true;
     draft.msgId =
         asName(hook.idFrom.empty() ? signing::eventIdOf(signer, parts) : parts.at(hook.idFrom).text, limits);
     draft.key = asName(parts.at(hook.keyFrom).text, limits);

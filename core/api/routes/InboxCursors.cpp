@@ -39,16 +39,17 @@ std::optional<Seq> seqIn(const JsonValue& value)
 void acknowledgeInbox(const Request& request, const Caller& caller)
 {
     constexpr std::array<std::string_view, 2> names{"seq", "cluster_id"};
-    // Other members are ignored: many clients acknowledge with the whole message.
     std::array<JsonValue, 2> values;
-    if (const auto read = readMembers(request.body, caller.limits().jsonDepthMax, names, values); !read)
-        return caller.refuse({400, read.error().text});
+    if (const auto refusal = readArguments(request.body, caller.limits(), names, values))
+        return caller.refuse(*refusal);
     const auto seq = seqIn(values[0]);
     if (!seq)
         return caller.refuse(
             {400, "seq must be an integer: the seq of the last message that you have processed"});
     std::optional<ClusterId> shownBy;
     const auto cluster = values[1].kind == JsonKind::String ? decodeString(values[1].raw) : std::nullopt;
+    if (!cluster && !values[1].missing())
+        return caller.refuse({400, "cluster_id must be the string that came with the messages"});
     if (const auto refusal = readClusterId(cluster, shownBy))
         return caller.refuse(*refusal);
     caller.client.acknowledge({{request.segment, *seq}}, shownBy, answerWithCursor(request, caller));

@@ -5,6 +5,7 @@
 #include <array>
 
 #include "core/api/PageReader.h"
+#include "core/api/QueryFlag.h"
 #include "core/api/SingleWrites.h"
 #include "core/api/hooks/Delivery.h"
 #include "core/api/json/DraftReader.h"
@@ -109,8 +110,10 @@ std::optional<Refusal> readIntake(const Request& request, const Caller& caller, 
         draft.msgId = withoutQuotes(request.header("idempotency-key"));
     if (auto refusal = readIntakeTimes(*query, draft))
         return refusal;
-    if (const auto priority = parseSeconds(query->find("priority").value_or("0")))
-        draft.priority = messaging::nearestPriority(*priority);
+    if (!setPriority(draft.priority, parseSeconds(query->find("priority").value_or("0"))))
+        return Refusal{400, std::string("priority") + priorityComplaint};
+    if (auto refusal = readQueryFlag(*query, "keep_first", draft.keepFirst))
+        return refusal;
     draft.key = query->find("key").value_or(std::string());
     draft.group = query->find("group").value_or(std::string());
     if (!isUtf8(draft.msgId) || !isUtf8(draft.sender) || !isUtf8(draft.key) || !isUtf8(draft.group))
@@ -136,8 +139,6 @@ struct Intake
     Caller caller;
     bool seesPeers = true;
     bool offersBasic = false;
-    /// The id is a known source's delivery id. Such a source may repeat a delivery with a changed body.
-    bool isDelivery = false;
     /// Sent instead when the id belongs to another message; may be null.
     std::shared_ptr<replica::Draft> otherwise{};
 
@@ -148,28 +149,11 @@ struct Intake
             caller.refuse(refusalOf(*failure));
     }
 
-    /// Whether a duplicate id is a repeated delivery, and not that of another recipient. With tokens the
-    /// leader refuses the latter; without them this node checks.
-    bool isRepetition(const replica::Accepted& accepted) const
-    {
-        if (!isDelivery || !otherwise || !caller.client.principal().readsAudit())
-            return isDelivery;
-        const auto first = caller.reader().bySeq(accepted.seq);
-        const auto marks = first && *first ? (*first)->marks() : std::nullopt;
-        return marks && marks->recipient == messaging::recipientMark(otherwise->recipient);
-    }
-
     void settled(const replica::SendResult& result) const
     {
-        const auto* taken = std::get_if<replica::Accepted>(&result);
         const auto* denied = std::get_if<replica::Denied>(&result);
-        const bool isAnother = taken != nullptr
-                                   ? taken->differs && !isRepetition(*taken)
-                                   : denied != nullptr && denied->cause == replica::Denied::Cause::Conflict;
-        if (isAnother && otherwise)
-            return Intake{caller, seesPeers, offersBasic, isDelivery}.send(std::move(*otherwise));
-        if (isAnother && taken != nullptr)
-            return caller.refuse({409, messaging::idBelongsToAnother(taken->message.msgId)});
+        if (otherwise && denied != nullptr && denied->cause == replica::Denied::Cause::Conflict)
+            return Intake{caller, seesPeers, offersBasic}.send(std::move(*otherwise));
         Response response = SingleWrites::answerTo(result, {{}, acceptedResponse}, {}, seesPeers);
         response.offersBasic = offersBasic;
         caller.answer(std::move(response));
@@ -208,15 +192,17 @@ void takeIn(const Request& request, const Caller& caller)
     if (const auto refusal = readIntake(request, caller, event, draft))
         return caller.refuse(*refusal);
     Intake intake{caller, request.seesPeers, http::awaitsChallenge(request)};
-    if (draft.msgId.empty()) {
-        draft.msgId = deliveryIdOf(request, caller.limits());
-        intake.isDelivery = !draft.msgId.empty();
+    const std::string deliveryId = draft.msgId.empty() ? deliveryIdOf(request, caller.limits()) : "";
+    const bool isDelivery = !deliveryId.empty();
+    if (isDelivery) {
+        draft.msgId = deliveryId;
+        draft.keepFirst = true; // a known source may repeat a delivery with a changed body
     }
     // An id may be unique only within a scope: a source delivers an event to several addresses under one id,
     // and two sources of CloudEvents may both count from 1.
-    const std::string& scope = intake.isDelivery ? draft.recipient : event.source;
+    const std::string& scope = isDelivery ? draft.recipient : event.source;
     if (std::string scoped = scope + ' ' + draft.msgId;
-        (intake.isDelivery || (!scope.empty() && draft.msgId == event.id)) &&
+        (isDelivery || (!scope.empty() && draft.msgId == event.id)) &&
         scoped.size() <= caller.limits().nameBytesMax) {
         intake.otherwise = std::make_shared<replica::Draft>(draft);
         intake.otherwise->msgId = std::move(scoped);

@@ -129,8 +129,7 @@ void changeJobs(const Request& request, const Caller& caller)
 
 void purgeQueue(const Request& request, const Caller& caller)
 {
-    constexpr std::array<std::string_view, 5> parameters{"only", "forget", "reason", "name", "ref"};
-    if (const auto refusal = changeRefusal(request, caller, parameters))
+    if (const auto refusal = changeRefusal(request, caller))
         return caller.refuse(*refusal);
     const auto query = Query::parse(request.query, caller.limits().queryPairsMax);
     const auto only = query ? query->find("only") : std::nullopt;

@@ -99,7 +99,7 @@ void listSessions(const Request& request, const Caller& caller)
 
 void deleteSession(const Request& request, const Caller& caller)
 {
-    if (const auto refusal = changeRefusal(request, caller, clientIdName))
+    if (const auto refusal = changeRefusal(request, caller))
         return caller.refuse(*refusal);
     const auto id = Query::parse(request.query, caller.limits().queryPairsMax)->findText("id");
     if (!id)

@@ -44,8 +44,7 @@ std::uint64_t leaverIn(const Request& request)
 
 void revokeToken(const Request& request, const Caller& caller)
 {
-    constexpr std::array<std::string_view, 3> parameters{"open", "to", "purge"};
-    if (const auto refusal = changeRefusal(request, caller, parameters))
+    if (const auto refusal = changeRefusal(request, caller))
         return caller.refuse(*refusal);
     const auto query = Query::parse(request.query, caller.limits().queryPairsMax);
     std::optional<messaging::Departure> order;
@@ -97,9 +96,8 @@ void showOrphans(const Request& request, const Caller& caller)
 
 void removeOrphans(const Request& request, const Caller& caller)
 {
-    constexpr std::array<std::string_view, 2> parameters{"to", "purge"};
     std::optional<messaging::Departure> order;
-    auto refusal = changeRefusal(request, caller, parameters);
+    auto refusal = changeRefusal(request, caller);
     if (!refusal)
         refusal = readDeparture(*Query::parse(request.query, caller.limits().queryPairsMax), order);
     if (refusal || !order)

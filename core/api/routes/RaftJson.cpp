@@ -7,6 +7,7 @@
 #include <array>
 
 #include "core/api/RaftHeaders.h"
+#include "core/api/json/ArgumentReader.h"
 #include "core/api/routes/Handlers.h"
 #include "core/base/Json.h"
 #include "core/base/JsonWriter.h"
@@ -42,7 +43,7 @@ public:
     {
     }
 
-    std::optional<Refusal> read(std::string_view body, std::uint32_t depthMax)
+    std::optional<Refusal> read(std::string_view body, const HttpLimits& limits)
     {
         std::array<std::string_view, 2 * N> both;
         for (std::size_t i = 0; i < N; ++i) {
@@ -50,8 +51,8 @@ public:
             both[N + i] = names_[i].camel;
         }
         std::array<JsonValue, 2 * N> found;
-        if (const auto result = readMembers(body, depthMax, both, found); !result)
-            return Refusal{400, result.error().text};
+        if (auto refusal = readArguments(body, limits, both, found))
+            return refusal;
         for (std::size_t i = 0; i < N; ++i) {
             const bool camel =
                 names_[i].snake != names_[i].camel && found[i].missing() && !found[N + i].missing();
@@ -102,7 +103,7 @@ std::optional<Refusal> readVote(const Request& request, const HttpLimits& limits
                                                  {"last_log_index", "lastLogIndex"},
                                                  {"last_log_term", "lastLogTerm"}}};
     Members<names.size()> members(names);
-    if (auto refusal = members.read(request.body, limits.jsonDepthMax))
+    if (auto refusal = members.read(request.body, limits))
         return refusal;
     spelling = members.spelling();
     if (auto refusal = members.counter(0, vote.term.value))
@@ -139,7 +140,7 @@ std::optional<Refusal> readEntry(const JsonValue& value, LogIndex expected, cons
     Members<names.size()> members(names);
     if (value.kind != JsonKind::Object)
         return Refusal{400, "an entry must be an object with its term"};
-    if (auto refusal = members.read(value.raw, limits.jsonDepthMax))
+    if (auto refusal = members.read(value.raw, limits))
         return refusal;
     if (auto refusal = members.counter(0, entry.term.value))
         return refusal;
@@ -191,7 +192,7 @@ std::optional<Refusal> readAppend(const Request& request, const HttpLimits& limi
                                                  {"leader_commit", "leaderCommit"},
                                                  {"entries", "entries"}}};
     Members<names.size()> members(names);
-    if (auto refusal = members.read(request.body, limits.jsonDepthMax))
+    if (auto refusal = members.read(request.body, limits))
         return refusal;
     spelling = members.spelling();
     if (auto refusal = members.counter(0, append.term.value))

@@ -224,9 +224,7 @@ std::optional<Refusal> readRehearsed(Request& request, const HttpLimits& limits,
     std::array<JsonValue, names.size()> values;
     std::string wanted;
     const std::array<std::string*, 2> texts{&wanted, &request.segment};
-    auto refusal = checkParameters(request, limits, {});
-    if (!refusal)
-        refusal = readArguments(request.body, limits, names, values);
+    auto refusal = readArguments(request.body, limits, names, values);
     for (std::size_t i = 0; i < texts.size() && !refusal; ++i)
         refusal = readText(names.at(i), values.at(i), limits.nameBytesMax, *texts.at(i));
     if (refusal)

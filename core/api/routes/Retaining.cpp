@@ -48,7 +48,7 @@ std::optional<Refusal> readPublished(std::string_view object, const HttpLimits& 
                            i == 0 ? topic : payload);
     if (!refusal)
         refusal = readDraft(R"({"payload":0,"ttl":)" + orNull(ttl) + R"(,"headers":)" + orNull(headers) + '}',
-                            DraftForm::Sent, limits, further);
+                            DraftForm::Unaddressed, limits, further);
     if (refusal)
         return refusal;
     const std::uint64_t qos = givenQos.missing() ? 1 : decodeCounter(givenQos.raw).value_or(3);
@@ -113,9 +113,8 @@ void setRetained(const Request& request, const Caller& caller)
 
 void clearRetained(const Request& request, const Caller& caller)
 {
-    constexpr std::array<std::string_view, 1> parameters{"topic"};
     std::vector<replica::Draft> drafts(1);
-    auto refusal = changeRefusal(request, caller, parameters);
+    auto refusal = changeRefusal(request, caller);
     if (const auto query = Query::parse(request.query, caller.limits().queryPairsMax); !refusal)
         refusal = makePublished({query->find("topic").value_or(""), {}, 0, 1, true}, drafts.front());
     publishDrafts(caller, refusal, std::move(drafts), Retain::Yes);

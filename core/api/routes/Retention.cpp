@@ -194,8 +194,7 @@ void preview(const RetentionRule& rule, const Caller& caller)
 std::optional<Refusal> readRuleRequest(const Request& request, const Caller& caller, RetentionRule& rule,
                                        bool& previews)
 {
-    constexpr std::array<std::string_view, 1> parameters{"preview"};
-    if (auto refusal = changeRefusal(request, caller, parameters))
+    if (auto refusal = changeRefusal(request, caller))
         return refusal;
     const auto query = Query::parse(request.query, caller.limits().queryPairsMax);
     if (auto refusal = readQueryFlag(*query, "preview", previews))
@@ -238,9 +237,8 @@ void previewRetention(const Request& request, const Caller& caller)
 
 void clearRetention(const Request& request, const Caller& caller)
 {
-    constexpr std::array<std::string_view, 2> parameters{"recipient", "filter"};
     RetentionRule rule;
-    if (const auto refusal = changeRefusal(request, caller, parameters))
+    if (const auto refusal = changeRefusal(request, caller))
         return caller.refuse(*refusal);
     const auto query = Query::parse(request.query, caller.limits().queryPairsMax);
     rule.recipient = query->find("recipient");

@@ -45,7 +45,7 @@ std::optional<Refusal> readTemplate(const JsonValue& value, const std::string& q
     const std::string_view json = value.missing() ? "{}" : value.raw;
     auto refusal = readArguments(json, limits, names, values);
     if (!refusal)
-        refusal = readDraft(json, DraftForm::Sent, limits, draft);
+        refusal = readDraft(json, DraftForm::Unaddressed, limits, draft);
     if (values[0].missing())
         draft.recipient = queue;
     return refusal;
@@ -105,8 +105,7 @@ void setSchedule(const Request& request, const Caller& caller)
 
 void removeSchedule(const Request& request, const Caller& caller)
 {
-    constexpr std::array<std::string_view, 1> parameters{"name"};
-    if (const auto refusal = changeRefusal(request, caller, parameters))
+    if (const auto refusal = changeRefusal(request, caller))
         return caller.refuse(*refusal);
     const auto query = Query::parse(request.query, caller.limits().queryPairsMax);
     const std::string name(query ? query->find("name").value_or("") : "");

@@ -4,6 +4,7 @@
 #include "core/api/AckLevels.h"
 #include "core/api/BatchWrites.h"
 #include "core/api/SingleWrites.h"
+#include "core/api/json/ArgumentReader.h"
 #include "core/api/json/DraftReader.h"
 #include "core/api/json/OutcomeJson.h"
 #include "core/api/routes/Handlers.h"
@@ -33,11 +34,13 @@ std::optional<Refusal> readWrapped(std::string_view body, const HttpLimits& limi
 {
     constexpr std::array<std::string_view, 1> names{"msg"};
     std::array<JsonValue, 1> values;
-    if (const auto read = readMembers(body, limits.jsonDepthMax, names, values); !read)
-        return Refusal{400, read.error().text};
+    if (auto refusal = readArguments(body, limits, names, values))
+        return refusal;
     if (values[0].kind != JsonKind::Object)
         return Refusal{400, "msg must be an object with the message"};
-    return readDraft(values[0].raw, DraftForm::Replicated, limits, draft);
+    auto refusal = readDraft(values[0].raw, DraftForm::Replicated, limits, draft);
+    draft.keepFirst = true;
+    return refusal;
 }
 
 } // namespace

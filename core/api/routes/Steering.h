@@ -7,12 +7,10 @@
 
 namespace dsmsg::api {
 
-/// Why this request may not change the node or the cluster. `parameters`: those that the query may have.
-inline std::optional<Refusal> changeRefusal(const Request& request, const Caller& caller,
-                                            Names parameters = {})
+/// Why this request may not change the node or the cluster.
+inline std::optional<Refusal> changeRefusal(const Request& request, const Caller& caller)
 {
-    auto refusal = steeringRefusal(request, caller.services.allowedOrigins);
-    return refusal ? refusal : checkParameters(request, caller.limits(), parameters);
+    return steeringRefusal(request, caller.services.allowedOrigins);
 }
 
 } // namespace dsmsg::api

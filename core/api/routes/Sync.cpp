@@ -2,6 +2,7 @@
 #include <array>
 
 #include "core/api/PageReader.h"
+#include "core/api/json/ArgumentReader.h"
 #include "core/api/routes/Handlers.h"
 #include "core/base/Json.h"
 
@@ -14,9 +15,8 @@ std::optional<Refusal> readSince(std::string_view body, const HttpLimits& limits
 {
     constexpr std::array<std::string_view, 1> names{"since"};
     std::array<JsonValue, 1> values;
-    const auto read = readMembers(body.empty() ? "{}" : body, limits.jsonDepthMax, names, values);
-    if (!read)
-        return Refusal{400, read.error().text};
+    if (auto refusal = readArguments(body.empty() ? "{}" : body, limits, names, values))
+        return refusal;
     if (values[0].missing())
         return std::nullopt;
     std::string_view digits = numberIn(values[0]);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <array>
 
+#include "core/api/json/ArgumentReader.h"
 #include "core/api/json/OkJson.h"
 #include "core/api/json/Seconds.h"
 #include "core/api/json/TimeJson.h"
@@ -82,8 +83,8 @@ Result<UnixTime> readTimestamp(std::string_view body, const HttpLimits& limits)
     const auto invalid = [](std::string text) { return Error{Error::Kind::Invalid, std::move(text)}; };
     constexpr std::array<std::string_view, 2> names{"timestamp", "sender"};
     std::array<JsonValue, 2> values;
-    if (const auto read = readMembers(body.empty() ? "{}" : body, limits.jsonDepthMax, names, values); !read)
-        return read.error();
+    if (auto refusal = readArguments(body.empty() ? "{}" : body, limits, names, values))
+        return invalid(std::move(refusal->reason));
     const auto& [timestamp, sender] = values;
     if (timestamp.missing())
         return invalid("Missing timestamp parameter");

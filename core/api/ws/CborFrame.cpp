@@ -86,6 +86,12 @@ public:
         if (problem_.empty())
             problem_ = std::string(utf8Prefix(name, 32)).append(what);
     }
+    /// Passes over the value of an unknown member.
+    void refuse(std::string_view why)
+    {
+        complain({}, why);
+        pass();
+    }
     void pass() { cbor_.skip(depthMax_); }
     CborReader& cbor() { return cbor_; }
     const std::string& problem() const { return problem_; }
@@ -123,7 +129,7 @@ void readClock(FieldReader& fields, replica::Draft& draft)
         else if (name == "error")
             error = fields.seconds(name);
         else
-            fields.pass();
+            fields.refuse("clock has only the members offset and error");
     });
     if (offset && error)
         draft.clock = {offset->time_since_epoch(), error->time_since_epoch()};
@@ -146,14 +152,13 @@ void readProperty(FieldReader& fields, std::string_view name, std::optional<Unix
     out = fields.seconds(name);
 }
 
-/// Reads the priority. A value that is no number is ignored: older programs may use that name for other data.
-void readProperty(FieldReader& fields, std::string_view, std::optional<std::int8_t>& out)
+void readProperty(FieldReader& fields, std::string_view name, std::optional<std::int8_t>& out)
 {
     const Kind kind = fields.cbor().peek();
-    if (kind == Kind::Unsigned || kind == Kind::Negative || kind == Kind::Real)
-        out = messaging::nearestPriority(fields.cbor().number());
-    else
-        fields.pass();
+    const bool isNumber = kind == Kind::Unsigned || kind == Kind::Negative || kind == Kind::Real;
+    if (fields.expect(name, isNumber ? kind : Kind::Real, priorityComplaint) &&
+        !setPriority(out, fields.cbor().number()))
+        fields.complain(name, priorityComplaint);
 }
 
 void readProperty(FieldReader& fields, std::string_view name, bool& out)
@@ -243,8 +248,8 @@ void copyAsJson(FieldReader& fields, JsonWriter& json)
 void readJobMember(FieldReader& fields, const HttpLimits& limits, replica::Draft& draft)
 {
     CborReader& cbor = fields.cbor();
-    if (cbor.peek() != Kind::Map)
-        return fields.pass();
+    if (!fields.expect("job", Kind::Map, jobComplaint))
+        return;
     std::string object;
     JsonWriter json(object);
     json.beginObject();
@@ -272,8 +277,6 @@ bool readProperty(FieldReader& fields, std::string_view name, const HttpLimits& 
         known = true;
         if constexpr (std::is_same_v<decltype(member), decltype(&messaging::Properties::job)>)
             readJobMember(fields, limits, draft);
-        else if (messaging::ignoresOtherThanText(member) && fields.cbor().peek() != Kind::Text)
-            fields.pass();
         else
             readProperty(fields, name, draft.*member);
     });
@@ -298,7 +301,6 @@ DraftOrRefusal readMessage(CborReader& cbor, const HttpLimits& limits)
     }
     replica::Draft draft;
     draft.sender = messaging::unnamedSender;
-    draft.recipient = "all";
     setJsonPayload(draft, {});
     fields.pairs([&](std::string_view name) {
         if (name == "msg_id")
@@ -315,11 +317,15 @@ DraftOrRefusal readMessage(CborReader& cbor, const HttpLimits& limits)
             readClock(fields, draft);
         else if (name == "delay")
             readDelay(fields, draft);
-        else if (name == "from_job" && cbor.peek() == Kind::Boolean)
-            draft.fromJob = cbor.boolean();
+        else if (name == "from_job")
+            readProperty(fields, name, draft.fromJob);
+        else if (name == "keep_first")
+            readProperty(fields, name, draft.keepFirst);
         else if (!readProperty(fields, name, limits, draft))
-            fields.pass();
+            fields.refuse(fields.problem().empty() ? unknownInMessage(name).reason : std::string());
     });
+    if (draft.recipient.empty())
+        fields.complain({}, recipientMissing);
     if (!fields.problem().empty())
         return Refusal{400, fields.problem()};
     return draft;
@@ -342,6 +348,11 @@ void readMessages(FieldReader& fields, const HttpLimits& limits, std::vector<Dra
 
 void readMember(std::string_view name, FieldReader& reader, const HttpLimits& limits, FrameFields& fields)
 {
+    constexpr std::size_t namesMax = 32; // more than any frame has
+    if (reader.cbor().skipNull())
+        return;
+    if (fields.names.size() < namesMax)
+        fields.names.emplace_back(utf8Prefix(name, 64));
     if (name == "type")
         reader.text(name, fields.type);
     else if (name == "ref")

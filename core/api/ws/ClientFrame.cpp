@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/api/ws/ClientFrame.h"
 
+#include <algorithm>
 #include <limits>
 
 #include "core/api/AckLevels.h"
 #include "core/api/FeedPosition.h"
-
+#include "core/api/json/ArgumentReader.h"
 #include "core/base/Utf8Prefix.h"
 
 namespace dsmsg::api {
@@ -19,12 +20,29 @@ BadFrame bad(const FrameFields& fields, std::string reason, Code code = Code::In
     return {std::move(reason), false, fields.ref, fields.sub, code};
 }
 
+/// The members that a frame of this type may have; none: there is no such type.
+Names membersOfFrame(std::string_view type)
+{
+    static constexpr std::string_view pub[]{"type", "ref", "messages", "message", "ack"};
+    static constexpr std::string_view sub[]{"type",   "sub",       "credit", "after",     "order",
+                                            "sender", "recipient", "filter", "cluster_id"};
+    static constexpr std::string_view credit[]{"type", "sub", "n"};
+    static constexpr std::string_view unsub[]{"type", "sub"};
+    return type == "pub"      ? Names(pub)
+           : type == "sub"    ? Names(sub)
+           : type == "credit" ? Names(credit)
+           : type == "unsub"  ? Names(unsub)
+                              : Names();
+}
+
 ClientFrame pub(FrameFields& fields, const HttpLimits& limits)
 {
     if (!fields.ref)
         return bad(fields, "pub needs ref, a whole number that the answer repeats");
     if (!fields.messages || fields.messages->empty())
         return bad(fields, "pub needs messages, an array of at least one, or message");
+    if (std::ranges::count(fields.names, "message") + std::ranges::count(fields.names, "messages") > 1)
+        return bad(fields, "pub takes message or messages, not both");
     if (fields.messages->size() > limits.batchMessagesMax)
         return bad(fields, "a frame holds at most " + std::to_string(limits.batchMessagesMax) + " messages",
                    Code::TooLarge);
@@ -73,12 +91,17 @@ ClientFrame interpret(FrameFields fields, const HttpLimits& limits)
     if (!fields.problem.empty())
         return bad(fields, fields.problem);
     const std::string type = fields.type.value_or("");
-    if (type == "pub")
-        return pub(fields, limits);
-    if (type != "sub" && type != "unsub" && type != "credit")
+    const Names known = membersOfFrame(type);
+    if (known.empty())
         return bad(fields, type.empty()
                                ? "a frame needs type; " + std::string(knownTypes)
                                : "unknown type '" + std::string(utf8Prefix(type, 32)) + "'; " + knownTypes);
+    for (const std::string& name : fields.names) {
+        if (std::ranges::find(known, name) == known.end())
+            return bad(fields, unknownName("member", name, known).reason);
+    }
+    if (type == "pub")
+        return pub(fields, limits);
     if (!fields.sub)
         return bad(fields, type + " needs sub, a whole number that the client chooses");
     if (type == "sub")

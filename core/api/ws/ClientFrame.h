@@ -72,6 +72,7 @@ struct FrameFields
     std::optional<std::string> recipient;
     std::optional<std::string> filter;
     std::optional<std::vector<DraftOrRefusal>> messages;
+    std::vector<std::string> names; ///< of its members, in no order; the unknown ones may be cut to one
     std::string problem; ///< a member of the wrong type, in words; the first one
 };
 

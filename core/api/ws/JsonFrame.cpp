@@ -4,6 +4,7 @@
 // a publisher may write `messages` before `type`.
 #include <array>
 
+#include "core/api/json/ArgumentReader.h"
 #include "core/api/ws/ClientFrame.h"
 #include "core/base/Json.h"
 
@@ -102,11 +103,19 @@ ClientFrame read(std::string_view text, const HttpLimits& limits)
     std::array<JsonValue, MemberCount> values;
     std::vector<DraftOrRefusal> many;
     const ArrayReader array{Messages, [&](std::string_view rest) { return readDrafts(rest, limits, many); }};
-    if (const auto found =
-            readMembers(text, limits.jsonDepthMax, memberNames, values, nullptr, SIZE_MAX, &array);
+    OtherMembers others;
+    if (const auto found = readMembers(text, limits.jsonDepthMax, memberNames, values, &others, &array);
         !found)
         return BadFrame{found.error().text, true};
     FrameFields fields;
+    for (std::size_t i = 0; i < values.size(); ++i) {
+        if (!values[i].missing())
+            fields.names.emplace_back(memberNames[i]);
+    }
+    if (!others.first.empty())
+        fields.names.push_back(decodeString(others.first).value_or(std::string(others.first)));
+    if (const auto twice = checkMembers({{}, others.repeated}, {}))
+        fields.problem = twice->reason;
     FieldReader reader(values, fields);
     reader.text(Type, fields.type);
     reader.number(Ref, fields.ref);

@@ -17,30 +17,35 @@ bool isOutputId(std::string_view id)
 
 } // namespace
 
-Result<std::optional<Error>> FollowUps::idConflict(const SettleJobs& request)
+Result<std::optional<Error>> FollowUps::idConflict(const SettleJobs& request,
+                                                   const std::vector<SentMessage>& sent)
 {
-    if (request.send.empty() || batch_.machine().access()->open())
-        return std::optional<Error>();
-    std::map<messaging::IdHash, std::string> sentTo;
-    for (const messaging::Draft& draft : request.send) {
-        const messaging::IdHash id = messaging::hashMessageId(draft.msgId, draft.idSpace);
+    using messaging::Difference;
+    std::map<messaging::IdHash, messaging::Fingerprint> fresh;
+    for (std::size_t i = 0; i < sent.size(); ++i) {
+        const messaging::Draft& draft = request.send[i];
+        const messaging::Fingerprint own = fingerprintOf(draft);
+        const messaging::IdHash id = messaging::hashMessageId(sent[i].msgId, draft.idSpace);
         const auto known = batch_.machine().findId(id);
         if (!known)
             return known.error();
-        const auto first =
+        const auto stored =
             *known ? batch_.reader().bySeq(**known) : std::optional<messaging::StoredMessage>();
-        if (!first)
-            return first.error();
-        const auto marks = *first ? (*first)->marks() : std::nullopt;
-        const auto inBatch = batch_.used().sentTo.find(id);
-        if ((marks && marks->recipient != messaging::recipientMark(draft.recipient)) ||
-            (inBatch != batch_.used().sentTo.end() && inBatch->second != draft.recipient) ||
-            sentTo.try_emplace(id, draft.recipient).first->second != draft.recipient)
+        if (!stored)
+            return stored.error();
+        const auto inBatch = batch_.used().sent.find(id);
+        const messaging::Fingerprint first = *stored ? fingerprintOf(**stored, own)
+                                             : inBatch != batch_.used().sent.end()
+                                                 ? inBatch->second
+                                                 : fresh.try_emplace(id, own).first->second;
+        const Difference difference = differenceOf(first, own);
+        if (difference == Difference::Recipient ||
+            (difference == Difference::Content && !draft.keepFirst && !isOutputId(draft.msgId)))
             return std::optional(
-                Error{Error::Kind::Refused, messaging::idBelongsToAnother(draft.msgId) +
+                Error{Error::Kind::Refused, idBelongsToAnother(draft.msgId, difference) +
                                                 ". Nothing was settled and nothing was sent"});
     }
-    batch_.used().sentTo.merge(sentTo);
+    batch_.used().sent.merge(fresh);
     return std::optional<Error>();
 }
 

@@ -15,9 +15,9 @@ public:
     {
     }
 
-    /// Refuses the request if the cluster has tokens, and an id in `send` belongs to a message for another
-    /// recipient.
-    Result<std::optional<Error>> idConflict(const SettleJobs& request);
+    /// Refuses the request if an id in `sent` belongs to another message (messaging/Repeats.h). A derived id
+    /// keeps the first, which is the output of an earlier attempt.
+    Result<std::optional<Error>> idConflict(const SettleJobs& request, const std::vector<SentMessage>& sent);
     /// Gives a job's output another id in `sent` if an earlier output has the derived one: the job is a
     /// rerun, or reuses the forgotten id of an earlier job. Refuses the request if it is not clear to which
     /// of its jobs the output belongs.

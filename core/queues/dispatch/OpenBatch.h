@@ -8,6 +8,7 @@
 #include <map>
 
 #include "core/base/AnswerBudget.h"
+#include "core/messaging/Repeats.h"
 #include "core/queues/dispatch/Decision.h"
 #include "core/queues/dispatch/JobTerms.h"
 #include "core/queues/dispatch/RemovalGuard.h"
@@ -30,8 +31,7 @@ public:
         std::size_t messageBytes = 0; ///< messages in its answers
         std::size_t work = 0;         ///< time of the apply thread, in the unit of QueueLimits::slice
         bool ranDry = false;          ///< a take has found no job
-        /// The recipient of each id that its requests send. Filled only if the cluster has tokens.
-        std::map<messaging::IdHash, std::string> sentTo;
+        std::map<messaging::IdHash, messaging::Fingerprint> sent; ///< the messages that its requests send
     };
 
     /// One object serves all batches of a leadership. All arguments outlive it.

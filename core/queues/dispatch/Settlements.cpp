@@ -265,7 +265,7 @@ Result<Reply> Settlements::serve(const SettleJobs& request, QueueKind& kind)
         settled.sent.push_back({draft.msgId, {}, false});
     auto conflict = followUps_.staleOutput(request, settled.sent);
     if (conflict && !*conflict)
-        conflict = followUps_.idConflict(request);
+        conflict = followUps_.idConflict(request, settled.sent);
     if (!conflict)
         return conflict.error();
     if (std::optional<Error>& error = *conflict)

@@ -27,7 +27,7 @@ void parts(auto& io, A<Draft> auto& v)
 {
     std::conditional_t<std::is_const_v<std::remove_reference_t<decltype(v)>>, const messaging::Properties,
                        messaging::Properties>& properties = v;
-    record(io, v.msgId, v.sender, v.recipient, v.payload, v.ts, v.clock, v.delay, properties);
+    record(io, v.msgId, v.sender, v.recipient, v.payload, v.ts, v.clock, v.delay, properties, v.keepFirst);
 }
 
 void parts(auto& io, A<queues::JobLabels> auto& v) { record(io, v.name, v.ref); }

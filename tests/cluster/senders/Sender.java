@@ -36,7 +36,7 @@ class Sender {
             : HttpClient.newBuilder().sslContext(trusting(authority)).build();
         int nodes = arguments.length - 2;
         for (int number = 0; number < Integer.parseInt(arguments[1]); ++number) {
-            String body = "{\"msg_id\":\"" + arguments[0] + "-" + number + "\"}";
+            String body = "{\"recipient\":\"all\",\"msg_id\":\"" + arguments[0] + "-" + number + "\"}";
             for (int attempt = number;; ++attempt) {
                 URI address = URI.create(arguments[2 + attempt % nodes] + "/send");
                 HttpRequest request = HttpRequest.newBuilder(address).timeout(Duration.ofSeconds(10))

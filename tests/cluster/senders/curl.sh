@@ -12,7 +12,7 @@ secured=()
 for ((i = 0; i < count; ++i)); do
     for ((try = i; ; ++try)); do
         status=$(curl -s -m 10 -o /dev/null -w '%{http_code}' "${secured[@]}" -H 'Content-Type: application/json' \
-            -d "{\"msg_id\":\"$prefix-$i\"}" "${nodes[try % ${#nodes[@]}]}/send")
+            -d "{\"recipient\":\"all\",\"msg_id\":\"$prefix-$i\"}" "${nodes[try % ${#nodes[@]}]}/send")
         [ "$status" = 200 ] && break
         [ "$status" = 307 ] && exit 3
         sleep 0.1

@@ -13,7 +13,7 @@ for (let number = 0; number < Number(count); ++number) {
             method: "POST",
             redirect: "manual",
             headers: { "Content-Type": "application/json", Authorization: `Bearer ${process.env.DSMSG_TOKEN}` },
-            body: JSON.stringify({ msg_id: `${prefix}-${number}` }),
+            body: JSON.stringify({ recipient: "all", msg_id: `${prefix}-${number}` }),
             signal: AbortSignal.timeout(10000),
         }).catch(() => undefined);
         if (answer?.status === 200) break;

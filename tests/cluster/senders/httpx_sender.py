@@ -18,7 +18,7 @@ with httpx.Client(timeout=10, trust_env=False, verify=trust, headers=headers) as
         for attempt in itertools.count(number):
             try:
                 status = client.post(nodes[attempt % len(nodes)] + "/send",
-                                     json={"msg_id": f"{prefix}-{number}"}).status_code
+                                     json={"recipient": "all", "msg_id": f"{prefix}-{number}"}).status_code
             except httpx.TransportError:
                 status = 503
             if status == 200:

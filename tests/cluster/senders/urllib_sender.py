@@ -15,7 +15,7 @@ prefix, count, nodes = sys.argv[1], int(sys.argv[2]), sys.argv[3:]
 headers = {"Content-Type": "application/json", "Authorization": f"Bearer {os.environ.get('DSMSG_TOKEN')}"}
 trust = ssl.create_default_context(cafile=os.environ.get("DSMSG_CA"))
 for number in range(count):
-    body = json.dumps({"msg_id": f"{prefix}-{number}"}).encode()
+    body = json.dumps({"recipient": "all", "msg_id": f"{prefix}-{number}"}).encode()
     for attempt in itertools.count(number):
         request = urllib.request.Request(nodes[attempt % len(nodes)] + "/send", body, headers)
         try:

@@ -37,7 +37,9 @@ QJsonValue payloadOf(const QString& id, int padding)
 
 QJsonObject messageOf(const QString& id, int padding)
 {
-    return {{QStringLiteral("msg_id"), id}, {QStringLiteral("payload"), payloadOf(id, padding)}};
+    return {{QStringLiteral("recipient"), QStringLiteral("all")},
+            {QStringLiteral("msg_id"), id},
+            {QStringLiteral("payload"), payloadOf(id, padding)}};
 }
 
 SendReply NodeClient::send(const QJsonObject& message, Milliseconds patience)

@@ -11,17 +11,15 @@ inline constexpr std::string_view send = R"rules(
 - An answer of 503 has an `outcome`. `rejected`: not stored. `unknown`: in the log, but not confirmed within
   `--write-timeout`; retry with the same `msg_id`. `committed`: stored on a majority, but not on the larger
   quorum that was asked for.
-- With tokens, an id that belongs to a message for another recipient gets 409, even after that message was
-  removed.
+- An id that belongs to another message gets 409, even after that message was removed. A repeat has the same
+  recipient, sender and payload, and the same key, group, priority, job name and unique name. Headers and
+  times may differ. With `keep_first`, only the recipient must be the same.
 - 507 `no_room`: the recipient's needed messages fill the room or a quota. This attempt stored nothing. A
   resend of a stored message is refused, too, so retry later with the same `msg_id`.
-- A `ttl` that ends before the message is due gets 400. So does a misspelt field such as `recepient`, if the
-  correct field is missing.
-- Numbers are accepted as `sender`, `recipient` and `msg_id`, and a number in quotes as `ts`. A `priority` is
-  rounded and clamped.
+- A `ttl` that ends before the message is due gets 400.
+- Numbers are accepted as `sender`, `recipient`, `msg_id`, `key` and `group`, and a number in quotes as `ts`.
 - A message has up to 256 headers, with 65 536 bytes of names and values together. A name has 1 to 256 bytes
-  and is case-sensitive. `[["a","1"],["b","2"]]` keeps an exact order. Headers do not count for
-  `content_differs`.
+  and is case-sensitive. `[["a","1"],["b","2"]]` keeps an exact order.
 - The body may be compressed (`gzip`, `deflate`), be UTF-16, or begin with a byte-order mark.
 - `leader_url` is left out when the client came through a proxy or a mapped port.
 )rules";
@@ -38,9 +36,9 @@ Like `/send/batch`, but atomic: one log entry stores all messages, or none. The 
 has that entry, even in `async` mode; `ack=all` is refused. After a refusal, every result has the same reason.
 
 - 400: a cycle, or an id in `job.after` that is unknown or no longer kept, or more than 200 000 such ids. Also
-  an unknown field in `job`, an `after` outside `job`, or a unique job between two others.
+  a unique job between two others.
 - 403: the token may not see the result of a predecessor.
-- A node of release 1.1 answers 404 here. On `/send` it would ignore `job.after`, so programs should use this route.
+- 409: an id belongs to another message.
 )rules";
 
 inline constexpr std::string_view read = R"rules(

@@ -11,7 +11,7 @@ inline constexpr std::string_view consuming = R"schema(
 Inbox = {recipient: text, filter?: text, cursor: int, messages: Message[],
     next: int "the seq to acknowledge after this page; it may lie beyond the last message",
     lag: int "unacknowledged messages; an upper bound at first if there are thousands", last_seq first_seq: int, cluster_id: text}
-InboxAck = {seq: int "the last message that is done", cluster_id?: text "the cluster from which the message was read"}
+InboxAck = exactly{seq: int "the last message that is done", cluster_id?: text "the cluster from which the message was read"}
 Cursor = {...Ok, recipient: text, cursor: int}
 InboxLag = {recipient: text, cursor lag: int}
 InboxesQuery = {...Limit, search?: text "a part of the name", offset?: int "how many to skip",

@@ -12,20 +12,22 @@ Headers = map<text|text[]>
 HeaderText = text|num|bool|null
 GivenHeaders = map<HeaderText|HeaderText[]> | HeaderText[][]
 
-Draft = {payload?: any "any JSON value, stored digit for digit", sender?: text "up to 256 bytes; default: unknown",
-    recipient?: text "up to 256 bytes, and not . or ..; default: all",
-    msg_id?: text "up to 256 bytes; absent or empty: a new UUID. A duplicate is not stored again, and gets the first seq",
+KeepFirst = {keep_first?: bool "a known id with other content counts as a repeat, instead of getting 409"}
+Draft = exactly{payload?: any "any JSON value, stored digit for digit", sender?: text "up to 256 bytes; default: unknown",
+    recipient: text "a queue, an inbox or a topic, of up to 256 bytes, and not . or ..; all: every inbox",
+    msg_id?: text "up to 256 bytes; absent or empty: a new UUID. A repeat is not stored again, and gets the first seq",
+    ...KeepFirst,
     ts?: num "when it was sent, by the sender's clock; default: now. Milliseconds are refused",
     clock?: {offset: num "cluster time minus the sender's clock", error: num "the maximum error of offset"},
     delay?: num "seconds until a queue may hand it out, at most 2e12",
     from_job?: bool "sent from inside a job, so accepted despite a full room, quota or disk. Not stored; ignored unless the token may consume",
     ...GivenProperties}
-Batch = {messages: Draft[]}
-Replica = {msg: {...Draft, original_ts?: num "overrides ts"}}
+Batch = exactly{messages: Draft[]}
+Replica = exactly{msg: {...Draft, original_ts?: num "overrides ts"}}
 Ack = {ack?: 'leader'|'quorum'|'all' "whose disks must have the message before the answer; the default depends on the replication mode"}
 IntakeQuery = {sender? msg_id? key? group?: text, ttl?: num "seconds until the message is removed",
     delay?: num "seconds until a queue may hand it out", at?: num "the earliest time when a queue hands it out",
-    priority?: num "from -9 to 9; a queue hands out higher priorities first",
+    ...KeepFirst, priority?: int "from -9 to 9; a queue hands out higher priorities first",
     header?: text[] "NAME:TEXT, once for each header of the message"}
 BodyType = {Content-Type?: text "of the body; a generated client for Java needs it"}
 IntakeHeaders = {...BodyType, ce-id? webhook-id? Idempotency-Key?: text "the msg_id, unless the query has one",
@@ -41,7 +43,7 @@ AlreadyOpen = {already_open?: bool "nothing was stored, because a job with this 
 Accepted = {...Ok, seq: int, committed: bool, duplicate: bool "the msg_id was stored before, or a job of its unique name is open",
     msg_id~: text, corrected_ts~: num, receipt~: Receipt,
     expired?: bool "the first message with this msg_id has been removed",
-    content_differs?: bool "the first message with this msg_id has different content", ...AlreadyOpen}
+    content_differs?: bool "with keep_first: the first message with this msg_id has other content", ...AlreadyOpen}
 Sent = {...Accepted, original_ts~: num, correction~: Correction, leader_url?: text}
 Replicated = {...Ok, seq: int, msg_id: text, content_differs?: bool}
 NotAccepted = {status: 'error', reason_code reason: text, outcome: 'rejected'|'unknown'|'committed',
