@@ -193,6 +193,23 @@ std::string withHosts(const std::string& urls, const std::string& host)
     return parts.join(QLatin1Char(',')).toStdString();
 }
 
+/// A node's token and the keys of tickets go to other machines in the clear only if the user wrote http://.
+Result<void> checkSchemes(const NodeSettings& settings)
+{
+    const node::NodeOptions& node = settings.server.node;
+    const net::TlsFiles& tls = settings.server.tls;
+    if ((node.secret.empty() && node.firstTokens->empty()) || (tls.used() && !tls.authority.empty()))
+        return {};
+    for (const QString& part : QString::fromStdString(settings.peers + ',' + settings.join).split(u',')) {
+        const auto url = net::normaliseUrl(part.toStdString());
+        if (url && !part.contains(QLatin1String("://")) && !net::isLoopbackUrl(*url))
+            return wrong("this node would send secrets to " + part.trimmed().toStdString() +
+                         " without TLS. Give it --tls-cert, --tls-key and --tls-ca, or write " + *url +
+                         " to accept that");
+    }
+    return {};
+}
+
 /// Derives what depends on several options, and checks that they fit together.
 Result<void> complete(NodeSettings& settings)
 {
@@ -261,7 +278,9 @@ Result<void> complete(NodeSettings& settings)
     }
     if (auto tls = checkTls(settings); !tls)
         return tls;
-    return readSecrets(settings);
+    if (auto read = readSecrets(settings); !read)
+        return read;
+    return checkSchemes(settings);
 }
 
 } // namespace

@@ -86,6 +86,10 @@ void addIdentity(std::vector<OptionSpec>& all)
         all, "first-tokens", "NAME:RIGHT:HASH,...", "",
         "tokens for a cluster that has none, as dsmsg init writes them; the node then always requires a token",
         list(storeFirstTokens));
+    addOption(all, "allow-anonymous", "", "off",
+              "serve other machines and proxies while the cluster has no tokens, and accept their nodes "
+              "without a secret",
+              {storeAllowAnonymous, Store::Type::Switch});
 }
 
 void addReplication(std::vector<OptionSpec>& all)
@@ -225,7 +229,9 @@ void addOutput(std::vector<OptionSpec>& all)
         "proxies, or their networks, that may pass on client addresses in X-Forwarded-For or the PROXY protocol",
         list(storeProxies));
     addOption(all, "tls", "USE", "optional",
-              "required: refuse connections without TLS; off: use no TLS, even if files are named", storeTls);
+              "required: refuse connections without TLS; optional, if given: also call nodes without TLS; "
+              "off: use no TLS, even if files are named",
+              storeTls);
     const auto file = [&all](const char* name, const char* meaning, std::string net::TlsFiles::*member) {
         all.push_back({name, "FILE", "", meaning, [member](const std::string& value, NodeSettings& settings) {
                            settings.server.tls.*member = value;

@@ -195,6 +195,7 @@ Result<void> storeTls(const std::string& value, NodeSettings& settings)
     if (found == uses.end())
         return invalid("\"" + value + "\" is not off, optional or required");
     settings.server.tls.use = found->second;
+    settings.server.node.fallsBackToClear = found->second == net::TlsUse::Optional;
     return {};
 }
 
@@ -209,6 +210,11 @@ Result<void> storeSwitch(const std::string& value, bool& isOn)
 }
 
 } // namespace
+
+Result<void> storeAllowAnonymous(const std::string& value, NodeSettings& settings)
+{
+    return storeSwitch(value, settings.server.node.allowsAnonymous);
+}
 
 Result<void> storeFaultInjection(const std::string& value, NodeSettings& settings)
 {

@@ -32,6 +32,7 @@ Result<void> storeCorrection(const std::string& value, NodeSettings& settings);
 Result<void> storeLevel(const std::string& value, NodeSettings& settings);
 Result<void> storeFormat(const std::string& value, NodeSettings& settings);
 Result<void> storeTls(const std::string& value, NodeSettings& settings);
+Result<void> storeAllowAnonymous(const std::string& value, NodeSettings& settings);
 Result<void> storeFaultInjection(const std::string& value, NodeSettings& settings);
 Result<void> storeOrigins(const std::string& value, NodeSettings& settings);
 Result<void> storeProxies(const std::string& value, NodeSettings& settings);

@@ -27,6 +27,7 @@
 #include "app/program/Signals.h"
 #include "core/net/Urls.h"
 #include "core/server/CorruptionRecovery.h"
+#include "core/server/Lockout.h"
 
 Q_LOGGING_CATEGORY(lcNode, "dsmsg.node")
 
@@ -185,20 +186,15 @@ int serve(QCoreApplication& application, const dsmsg::app::NodeSettings& setting
         qCWarning(lcNode, "%s.", doubt.c_str());
     if (options.faultInjection)
         qCWarning(lcNode, "FAULT INJECTION is on: anybody who reaches this node can break it with /faults.");
-    const bool reachable = !dsmsg::net::isLoopback(options.host);
-    if (reachable && (*server)->isOpen())
-        qCWarning(lcNode,
-                  "The cluster has no authentication: anybody who reaches %s can send, read and change "
-                  "everything. Turn it on with \"dsmsg token create NAME --allow administer\".",
-                  options.host.c_str());
-    const dsmsg::net::TlsFiles& tls = settings.server.tls;
-    const bool provesNodes = tls.use == dsmsg::net::TlsUse::Required && !tls.authority.empty();
-    if (reachable && options.secret.empty() && !provesNodes)
-        qCWarning(
-            lcNode,
-            "Anybody who reaches %s can act as a node of the cluster: set --cluster-secret-file, or --tls "
-            "required with --tls-ca.",
-            options.host.c_str());
+    if (dsmsg::server::dependsOnStoredTokens(settings.server) && (*server)->isOpen())
+        qCInfo(lcNode,
+               "Until the cluster has a token, this node serves only programs that connect through loopback. "
+               "Create one with \"dsmsg token create root --allow administer\", or set --admin-token-file.");
+    const bool provesNodes = settings.server.tls.use == dsmsg::net::TlsUse::Required;
+    if (!dsmsg::net::isLoopback(options.host) && options.hasOthers() && options.secret.empty() &&
+        !provesNodes && !options.allowsAnonymous)
+        qCWarning(lcNode, "Anybody who knows the id of the cluster can pose as a member: set "
+                          "--cluster-secret-file, or --tls required.");
     QCoreApplication::exec();
     qCInfo(lcNode, startOver ? "Starting over." : "Stopping.");
     const dsmsg::app::LongStep closing("Stopping: finishing writes and closing the databases", stopMax);
@@ -236,6 +232,8 @@ int obey(QCoreApplication& application)
         return Stopped;
     }
     if (line->check) {
+        if (const auto checked = dsmsg::server::checkLockout(line->settings.server); !checked)
+            return complain(checked.error().text, WrongUsage);
         std::printf("The configuration is good: node %s, %s, data in %s.\n",
                     line->settings.server.node.id.c_str(), line->settings.server.node.advertiseUrl.c_str(),
                     qPrintable(line->settings.server.node.dataDirectory));

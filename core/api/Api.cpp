@@ -96,6 +96,7 @@ std::uint64_t Api::requested(const Request& request, ReplyTo to)
         connection.forwardedFor = request.forwardedFor;
     connection.certifiedName = request.certifiedName;
     connection.isForeignPage = request.isForeignPage;
+    connection.arrival = request.arrival;
     front::Client client = front_.authenticate(connection, proof);
     const Route* route = routeOf(request);
     if (route == nullptr || (route->operation.isPublic() && !isSigned) || !front_.isUndecided(client)) {

@@ -18,10 +18,13 @@ Client::Client(Front& front, const Connection& connection, PrincipalPtr principa
 {
 }
 
-/// A client with a token is never redirected, because HTTP libraries drop the token on a redirect.
+/// A client that shows a token is never redirected: its library would drop the token, or send it to an
+/// address that the user did not name. Nor is the client of a proxy, which may have ended the client's TLS.
 bool Client::isForwarded() const
 {
-    return front_.forwards_ || principal_->token() || !followsRedirects_;
+    return front_.forwards_ || principal_->token() || !followsRedirects_ ||
+           principal_->credential().kind == messaging::Credential::Kind::Token ||
+           connection_.arrival == net::Arrival::Proxied;
 }
 
 Client Client::forwarded() const

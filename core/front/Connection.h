@@ -7,6 +7,7 @@
 #include <string>
 
 #include "core/base/Constant.h"
+#include "core/net/Arrival.h"
 
 namespace dsmsg::front {
 
@@ -43,6 +44,7 @@ struct Connection
     Constant<std::string> certifiedName{};
     /// An MQTT WebSocket from an origin that may not use this node. Only a password or token may admit it.
     bool isForeignPage = false;
+    net::Arrival arrival = net::Arrival::Network;
 
     std::string address() const { return forwardedFor->empty() ? transport.addressOf(id) : *forwardedFor; }
 };

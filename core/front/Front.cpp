@@ -39,7 +39,7 @@ void Front::disconnected(ConnectionId connection)
 
 Client Front::authenticate(const Connection& connection, const Proof& proof)
 {
-    return {*this, connection, authenticator_.authenticate(proof)};
+    return {*this, connection, authenticator_.authenticate(proof, connection.arrival)};
 }
 
 void Front::awaitDecision(const Client& client, Proof proof, std::size_t bytes, Then<Client> then)

@@ -105,6 +105,7 @@ public:
     bool secure() const { return origin_.secure; }
     /// Whether the client's certificate proves that it is another node.
     bool isNode() const { return origin_.isNode; }
+    net::Arrival arrival() const { return origin_.arrival; }
     bool isAtMqttPort() const { return origin_.isAtMqttPort; }
     const Constant<std::string>& certifiedName() const { return origin_.certifiedName; }
     const QHostAddress& address() const { return origin_.address; }

@@ -80,19 +80,22 @@ bool OriginPolicy::knowsHost(std::string_view host) const
            std::ranges::any_of(named_, names);
 }
 
+std::optional<Refusal> OriginPolicy::hostRefusal(const Request& request) const
+{
+    // PowerShell also calls itself Mozilla.
+    const std::string_view agent = request.header("user-agent");
+    const std::string_view host = request.header("host");
+    if (!agent.starts_with("Mozilla/") || agent.contains("PowerShell/") || knowsHost(host))
+        return std::nullopt;
+    const std::string name = "http://" + std::string(isUtf8(host) ? host : "that host");
+    return Refusal{403, "this node does not recognise " + name +
+                            " as its name, so browsers may not use that name; start it with --allow-origin " +
+                            name + " to allow that"};
+}
+
 std::optional<Refusal> OriginPolicy::refusal(const Request& request, const ClusterId& cluster) const
 {
     const std::string_view origin = request.header("origin");
-    // A browser sends no Origin when a page reads from its own host, and a foreign name can be made to
-    // resolve to this node (DNS rebinding).
-    const std::string_view host = request.header("host");
-    if (origin.empty() && request.header("user-agent").starts_with("Mozilla/") && !knowsHost(host)) {
-        const std::string name = "http://" + std::string(isUtf8(host) ? host : "that host");
-        return Refusal{403, "this node does not recognise " + name +
-                                "as its name, so browsers may not use that name; start it with "
-                                "--allow-origin " +
-                                name + " to allow that"};
-    }
     if (allows(origin))
         return std::nullopt;
     if (origin != unknownOrigin) {

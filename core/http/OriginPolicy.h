@@ -29,6 +29,9 @@ public:
     bool allows(std::string_view origin) const;
     /// 403 if the request's origin may not use the node of `cluster`. None: it may, or no web page sent it.
     std::optional<Refusal> refusal(const Request& request, const ClusterId& cluster) const;
+    /// 403 if a browser calls this node by a foreign name. It sends no Origin when a page reads from its own
+    /// host, and a foreign name can be made to resolve to this node (DNS rebinding).
+    std::optional<Refusal> hostRefusal(const Request& request) const;
     /// The value of Access-Control-Allow-Origin; empty: no such header.
     std::string_view answerTo(std::string_view origin) const;
 

@@ -23,6 +23,7 @@
 #include "core/base/Assert.h"
 #include "core/http/MethodName.h"
 #include "core/http/Query.h"
+#include "core/net/Arrival.h"
 
 namespace dsmsg::http {
 
@@ -129,6 +130,7 @@ void addHeader(Request& to, QByteArrayView name, QByteArrayView text)
     auto& [lowerName, value] =
         to.headers.emplace_back(name.toByteArray().toLower().toStdString(), std::string());
     value.assign(text.data(), static_cast<std::size_t>(text.size()));
+    to.hasForwardingHeader = to.hasForwardingHeader || net::isForwardingHeader(lowerName);
 }
 
 void copyHeaders(const QHttpServerRequest& from, Request& to)

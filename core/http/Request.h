@@ -14,6 +14,7 @@
 #include "core/base/Clock.h"
 #include "core/base/Constant.h"
 #include "core/base/HeaderText.h"
+#include "core/net/Arrival.h"
 
 namespace dsmsg::http {
 
@@ -52,6 +53,8 @@ struct Request
     Instant arrived;               ///< when the last of its bytes was read, on the node's boot-time clock
     bool isForeignPage = false;    ///< see front::Connection
     Constant<std::string> certifiedName{}; ///< same
+    bool hasForwardingHeader = false;
+    net::Arrival arrival = net::Arrival::Network;
 
     /// The first header of that name in lower case, else empty.
     std::string_view header(std::string_view lowerName) const

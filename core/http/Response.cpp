@@ -65,8 +65,9 @@ void appendCors(std::string& out, const Response& response, std::string_view all
     methods += takes("PUT") ? "PUT," : "";
     methods += takes("DELETE") ? "DELETE," : "";
     appendHeader(out, "Access-Control-Allow-Methods", methods + "OPTIONS");
-    out += "Access-Control-Allow-Headers: Authorization,Content-Type,Accept,Last-Event-ID\r\n"
-           "Access-Control-Expose-Headers: Retry-After,X-Dsmsg-Cluster-Id\r\n"
+    // Hooks and CloudEvents have headers of any name. The wildcard covers all but Authorization.
+    out += "Access-Control-Allow-Headers: Authorization,*\r\n"
+           "Access-Control-Expose-Headers: *\r\n"
            "Access-Control-Max-Age: 86400\r\n";
     if (allowedOrigin != "*")
         out += "Vary: Origin\r\n";

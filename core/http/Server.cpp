@@ -182,8 +182,7 @@ void Server::requested(HttpConnection& connection, std::uint64_t number, std::st
     ++counters_.requests;
     if (!request->header("origin").empty())
         takeLetThrough(*request);
-    if (const auto stranger = origins_.refusal(*request, front_.feed().cluster());
-        stranger && !application_.needsSignature(*request))
+    if (const auto stranger = pageRefusal(*request); stranger && !application_.needsSignature(*request))
         return refusePage(to, *stranger);
     if (!request->query.empty() && application_.needsSignature(*request)) {
         // A signature covers the query as it was sent, and Qt has normalised its percent-encoding.
@@ -207,7 +206,7 @@ void Server::upgradeToMqtt(const HttpConnection& connection, ReplyTo to, Request
     // Paho give the dialled address as their origin. Unlike browsers, they send no User-Agent.
     const bool isProgram = request.header("user-agent").empty() &&
                            request.header("origin").ends_with("://" + std::string(request.header("host")));
-    const auto stranger = isProgram ? std::nullopt : origins_.refusal(request, front_.feed().cluster());
+    const auto stranger = isProgram ? std::nullopt : pageRefusal(request);
     if (stranger && front_.authenticator().isOpen()) {
         application_.refusedMqtt(addressOf(connection.id()), stranger->reason);
         return refusePage(to, *stranger);
@@ -222,6 +221,14 @@ void Server::upgradeToMqtt(const HttpConnection& connection, ReplyTo to, Request
     passToApplication(connection, to, request);
 }
 
+/// A page that reaches this node by DNS rebinding has no token, so only an open node judges the Host.
+std::optional<Refusal> Server::pageRefusal(const Request& request) const
+{
+    if (request.header("origin").empty())
+        return front_.authenticator().isOpen() ? origins_.hostRefusal(request) : std::nullopt;
+    return origins_.refusal(request, front_.feed().cluster());
+}
+
 void Server::refusePage(ReplyTo to, const Refusal& refusal)
 {
     Response response = refusalResponse(refusal);
@@ -233,6 +240,7 @@ void Server::passToApplication(const HttpConnection& connection, ReplyTo to, Req
 {
     request.arrived = connection.arrived();
     request.fromNode = connection.isNode();
+    request.arrival = request.hasForwardingHeader ? net::Arrival::Proxied : connection.arrival();
     request.fromProxy = !settings_.proxies.empty() && settings_.proxies.contains(connection.address());
     request.forwardedFor = request.fromProxy ? settings_.proxies.clientOf(request) : std::string();
     if (!request.query.empty() && !application_.needsSignature(request))

@@ -7,6 +7,7 @@
 #include <QObject>
 #include <QTimer>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <unordered_map>
 #include <vector>
@@ -95,6 +96,7 @@ private:
     std::uint64_t accountOf(std::size_t credential) const override;
     Response overloaded() const override { return application_.overloaded(); }
     void upgradeToMqtt(const HttpConnection& connection, ReplyTo to, Request request);
+    std::optional<Refusal> pageRefusal(const Request& request) const;
     void refusePage(ReplyTo to, const Refusal& refusal);
     void passToApplication(const HttpConnection& connection, ReplyTo to, Request& request);
     void passToPeers(HttpConnection& connection, ReplyTo to, std::string_view head);

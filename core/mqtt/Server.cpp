@@ -17,7 +17,10 @@ public:
         , origin(net::ClientOrigin::of(*socket))
         , server_(server)
         , socket_(server.sockets_.adopt(socket))
-        , stream_(server.broker_.open({.transport = server, .id = id, .certifiedName = origin.certifiedName},
+        , stream_(server.broker_.open({.transport = server,
+                                       .id = id,
+                                       .certifiedName = origin.certifiedName,
+                                       .arrival = origin.arrival},
                                       Carrier::Tcp))
     {
     }

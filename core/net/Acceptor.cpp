@@ -45,7 +45,8 @@ std::string tooMany(const QByteArray& request)
                                    : "HTTP/1.1 503 Service Unavailable\r\nContent-Type: application/json") +
            "\r\nContent-Length: " + std::to_string(body.size()) +
            "\r\nAccess-Control-Allow-Origin: *\r\nAccess-Control-Allow-Methods: GET,POST,OPTIONS\r\n"
-           "Access-Control-Allow-Headers: Content-Type,Accept\r\nAccess-Control-Max-Age: 86400\r\n"
+           "Access-Control-Allow-Headers: Authorization,*\r\nAccess-Control-Expose-Headers: *\r\n"
+           "Access-Control-Max-Age: 86400\r\n"
            "Retry-After: 1\r\nConnection: close\r\n\r\n" +
            body;
 }

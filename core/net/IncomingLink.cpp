@@ -1,11 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/net/PeerLinks.h"
 
+#include <algorithm>
+
 #include <QLoggingCategory>
+#include <QNetworkRequest>
 #include <QScopedValueRollback>
 
+#include "core/net/Arrival.h"
 #include "core/net/LinkSocket.h"
 #include "core/net/Reset.h"
+#include "core/net/SocketNotes.h"
+#include "core/net/Urls.h"
 
 Q_DECLARE_LOGGING_CATEGORY(lcPeers)
 
@@ -14,6 +20,15 @@ namespace dsmsg::net {
 namespace {
 
 constexpr Milliseconds refusalTime{1'000}; ///< to read why
+
+bool comesFromThisMachine(const QWebSocket& link)
+{
+    const auto* tcp = link.findChild<QTcpSocket*>();
+    return tcp != nullptr && arrivalOf(*tcp) == Arrival::Loopback &&
+           std::ranges::none_of(link.request().rawHeaderList(), [](const QByteArray& name) {
+               return isForwardingHeader(name.toLower().toStdString());
+           });
+}
 
 } // namespace
 
@@ -123,6 +138,11 @@ void IncomingLink::onHello(const Hello& hello)
     const std::string* secret = hub_.secretOf(hello, nonce_);
     if (!peer_ && secret == nullptr)
         return refuse(std::string(otherSecret));
+    // Before objection(), which tells the id of the cluster.
+    if (!peer_ && isStranger(hello))
+        return refuse(
+            "a node of another machine needs the cluster secret or a certificate. Give all nodes the "
+            "same --cluster-secret-file, or certificates of one --tls-ca, or --allow-anonymous");
     if (const std::string why = hub_.objection(hello, {}); !why.empty()) {
         if (why.starts_with(otherCluster)) {
             hub_.foreignCaller_ = hello.url;
@@ -141,6 +161,19 @@ void IncomingLink::onHello(const Hello& hello)
     own.proof = PeerHub::proofFor(*secret, hello.nonce, own.url);
     send(own);
     hub_.incomingHello(hello);
+}
+
+/// Whether the peer is of another machine, and has proved nothing. A secret cannot be added node by node, so
+/// in a running cluster without one, the members know each other by their URLs and the id of the cluster.
+bool IncomingLink::isStranger(const Hello& hello) const
+{
+    const Self& self = hub_.self_;
+    if (!self.secret.empty() || self.allowsAnonymous || comesFromThisMachine(*socket_))
+        return false;
+    if (hub_.encrypts() && self.tls->objection(socket_->findChild<QSslSocket*>(), hello.url).empty())
+        return false;
+    return hello.cluster.isZero() || hello.cluster != self.hello.cluster ||
+           !hub_.outgoing_.contains(hello.url) || isLoopbackUrl(hello.url);
 }
 
 /// Why the peer is refused for failing to authenticate by TLS. Empty if it authenticated, or need not.

@@ -12,6 +12,7 @@
 #include "core/base/PartialChain.h"
 #include "core/net/LinkSocket.h"
 #include "core/net/Reset.h"
+#include "core/net/Urls.h"
 
 Q_DECLARE_LOGGING_CATEGORY(lcPeers)
 
@@ -304,8 +305,8 @@ void OutgoingLink::hurry()
         retryTimer_.start(1);
 }
 
-/// Whether to fall back to plaintext: the host was reached, but the TLS handshake failed. The peer may not
-/// have its certificate yet.
+/// Whether plaintext might work: the host was reached, but the TLS handshake failed. The peer may not have
+/// its certificate yet.
 bool OutgoingLink::mayTryClear() const
 {
     constexpr std::array reached{QAbstractSocket::SslHandshakeFailedError, QAbstractSocket::SslInternalError,
@@ -319,7 +320,8 @@ void OutgoingLink::fail(const std::string& why)
     if (state_ == State::Waiting)
         return;
     const bool wasUp = state_ == State::Up;
-    triesClear_ = mayTryClear();
+    const bool clearMightWork = mayTryClear();
+    triesClear_ = clearMightWork && (hub_.self_.fallsBackToClear || isLoopbackUrl(url_));
     if (triesClear_ && hub_.troubles_.met(url_ + " without TLS", hub_.clock_.now()))
         qCWarning(lcPeers, "The link to %s is not encrypted: %s.", url_.c_str(), why.c_str());
     if (triesOld_)
@@ -335,6 +337,8 @@ void OutgoingLink::fail(const std::string& why)
     problem_ = why;
     if (!encrypted_ && why.starts_with("QWebSocketPrivate::processHandshake"))
         problem_ += " If it requires TLS, start this node with --tls-cert, --tls-key and --tls-ca";
+    if (clearMightWork)
+        problem_ += ". If it has no certificate yet, start this node with --tls optional";
     const Instant now = hub_.clock_.now();
     if (wasUp && now - upSince_ >= steadyAfter)
         problems_ = {}; // a new outage

@@ -44,6 +44,8 @@ struct Self
     std::shared_ptr<const TlsIdentity> tls{}; ///< null: links are not encrypted
     std::string oldSecret{};                  ///< for peers that do not have `secret` yet; empty: none
     std::uint8_t level = raft::nodeLevel;     ///< of this program
+    bool allowsAnonymous = false;             ///< nodes of other machines need no secret or certificate
+    bool fallsBackToClear = false;            ///< dials other machines without TLS after a failed handshake
 };
 
 struct PeerLinkStatus

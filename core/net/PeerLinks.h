@@ -139,6 +139,7 @@ private:
     void onPart(const Part& part, Instant now);
     void onHello(const Hello& hello);
     std::string unproved(const Hello& hello) const;
+    bool isStranger(const Hello& hello) const;
     void checkSilence();
 
     PeerHub& hub_;

@@ -8,6 +8,8 @@
 #include <QTcpSocket>
 #include <QVariant>
 
+#include "core/net/Arrival.h"
+
 namespace dsmsg::net {
 
 /// True if the client came to a port that serves only MQTT.
@@ -24,6 +26,14 @@ inline QHostAddress clientAddressOf(const QTcpSocket& socket)
 {
     const QString proxied = socket.property(proxiedClientNote).toString();
     return proxied.isEmpty() ? socket.peerAddress() : QHostAddress(proxied);
+}
+
+/// A forwarding header can still make a request on this socket Proxied.
+inline Arrival arrivalOf(const QTcpSocket& socket)
+{
+    if (socket.property(proxiedClientNote).isValid())
+        return Arrival::Proxied;
+    return socket.peerAddress().isLoopback() ? Arrival::Loopback : Arrival::Network;
 }
 
 } // namespace dsmsg::net

@@ -58,4 +58,9 @@ bool isLoopback(const std::string& host)
     return host == "localhost" || QHostAddress(QString::fromStdString(host)).isLoopback();
 }
 
+bool isLoopbackUrl(const std::string& url)
+{
+    return isLoopback(QUrl(QString::fromStdString(url)).host().toStdString());
+}
+
 } // namespace dsmsg::net

@@ -21,5 +21,7 @@ Result<std::vector<std::string>> parseUrlList(const std::string& text);
 
 /// Whether a server that listens on `host` can be reached only from this machine.
 bool isLoopback(const std::string& host);
+/// The same for the host of a base URL.
+bool isLoopbackUrl(const std::string& url);
 
 } // namespace dsmsg::net

@@ -241,7 +241,7 @@ void Node::startThread(QThread& thread, const char* name)
     if (!options_.hasOthers() && configuration->members.size() > 1)
         qCWarning(lcNodeStart,
                   "This node is one of several, but has neither --peers nor --join. Set one of them: if "
-                  "it lost its directory, it would form a new cluster without authentication.");
+                  "it lost its directory, it would form a new, empty cluster.");
     if (!known) {
         return refused(
             "belongs to another cluster (" + toHex(configuration->cluster) +

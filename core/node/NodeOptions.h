@@ -33,8 +33,13 @@ struct NodeOptions : replica::Settings
         messaging::usualSharedLimits(); ///< lower ones are a fault to inject
     std::string secret;          ///< empty: peer links are not authenticated, the raft JSON routes refuse
     std::string oldSecret;       ///< also accepted while the cluster changes its secret; empty: none
+    /// Other machines need no token while the cluster has none, and their nodes need no secret.
+    bool allowsAnonymous = false;
 
     std::shared_ptr<const net::TlsIdentity> tls{}; ///< of links to and from peers; null: in the clear
+    /// After a failed TLS handshake, other machines are called in the clear. Whoever can break a handshake
+    /// then reads secrets, so --tls optional must be given by name.
+    bool fallsBackToClear = false;
     net::PeerHub::Timings peers;
     Milliseconds scrubInterval{1000}; ///< in which about 1 MB of each database is checked
 };

@@ -23,6 +23,8 @@ net::Self selfOf(const NodeOptions& options, const raft::Identity& identity)
     self.secret = options.secret;
     self.oldSecret = options.oldSecret;
     self.tls = options.tls;
+    self.allowsAnonymous = options.allowsAnonymous;
+    self.fallsBackToClear = options.fallsBackToClear;
     return self;
 }
 

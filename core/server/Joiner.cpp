@@ -169,16 +169,16 @@ QString Joiner::obstacleIn(QNetworkReply& reply) const
     if (reply.error() == QNetworkReply::SslHandshakeFailedError)
         return reply.errorString() +
                QLatin1String(". If it has a certificate, --tls-ca must hold its CA, and --join must name "
-                             "a host of that certificate.");
+                             "a host of that certificate. If it has none, add --tls optional.");
     if (status == 0)
         return reply.errorString();
     if (status == 401)
         return QStringLiteral(
-                   "the cluster has tokens, and this node has not proved that it belongs to it. If the "
-                   "members have a --cluster-secret-file or a --tls-ca, start this node with the same "
-                   "secret and with a certificate from that CA. If they have neither, give this node "
-                   "neither, and add it with the token of an administrator: dsmsg cluster add %1 %2 "
-                   "--node %3 --token-file FILE")
+                   "this node has not proved that it belongs to the cluster. If the members have a "
+                   "--cluster-secret-file or a --tls-ca, start this node with the same secret and with a "
+                   "certificate from that CA. If they have neither, start nodes on several machines with "
+                   "--allow-anonymous, and add this one with the token of an administrator: dsmsg cluster add "
+                   "%1 %2 --node %3 --token-file FILE")
             .arg(QString::fromStdString(self_.id), QString::fromStdString(self_.url),
                  first_.toString(QUrl::RemovePath));
     const QByteArray body = reply.read(membersBytesMax);

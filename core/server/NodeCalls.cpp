@@ -5,6 +5,7 @@
 
 #include "core/base/PartialChain.h"
 #include "core/front/access/Authenticator.h"
+#include "core/net/Urls.h"
 
 namespace dsmsg::server {
 
@@ -12,6 +13,7 @@ NodeCalls::NodeCalls(std::shared_ptr<const net::TlsIdentity> tls, const node::No
     : tls_(std::move(tls))
     , token_(QByteArray::fromStdString(front::nodeTokenOf(options.secret)))
     , oldToken_(QByteArray::fromStdString(front::nodeTokenOf(options.oldSecret)))
+    , fallsBackToClear_(options.fallsBackToClear)
 {
 }
 
@@ -23,7 +25,8 @@ void NodeCalls::prepare(QNetworkAccessManager& network)
 
 QNetworkRequest NodeCalls::request(const QUrl& url, QUrl located) const
 {
-    const bool secure = tls_ && tls_->knowsNodes() && !clear_;
+    const bool isClear = clear_ && (fallsBackToClear_ || net::isLoopback(located.host().toStdString()));
+    const bool secure = tls_ && tls_->knowsNodes() && !isClear;
     located.setScheme(secure ? QStringLiteral("https") : QStringLiteral("http"));
     QNetworkRequest request(located);
     request.setRawHeader("Host", url.authority(QUrl::FullyEncoded).toLatin1());
@@ -62,7 +65,7 @@ std::string NodeCalls::refusalIn(const QNetworkReply& reply) const
     if ((status != 401 && status != 403) || showsOldSecret())
         return {};
     return peer +
-           " has tokens and refuses this node, which needs the cluster's --cluster-secret-file or a certificate of its --tls-ca";
+           " refuses this node, which needs the cluster's --cluster-secret-file or a certificate of its --tls-ca";
 }
 
 } // namespace dsmsg::server

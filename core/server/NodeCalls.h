@@ -36,6 +36,7 @@ private:
     const std::shared_ptr<const net::TlsIdentity> tls_;
     const QByteArray token_;
     const QByteArray oldToken_;
+    const bool fallsBackToClear_;
     bool clear_ = false;
     bool showsOld_ = false;
 };

@@ -11,12 +11,14 @@
 #include "core/api/Expiries.h"
 #include "core/base/EpollDispatcher.h"
 #include "core/net/Reset.h"
+#include "core/net/Urls.h"
 #include "core/node/Node.h"
 #include "core/node/RunIn.h"
 #include "core/server/ExpiryLog.h"
 #include "core/server/HistoryRecorder.h"
 #include "core/server/HookCountsFile.h"
 #include "core/server/Joiner.h"
+#include "core/server/Lockout.h"
 #include "core/server/RemovalWatch.h"
 #include "core/storage/state/StateStore.h"
 
@@ -59,6 +61,13 @@ Result<void> NodeServer::startUp()
     // The port first: a second node on it must not get as far as the data directory.
     if (auto listening = listen(); !listening)
         return listening.error();
+    if (auto checked = checkLockout(options_); !checked)
+        return checked;
+    if (auto marked = markIfProtected(options_); !marked)
+        return marked;
+    // A client that needs no token here would need one at the leader's address, so it is not sent there.
+    if (dependsOnStoredTokens(options_) && !net::isLoopbackUrl(options_.node.advertiseUrl))
+        options_.forwards = true;
     auto node = node::Node::start(options_.node, clock_);
     if (!node)
         return node.error();
@@ -124,15 +133,15 @@ Result<void> NodeServer::openFront()
         gateway_ = node_->makeGateway();
         const QString advertised = QUrl(QString::fromStdString(options_.node.advertiseUrl)).host();
         const std::vector<messaging::Token>& first = *options_.node.firstTokens;
-        front_ = std::make_unique<front::Front>(
-            front::Front::Parts{*gateway_,
-                                std::move(*reader),
-                                node_->clock(),
-                                options_.http,
-                                options_.node.id,
-                                options_.forwards,
-                                {options_.node.secret, options_.adminToken, options_.node.oldSecret,
-                                 first.empty() ? std::string() : first.front().secretHash}});
+        front_ = std::make_unique<front::Front>(front::Front::Parts{
+            *gateway_,
+            std::move(*reader),
+            node_->clock(),
+            options_.http,
+            options_.node.id,
+            options_.forwards,
+            {options_.node.secret, options_.adminToken, options_.node.oldSecret,
+             first.empty() ? std::string() : first.front().secretHash, options_.node.allowsAnonymous}});
         api_ = std::make_unique<api::Api>(
             *front_, gateway_->answerBudget(),
             http::ServerSettings{

@@ -32,7 +32,7 @@ dsmsg_layer(storage WITHOUT_MOC
           tables/LeafTable.h tables/PartTable.cpp tables/PartTable.h
           tables/TombstoneRows.cpp tables/TombstoneRows.h
   COLD directory/DataDirectory.cpp directory/DataDirectory.h directory/DirectoryIdentity.cpp directory/DirectoryIdentity.h
-       directory/Quarantine.cpp directory/Quarantine.h
+       directory/Quarantine.cpp directory/Quarantine.h directory/StoredTokens.cpp directory/StoredTokens.h
        log/LogRecovery.cpp log/LogRecovery.h
        repair/Recover.cpp repair/Restore.cpp repair/Restore.h repair/RestoredTokens.cpp repair/RestoredTokens.h repair/Salvage.cpp
        repair/Salvage.h repair/SalvageState.cpp repair/SalvageState.h repair/SoleMember.cpp repair/SoleMember.h repair/Verify.cpp

@@ -84,7 +84,9 @@ void TestProxies::everyConfigurationWorks()
         program = QStandardPaths::findExecutable(name, {QStringLiteral("/usr/sbin")});
     if (program.isEmpty())
         QSKIP(qPrintable(QStringLiteral("no %1: apt-get install %1").arg(name)));
-    QVERIFY(startCluster(forwarding()));
+    ClusterOptions forAnybody = forwarding();
+    forAnybody.arguments << QStringLiteral("--allow-anonymous");
+    QVERIFY(startCluster(forAnybody));
 
     const QTemporaryDir folder;
     const QString certificate = folder.filePath(QStringLiteral("proxy.pem"));

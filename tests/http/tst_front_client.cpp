@@ -29,7 +29,9 @@ struct BareProtocol final : front::Transport, front::OutcomeReceiver, front::Fee
     }
     front::Client connect(const std::string& token)
     {
-        return front.authenticate({*this, front.connected()}, {token, {}, false});
+        return front.authenticate(
+            {.transport = *this, .id = front.connected(), .arrival = net::Arrival::Loopback},
+            {token, {}, false});
     }
     /// Notes the code of a call's failure.
     auto note()

@@ -162,9 +162,8 @@ private Q_SLOTS:
         QCOMPARE(methods("/cluster/members"), std::string("GET,POST,DELETE,OPTIONS"));
         QCOMPARE(methods("*"), std::string("GET,POST,OPTIONS"));
         const Answer answer = ask(server, request("GET", "/events?after=d:1"));
-        QVERIFY(answer.header("access-control-allow-headers").find("Last-Event-ID") != std::string::npos);
-        QVERIFY(answer.header("access-control-expose-headers").find("X-Dsmsg-Cluster-Id") !=
-                std::string::npos);
+        QCOMPARE(answer.header("access-control-allow-headers"), std::string("Authorization,*"));
+        QCOMPARE(answer.header("access-control-expose-headers"), std::string("*"));
     }
 };
 

@@ -476,8 +476,7 @@ void TestProtocol::corsOnEveryAnswer()
     QCOMPARE(answer.status, status);
     QCOMPARE(answer.header("access-control-allow-origin"), std::string("http://dash"));
     QCOMPARE(answer.header("access-control-allow-methods"), std::string("GET,POST,OPTIONS"));
-    QCOMPARE(answer.header("access-control-allow-headers"),
-             std::string("Authorization,Content-Type,Accept,Last-Event-ID"));
+    QCOMPARE(answer.header("access-control-allow-headers"), std::string("Authorization,*"));
     QCOMPARE(answer.header("access-control-max-age"), std::string("86400"));
     QCOMPARE(answer.header("vary"), std::string("Origin"));
 }

@@ -68,7 +68,8 @@ class RollingRestart(unittest.TestCase):
 
     def restart_behind(self, name, *options, authority=None):
         cluster = self.enterContext(
-            Cluster("--on-follower", "forward", "--trusted-proxy", "127.0.0.1", *options))
+            Cluster("--on-follower", "forward", "--trusted-proxy", "127.0.0.1", "--allow-anonymous",
+                    *options))
         for node in cluster.nodes:
             node.await_ready()
         (cluster.folder / "secret").write_text(SECRET)

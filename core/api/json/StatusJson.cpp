@@ -293,7 +293,7 @@ void writeStatus(std::string& out, const node::NodeStatus& status,
         .beginObject()
         .field("open", authenticator.isOpen())
         .field("tokens", std::uint64_t{authenticator.access().size()})
-        .field("exposed", authenticator.isOpen() && !net::isLoopback(status.host))
+        .field("exposed", authenticator.isOpenToAll() && !net::isLoopback(status.host))
         .endObject()
         .endObject();
 }

@@ -38,6 +38,10 @@ std::shared_ptr<const messaging::Token> administratorWith(const std::string& sec
 constexpr const char* tokensUnknown =
     "this node has not caught up with its cluster, and cannot check rights yet; ask another node, or "
     "retry in a moment. GET /readyz says what it waits for";
+constexpr const char* ownMachineOnly =
+    "this cluster has no tokens, so a node serves only programs that connect to it through loopback, without a "
+    "proxy. Run \"dsmsg token create root --allow administer\" there, or start the node with "
+    "--admin-token-file, and send that token. To serve everybody without one, start it with --allow-anonymous";
 constexpr const char* firstTokenIsGone =
     ". It comes from dsmsg init, and a cluster that was restored has only the tokens of its backup. Use one of "
     "those, or start a node with --admin-token-file";
@@ -63,6 +67,7 @@ Authenticator::Authenticator(node::Gateway& gateway, messaging::MessageReader& r
     , nodeToken_(nodeTokenOf(secrets.cluster))
     , oldNodeToken_(nodeTokenOf(secrets.oldCluster))
     , firstAdminHash_(secrets.firstAdminHash)
+    , allowsAnonymous_(secrets.allowsAnonymous)
     , own_(secrets.adminToken.empty() ? nullptr : administratorWith(secrets.adminToken))
     , anonymous_(make(Principal::Kind::Anonymous))
     , node_(make(Principal::Kind::Node, {Credential::Kind::Node}))
@@ -99,9 +104,11 @@ Credential Authenticator::credentialOf(const Proof& proof) const
     return {Credential::Kind::Token, std::move(hash)};
 }
 
-PrincipalPtr Authenticator::authenticate(const Proof& proof)
+PrincipalPtr Authenticator::authenticate(const Proof& proof, net::Arrival arrival)
 {
     const Credential credential = credentialOf(proof);
+    if (arrival != net::Arrival::Loopback && isOpen() && !allowsAnonymous_)
+        return outsider(credential);
     if (PrincipalPtr decided = withoutTokens(credential, isOpen()))
         return decided;
     return credential.kind == Credential::Kind::None && !proof.ticket.empty() ? withTicket(proof.ticket)
@@ -138,6 +145,20 @@ PrincipalPtr Authenticator::withoutTokens(const Credential& credential, bool ope
     const bool blank = knowledge_ == TokenKnowledge::Blank &&
                        (awaitsFirst ? sameSecret(*credential.secretHash, firstAdminHash_) : open);
     return make(blank ? Principal::Kind::Deferred : Principal::Kind::Unverified, credential, tokensUnknown);
+}
+
+/// Never Deferred: the leader of an open cluster admits whatever a follower forwards.
+PrincipalPtr Authenticator::outsider(const Credential& credential)
+{
+    if (credential.kind == Credential::Kind::Node)
+        return node_;
+    if (knowledge_ != TokenKnowledge::Current)
+        return make(Principal::Kind::Unverified, credential, tokensUnknown);
+    // A token is rejected like any unknown one, so it waits a moment: it may be the first, and on its way
+    // here.
+    return credential.kind == Credential::Kind::None
+               ? make(Principal::Kind::Unauthenticated, {}, ownMachineOnly)
+               : reject(ownMachineOnly, credential);
 }
 
 PrincipalPtr Authenticator::withToken(const Credential& credential)

@@ -8,6 +8,7 @@
 
 #include "core/base/Clock.h"
 #include "core/front/access/Principal.h"
+#include "core/net/Arrival.h"
 #include "core/node/Gateway.h"
 
 namespace dsmsg::front {
@@ -34,13 +35,14 @@ public:
         std::string oldCluster{}; ///< the previous secret, during a rotation
         /// The hash of the administrator among the first tokens. If set, the node is not open.
         std::string firstAdminHash{};
+        bool allowsAnonymous = false; ///< an open node serves other machines, too
     };
 
     /// All arguments but the secrets outlive this object.
     Authenticator(node::Gateway& gateway, messaging::MessageReader& reader, const Clock& clock,
                   const Secrets& secrets);
 
-    PrincipalPtr authenticate(const Proof& proof);
+    PrincipalPtr authenticate(const Proof& proof, net::Arrival arrival);
     /// The principal that a credential stands for, by the tokens of the cluster alone.
     PrincipalPtr recognize(const messaging::Credential& credential);
     /// Whether the proof is the secret of a token, even of an expired one.
@@ -58,8 +60,10 @@ public:
     /// Whether the client presented an invalid token or ticket.
     static bool wasRejected(const Principal& principal);
 
-    /// Whether every client may do everything.
+    /// Whether no token is needed: every client of this machine may do everything.
     bool isOpen() const { return access_->open() && !own_ && !hasFirstTokens(); }
+    /// Whether the clients of other machines may do everything, too.
+    bool isOpenToAll() const { return isOpen() && allowsAnonymous_; }
     bool hasFirstTokens() const { return !firstAdminHash_.empty(); }
     const messaging::Access& access() const { return *access_; }
     std::uint64_t rejected() const { return rejected_; } ///< wrong credentials, since start
@@ -68,6 +72,8 @@ private:
     messaging::Credential credentialOf(const Proof& proof) const;
     /// The principal if it does not depend on the cluster's tokens; otherwise null.
     PrincipalPtr withoutTokens(const messaging::Credential& credential, bool open) const;
+    /// The principal of a client of another machine or a proxy, at a node that is open to its own machine.
+    PrincipalPtr outsider(const messaging::Credential& credential);
     PrincipalPtr withToken(const messaging::Credential& credential);
     PrincipalPtr withTicket(std::string_view ticket);
     PrincipalPtr make(Principal::Kind kind, messaging::Credential credential = {},
@@ -80,6 +86,7 @@ private:
     const std::string nodeToken_;
     const std::string oldNodeToken_;
     const std::string firstAdminHash_;
+    const bool allowsAnonymous_;
     const std::shared_ptr<const messaging::Token> own_; ///< the token of Secrets::adminToken
     const PrincipalPtr anonymous_;
     const PrincipalPtr node_;

@@ -53,7 +53,7 @@ void Lobby::tokensChanged()
         if (!waiters_.contains(number)) // an earlier answer has closed its connection
             continue;
         Waiter waiter = release(number);
-        waiter.principal = authenticator_.authenticate(waiter.proof);
+        waiter.principal = authenticator_.authenticate(waiter.proof, waiter.connection.arrival);
         if (delays(*waiter.principal))
             hold(std::move(waiter));
         else

@@ -13,6 +13,7 @@
 #include "core/base/Clock.h"
 #include "core/base/Constant.h"
 #include "core/net/Acceptor.h"
+#include "core/net/Arrival.h"
 
 namespace dsmsg::net {
 
@@ -25,6 +26,7 @@ struct ClientOrigin
     bool isAtMqttPort = false;  ///< it may use nothing but MQTT
     /// The common name of its verified client certificate; empty: none.
     Constant<std::string> certifiedName{};
+    Arrival arrival = Arrival::Network;
 
     static ClientOrigin of(const QTcpSocket& socket);
 };

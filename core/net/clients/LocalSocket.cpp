@@ -20,6 +20,7 @@ ClientOrigin ClientOrigin::of(const QTcpSocket& socket)
     const auto* tls = qobject_cast<const SecureSocket*>(&socket);
     ClientOrigin origin{clientAddressOf(socket), isEncrypted(socket), provesNode(socket), tls == nullptr,
                         net::isAtMqttPort(socket)};
+    origin.arrival = arrivalOf(socket);
     if (tls != nullptr && origin.isAtMqttPort)
         origin.certifiedName = tls->certifiedName();
     return origin;

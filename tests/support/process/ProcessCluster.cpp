@@ -99,6 +99,8 @@ QStringList ProcessCluster::argumentsOf(int node) const
                           QStringLiteral("--data-dir"), dataDirectory(node)};
     if (!peers.isEmpty())
         arguments << QStringLiteral("--peers") << peers.join(QLatin1Char(','));
+    if (network_)
+        arguments << QStringLiteral("--allow-anonymous");
     return arguments + options_.arguments + at(node).arguments;
 }
 
