@@ -1,12 +1,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # A cluster of three nodes, which packaging/helm/make-manifest.sh has made from the chart. It needs an image that your cluster can pull,
-# named twice below, and a secret:
+# named twice below, and two secrets:
 #
 #   kubectl create secret generic dsmsg --from-literal=cluster="$(openssl rand -hex 32)" --from-literal=admin="$(openssl rand -hex 32)"
+#   dsmsg certs tls "dsmsg,dsmsg.default.svc,$(seq -s , -f dsmsg-%g.dsmsg-nodes 0 8)"
+#   kubectl create secret generic dsmsg-tls --from-file=ca.crt=tls/ca.pem --from-file=tls.crt=tls/dsmsg.pem --from-file=tls.key=tls/dsmsg-key.pem
 #   kubectl apply -f packaging/container/kubernetes.yaml
 #
-# Programs send and read at http://dsmsg:8000, with a token: docs/KUBERNETES.md.
+# If the nodes run without TLS, first apply this file with DSMSG_TLS set to optional, wait for the rollout, and switch the clients.
+#
+# Programs send and read at https://dsmsg:8000, with a token and tls/ca.pem: docs/KUBERNETES.md.
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -140,6 +144,7 @@ spec:
             - { name: data, mountPath: /var/lib/dsmsg }
             - { name: tmp, mountPath: /tmp }
             - { name: scripts, mountPath: /scripts, readOnly: true }
+            - { name: tls, mountPath: /run/secrets/dsmsg-tls, readOnly: true }
       containers:
         - name: node
           image: "dsmsg"
@@ -160,17 +165,22 @@ spec:
             - { name: DSMSG_JOIN, value: "http://dsmsg-0.dsmsg-nodes:8000,http://dsmsg-1.dsmsg-nodes:8000,http://dsmsg-2.dsmsg-nodes:8000" }
             - { name: DSMSG_CLUSTER_SECRET_FILE, value: /run/secrets/dsmsg/cluster }
             - { name: DSMSG_ADMIN_TOKEN_FILE, value: /run/secrets/dsmsg/admin }
+            - { name: DSMSG_TLS, value: required }
+            - { name: DSMSG_TLS_CERT, value: /run/secrets/dsmsg-tls/tls.crt }
+            - { name: DSMSG_TLS_KEY, value: /run/secrets/dsmsg-tls/tls.key }
+            - { name: DSMSG_TLS_CA, value: /run/secrets/dsmsg-tls/ca.crt }
             # For `kubectl exec dsmsg-0 -- dsmsg status`.
-            - { name: DSMSG_NODES, value: "http://dsmsg-0.dsmsg-nodes:8000,http://dsmsg-1.dsmsg-nodes:8000,http://dsmsg-2.dsmsg-nodes:8000" }
+            - { name: DSMSG_NODES, value: "https://dsmsg-0.dsmsg-nodes:8000,https://dsmsg-1.dsmsg-nodes:8000,https://dsmsg-2.dsmsg-nodes:8000" }
+            - { name: DSMSG_CA, value: /run/secrets/dsmsg-tls/ca.crt }
             - { name: DSMSG_TOKEN, valueFrom: { secretKeyRef: { name: "dsmsg", key: admin } } }
           ports:
             - { name: http, containerPort: 8000 }
           startupProbe: # half an hour, because a node answers only when it has opened its data
-            httpGet: { path: /livez, port: http, scheme: HTTP }
+            httpGet: { path: /livez, port: http, scheme: HTTPS }
             failureThreshold: 900
             periodSeconds: 2
-          livenessProbe: { httpGet: { path: /livez, port: http, scheme: HTTP }, timeoutSeconds: 10, failureThreshold: 6 }
-          readinessProbe: { httpGet: { path: /readyz, port: http, scheme: HTTP }, timeoutSeconds: 5, periodSeconds: 5 }
+          livenessProbe: { httpGet: { path: /livez, port: http, scheme: HTTPS }, timeoutSeconds: 10, failureThreshold: 6 }
+          readinessProbe: { httpGet: { path: /readyz, port: http, scheme: HTTPS }, timeoutSeconds: 5, periodSeconds: 5 }
           lifecycle: # it serves until the service sends it no new connections
             preStop: { exec: { command: [sleep, "5"] } }
           resources:
@@ -183,10 +193,12 @@ spec:
             - { name: data, mountPath: /var/lib/dsmsg }
             - { name: secrets, mountPath: /run/secrets/dsmsg, readOnly: true }
             - { name: scripts, mountPath: /scripts, readOnly: true }
+            - { name: tls, mountPath: /run/secrets/dsmsg-tls, readOnly: true }
       volumes:
         - { name: secrets, secret: { secretName: "dsmsg" } }
         - { name: scripts, configMap: { name: dsmsg-scripts } }
         - { name: tmp, emptyDir: {} }
+        - { name: tls, secret: { secretName: "dsmsg-tls" } }
   volumeClaimTemplates:
     - metadata: { name: data }
       spec:

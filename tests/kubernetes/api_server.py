@@ -7,6 +7,7 @@ import secrets
 import subprocess
 import tempfile
 import unittest
+from base64 import b64decode
 from pathlib import Path
 
 from chart import CHART, EXAMPLE, FULL, MANIFEST, RELEASED, ROOT
@@ -130,9 +131,38 @@ class ApiServer(unittest.TestCase):
         self.accepted("kubectl", "delete", "pod", "dsmsg-0")
         self.upgrade(OWN_TLS)
 
-    def test_a_single_node_changes_tls_in_one_pass(self):
-        for values in ("tls.enabled=false", OWN_TLS, "tls.enabled=false"):
+    def test_a_single_node_does_not_lock_out_its_clients_in_one_pass(self):
+        self.upgrade("replicas=1,tls.enabled=false")
+        self.assertIn("set tls.enabled=false", self.upgrade("replicas=1", 1))
+        for values in ("tls.required=false", "tls.required=true", "tls.enabled=false"):
             self.upgrade(f"replicas=1,{values}")
+
+    def test_the_certificates_survive_upgrades_scaling_and_a_new_install(self):
+        def of_nodes():
+            return self.secret(self.accepted(
+                "kubectl", "get", "sts", "dsmsg", "-o",
+                'jsonpath={.spec.template.spec.volumes[?(@.name=="tls")].secret.secretName}'))
+
+        self.upgrade("replicas=3")
+        authority, first = self.secret("dsmsg-tls"), of_nodes()
+        for values in ("image.tag=next", "replicas=9"):
+            self.upgrade(values)
+            self.assertEqual(of_nodes(), first)
+        self.upgrade("replicas=11")
+        self.assertNotEqual(of_nodes(), first)
+        self.accepted("helm", "uninstall", "dsmsg")
+        self.upgrade("tls.dnsNames={messages.example}")
+        self.assertEqual(self.secret("dsmsg-tls"), authority)
+        folder = self.how["cwd"]
+        (folder / "ca.pem").write_bytes(b64decode(json.loads(authority)["ca.crt"]))
+        (folder / "node.pem").write_bytes(b64decode(json.loads(of_nodes())["tls.crt"]))
+        run("openssl", "verify", "-x509_strict", "-CAfile", "ca.pem",
+            "-verify_hostname", "messages.example", "node.pem", cwd=folder)
+
+    def test_the_secret_of_cert_manager_is_not_replaced(self):
+        self.accepted("kubectl", "create", "secret", "generic", "dsmsg-tls",
+                      "--from-literal=ca.crt=x")
+        self.assertIn("tls.certManager=true", self.upgrade("replicas=3", 1))
 
     def test_releases_of_any_name_share_a_namespace(self):
         for release in ("1", "a.b", "x" * 53):

@@ -4,6 +4,7 @@
 import os
 import unittest
 from pathlib import Path
+from typing import Any
 
 from processes import run
 
@@ -48,3 +49,8 @@ def template_of(workload):
     """The template of its pods, or None."""
     spec = workload.get("spec", {})
     return spec.get("jobTemplate", {"spec": spec})["spec"].get("template")
+
+
+def tls_secret_of_nodes(objects: dict[tuple[str, str], Any]) -> str:
+    volumes = template_of(objects["StatefulSet", "dsmsg"])["spec"]["volumes"]
+    return str(next(each["secret"]["secretName"] for each in volumes if each["name"] == "tls"))

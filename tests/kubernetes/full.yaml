@@ -6,7 +6,7 @@ storage: { className: fast }
 settings: { max-body-bytes: 4000000, allow-origin: ["https://a.example", "https://b.example"], mqtt-copy-per-id: true, mqtt-urgent: "$(DSMSG_ID)/#" }
 service: { type: LoadBalancer, loadBalancerSourceRanges: [192.0.2.0/24], externalTrafficPolicy: Local, annotations: { owner: shop } }
 mqtt: { ports: [1883, 8883] }
-tls: { enabled: true, dnsNames: [messages.example] }
+tls: { dnsNames: [messages.example] }
 monitoring: { enabled: true, labels: { release: prometheus } }
 backup: { enabled: true, keep: 2, timeZone: Europe/Berlin, className: slow }
 deliverer: { enabled: true, settings: { allow-networks: [127.0.0.0/8], at-once: 100 } }

@@ -8,7 +8,6 @@ network, so each is given its address as DSMSG_HOST; nothing else is added.
 
 import base64
 import contextlib
-import ctypes
 import http.client
 import json
 import os
@@ -19,28 +18,13 @@ import signal
 import ssl
 import subprocess
 import tempfile
-import unittest
 from pathlib import Path
 
 from chart import ROOT, template_of
 from cluster import PROGRAMS, TIMEOUT_SECONDS, Stuck, await_that
 from processes import run
 
-_NEW_USER_AND_NETWORK = 0x10000000 | 0x40000000
 RESTORER = 9  # stands for the pod of the restore, where nodes have their number
-
-
-def enter_own_network():
-    """For the rest of this process, which must have no threads yet."""
-    if not shutil.which("busybox"):
-        raise unittest.SkipTest("busybox is missing; ./test.sh --all installs it")
-    if run("unshare", "-rnmpf", "--mount-proc", "true", code=None).returncode != 0:
-        raise unittest.SkipTest("this user may not mount in a namespace")
-    maps = {"setgroups": "deny", "uid_map": f"0 {os.getuid()} 1", "gid_map": f"0 {os.getgid()} 1"}
-    assert ctypes.CDLL(None).unshare(_NEW_USER_AND_NETWORK) == 0
-    for name, text in maps.items():
-        Path("/proc/self", name).write_text(text)
-    run("busybox", "ip", "link", "set", "lo", "up")
 
 
 def address_of(number):
@@ -98,16 +82,27 @@ class Pods:
     """The pods of one release. `objects` may be replaced, as by an upgrade."""
 
     def __init__(self, objects):
-        self.objects, self.secrets, self.nodes, self._started = objects, {}, {}, []
+        self.secrets, self.nodes, self._started = {}, {}, []
+        self.objects = objects
         self._started_as = {}  # during a rollout, a node may be older than `objects`
         self._temporary = tempfile.TemporaryDirectory(prefix="dsmsg-")
         self.folder = Path(self._temporary.name)
         self.name = self._stateful["metadata"]["name"]
         self.hosts = [f"{self.name}-{n}.{self._stateful['spec']['serviceName']}" for n in range(5)]
+        self._make_image()
+
+    @property
+    def objects(self):
+        return self._objects
+
+    @objects.setter
+    def objects(self, objects):
+        """A Secret that exists is kept, as by helm upgrade."""
+        self._objects = objects
         for (kind, name), made in objects.items():
             if kind == "Secret":
-                self.secrets[name] = {k: base64.b64decode(v) for k, v in made["data"].items()}
-        self._make_image()
+                self.secrets.setdefault(
+                    name, {key: base64.b64decode(text) for key, text in made["data"].items()})
 
     def __enter__(self):
         return self

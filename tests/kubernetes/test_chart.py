@@ -1,11 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What the chart renders. packaging/helm/check-chart.sh shows it to a real API server."""
 
+import re
 import tempfile
 import unittest
+from base64 import b64decode
 
 from chart import CHART, FULL, MANIFEST, NO_CLUSTER, ROOT, helm, need_helm, render, template_of
-from chart import yaml
+from chart import objects_in, tls_secret_of_nodes, yaml
 from processes import run
 
 EVERYTHING = (*FULL, "--set", "restore.enabled=true,restore.file=latest")
@@ -27,7 +29,7 @@ class Chart(unittest.TestCase):
             (ROOT / "packaging/prometheus/dsmsg.rules.yml").read_text()))
 
     def test_with_a_secret_of_ones_own_each_rendering_is_the_same(self):
-        own = (*EVERYTHING, "--set", "secret.existing=mine")
+        own = (*EVERYTHING, "--set", "secret.existing=mine,tls.certManager=true")
         self.assertEqual(render(*own), render(*own))
 
     def test_any_release_gets_valid_names_of_its_own(self):
@@ -47,10 +49,33 @@ class Chart(unittest.TestCase):
 
     def test_the_certificate_has_each_form_of_the_names(self):
         for options, domain in (((), "cluster.local"), (("--set", "clusterDomain=k8s"), "k8s")):
-            spec = render(*FULL, "-n", "shop", *options)["Certificate", "dsmsg"]["spec"]
+            options = (*FULL, "-n", "shop", *options)
+            managed = render(*options, "--set", "tls.certManager=true")
+            self.assertNotIn(("Secret", "dsmsg-tls"), managed)
+            names = managed["Certificate", "dsmsg"]["spec"]["dnsNames"]
             for host in ("dsmsg", "dsmsg-0.dsmsg-nodes", "dsmsg-8.dsmsg-nodes"):
                 for suffix in ("", ".shop", ".shop.svc", f".shop.svc.{domain}"):
-                    self.assertIn(host + suffix, spec["dnsNames"])
+                    self.assertIn(host + suffix, names)
+            objects = render(*options)
+            own = b64decode(objects["Secret", tls_secret_of_nodes(objects)]["data"]["tls.crt"])
+            shown = run("openssl", "x509", "-noout", "-ext", "subjectAltName", input=own.decode())
+            self.assertEqual(re.findall(r"DNS:([^,\s]+)", shown.stdout), names)
+
+    def test_the_defaults_require_tls_and_nothing_else_installed(self):
+        objects = render()
+        self.assertEqual({each["apiVersion"] for each in objects.values()},
+                         {"v1", "apps/v1", "policy/v1"})
+        (node,) = template_of(objects["StatefulSet", "dsmsg"])["spec"]["containers"]
+        self.assertIn({"name": "DSMSG_TLS", "value": "required"}, node["env"])
+        self.assertNotIn("tls", str(render("--set", "tls.enabled=false")).lower())
+
+    def test_no_pod_gets_the_key_of_the_ca_and_the_manifest_has_no_secret(self):
+        for workload in filter(template_of, render(*EVERYTHING).values()):
+            for volume in template_of(workload)["spec"]["volumes"]:
+                if volume.get("secret", {}).get("secretName") == "dsmsg-tls":
+                    self.assertEqual([item["key"] for item in volume["secret"]["items"]],
+                                     ["ca.crt"])
+        self.assertNotIn("Secret", {kind for kind, _ in objects_in(MANIFEST.read_text())})
 
     def test_the_service_and_the_schedule_take_their_values(self):
         objects = render(*FULL)

@@ -12,9 +12,10 @@ import unittest
 from urllib.parse import urlsplit
 
 from chart import EXAMPLE, FULL, MANIFEST, RELEASED, objects_in, render
-from cluster import await_that
-from pods import RESTORER, Pods, address_of, enter_own_network
-from processes import run_cli
+from cluster import PROGRAMS, await_that, environment_in
+from own_network import enter_own_network
+from pods import RESTORER, Pods, address_of
+from processes import run, run_cli
 
 RESTORE = ("--set", "restore.enabled=true")
 
@@ -58,14 +59,25 @@ class Case(unittest.TestCase):
 
 
 class Manifest(Case):
+    def install(self, objects):
+        """Makes the certificates as the head of the manifest says."""
+        pods, text = super().install(objects), MANIFEST.read_text()
+        run("sh", "-c", f"{PROGRAMS}/" + re.search("dsmsg certs .*", text)[0], cwd=pods.folder,
+            env=environment_in(pods.folder))
+        pods.secrets["dsmsg-tls"] = {key: (pods.folder / file).read_bytes() for key, file in
+                                     re.findall(r"--from-file=(\S+)=(\S+)", text)}
+        return pods
+
     def test_pods_of_1_1_upgrade_grow_and_lose_volumes(self):
         pods = self.install(objects_in(RELEASED.read_text()))
         self.begin(0, 1, 2)
-        pods.objects = objects_in(MANIFEST.read_text())
-        for number in (2, 1, 0):
-            pods.delete(number)
-            pods.start_nodes(number)
-            self.assert_all_have("first")
+        for use in ("optional", "required"):
+            pods.objects = objects_in(
+                MANIFEST.read_text().replace("TLS, value: required", f"TLS, value: {use}"))
+            for number in (2, 1, 0):
+                pods.delete(number)
+                pods.start_nodes(number)
+                self.assert_all_have("first")
 
         pods.start_nodes(3, 4)  # kubectl scale
         self.assert_all_have("first")
@@ -170,7 +182,6 @@ class Chart(Case):
 
     def test_all_parts_work_over_tls_and_come_back_from_a_backup(self):
         pods = self.install(render(*FULL, release="shop"))
-        self.issue_certificate()
         setup = pods.start(pods.workload("Job", "setup"))
         deliverer = pods.start(pods.workload("Deployment"))  # before its token exists
         self.begin(2, 0, 1)
@@ -232,8 +243,8 @@ class Chart(Case):
             self.assert_backs_up_as("chart-backup")
 
     def test_tls_is_turned_on_and_off_in_two_passes_each(self):
-        quick = ("--set", "stop.drainSeconds=0")
-        pods = self.install(render(*quick))
+        quick = ("--set", "stop.drainSeconds=0,tls.certManager=true")
+        pods = self.install(render(*quick, "--set", "tls.enabled=false"))
         self.begin(0, 1, 2)
         sent = ["first"]
         optional = "tls.enabled=true,tls.required=false"
@@ -257,7 +268,7 @@ class Chart(Case):
         self.assertIn('--write-timeout: "soon"', node.finish(2))
 
     def test_a_restore_without_tls_or_tokens_is_closed_and_outlasts_a_wrong_name(self):
-        one = ("--set", "replicas=1,backup.enabled=true,secret.existing=dsmsg")
+        one = ("--set", "replicas=1,backup.enabled=true,secret.existing=dsmsg,tls.enabled=false")
         pods = self.install(render(*one))
         self.begin(0)
         self.assertEqual(pods.ask(0, "POST", "/in/large", secrets.token_hex(400_000))[0], 200)

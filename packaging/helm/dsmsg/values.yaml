@@ -45,15 +45,19 @@ service:
 mqtt:
   ports: []
 
+# The chart makes a certificate authority (CA) and a certificate, valid for ten years. Clients need ca.crt of the Secret NAME-tls, which
+# upgrades and `helm uninstall` keep. Argo CD and `helm template` cannot read it back, so they need `existingSecret` or `certManager`.
+#
 # A running cluster needs two upgrades to turn TLS on or off. The first has `enabled: true` and `required: false`; wait for its rollout.
 # `helm upgrade` refuses a single pass. Argo CD and `helm template` cannot check that, and their rollout would stall.
 tls:
-  enabled: false
+  enabled: true # false: tokens and messages cross the pod network in the clear
   required: true # false: clients may also connect without TLS
   # A Secret with tls.crt, tls.key and ca.crt. The certificate is for servers and clients, and names NAME, each NAME-N.NAME-nodes,
-  # and NAME-restore. Every certificate from that certificate authority (CA) counts as a node. Empty: cert-manager creates the Secret.
+  # and NAME-restore. Every certificate from that CA counts as a node.
   existingSecret: ""
-  # For cert-manager, such as {name: internal, kind: ClusterIssuer}. Empty: a CA for this release only.
+  certManager: false # true: cert-manager makes and renews the Secret NAME-tls. Delete that Secret first if the chart has made it
+  # Such as {name: internal, kind: ClusterIssuer}; it implies `certManager`. Empty: a CA for this release only.
   issuerRef: {}
   dnsNames: [] # further names, for clients outside
 

@@ -13,7 +13,7 @@ declare -A container_pids
 
 # open_network: the bridge 10.89.0.1 between the containers and us, and a shared hosts file.
 open_network() {
-    mount -t tmpfs tmpfs /run && mkdir /run/netns "$work/volumes" "$work/roots" "$work/logs" "$work/secrets" || return
+    mount -t tmpfs tmpfs /run && mkdir /run/netns "$work/volumes" "$work/roots" "$work/logs" "$work/secrets" "$work/tls" || return
     printf '127.0.0.1 localhost\n' >"$work/hosts"
     mount --bind "$work/hosts" /etc/hosts
     ip link set lo up && ip link add engine type bridge && ip address add 10.89.0.1/24 dev engine && ip link set engine up
@@ -51,11 +51,12 @@ run_container() {
         mkdir "$root/upper" "$root/work" "$root/merged"
         mount -t overlay -o "lowerdir=$image,upperdir=$root/upper,workdir=$root/work" overlay "$root/merged"
         root=$root/merged
-        mkdir -p "$root/proc" "$root/dev" "$root/run/secrets/dsmsg"
+        mkdir -p "$root/proc" "$root/dev" "$root/run/secrets/dsmsg" "$root/run/secrets/dsmsg-tls"
         touch "$root/etc/hosts"
         mount --bind "$work/hosts" "$root/etc/hosts"
         mount --bind "$work/volumes/$name" "$root/var/lib/dsmsg"
         mount --bind "$work/secrets" "$root/run/secrets/dsmsg"
+        mount --bind "$work/tls" "$root/run/secrets/dsmsg-tls"
         mount -t proc proc "$root/proc"
         mount -t tmpfs -o mode=755 tmpfs "$root/dev"
         for device in null zero random urandom; do touch "$root/dev/$device"; mount --bind "/dev/$device" "$root/dev/$device"; done

@@ -19,6 +19,7 @@ set -u -o pipefail
 file=$1 work=$2 image_root=$3 health=$4
 image_variables=("${@:5}")
 nodes=()
+scheme=http
 declare -A settings
 
 # start NODE: starts it with the settings from FILE.
@@ -30,12 +31,22 @@ start() {
 
 # client NODE ARGUMENT...: the command line, in the container of a node.
 client() {
-    local IFS=, access=()
+    local IFS=, access=() addresses=("${nodes[@]/%/:8000}")
     [[ "${settings[$1]}" != *DSMSG_ADMIN_TOKEN_FILE* ]] || access=("DSMSG_TOKEN=$(cat "$work/secrets/admin")")
-    inside_container "$1" "DSMSG_NODES=${nodes[*]/%/:8000}" "${access[@]}" dsmsg "${@:2}"
+    [ "$scheme" = http ] || access+=(DSMSG_CA=/run/secrets/dsmsg-tls/ca.crt)
+    inside_container "$1" "DSMSG_NODES=${addresses[*]/#/$scheme://}" "${access[@]}" dsmsg "${@:2}"
 }
 
-# prepare: a network and two secrets for the nodes.
+# certify: one certificate for all nodes, made by the image.
+certify() {
+    local made=$work/volumes/certs/tls names
+    names=$(IFS=, && echo "dsmsg,${nodes[*]}")
+    scheme=https
+    place certs 10.89.0.10 && run_container certs -- dsmsg certs /var/lib/dsmsg/tls "$names" && wait "${container_pids[certs]}" || return
+    cp -p "$made/ca.pem" "$work/tls/ca.crt" && cp -p "$made/dsmsg.pem" "$work/tls/tls.crt" && cp -p "$made/dsmsg-key.pem" "$work/tls/tls.key"
+}
+
+# prepare: a network and the secrets for the nodes.
 prepare() {
     local name rest address=10
     open_network || return
@@ -47,7 +58,8 @@ prepare() {
         address=$((address + 1))
         place "$name" "10.89.0.$address" || return
     done < <("$DSMSG_ROOT/packaging/scripts/packaging/container-nodes.py" "$file")
-    [ "${#nodes[@]}" -eq 3 ]
+    [ "${#nodes[@]}" -eq 3 ] || return
+    [[ "${settings[${nodes[0]}]}" != *DSMSG_TLS_CERT* ]] || certify
 }
 
 first_steps() {
@@ -60,18 +72,18 @@ first_steps() {
     start "${nodes[2]}"
     must "the three find each other" client "${nodes[0]}" status --all --wait 30
     leader=$(client "${nodes[0]}" status --role leader --urls)
-    leader=${leader#http://} leader=${leader%:8000}
+    leader=${leader#*://} leader=${leader%:8000}
     for node in "${nodes[@]}"; do [ "$node" = "$leader" ] || other=$node; done
     must "a message is sent" client "$other" send --id pay-7 "10 EUR"
     must "a repeated one is recognised" has "stored before under this id" client "$leader" send --id pay-7 "10 EUR"
-    must "a follower has it" has "10 EUR" client "$other" messages --node "$other:8000" --after 0 --wait 10
+    must "a follower has it" has "10 EUR" client "$other" messages --node "$scheme://$other:8000" --after 0 --wait 10
     must "the bridge has its libraries" has "dsmsg-bridge " inside_container "$other" dsmsg-bridge --version
     stop_container "$leader" KILL >/dev/null
     must "the others go on when the leader is killed" client "$other" send "still here"
     place "$leader" 10.89.0.99
     start "$leader"
     must "it comes back at another address" client "$other" status --all --wait 30
-    must "it has what it missed" has "still here" client "$other" messages --node "$leader:8000" --after 1 --wait 10
+    must "it has what it missed" has "still here" client "$other" messages --node "$scheme://$leader:8000" --after 1 --wait 10
     for node in "${nodes[@]}"; do
         stop_container "$node" >"$work/end"
         must "$node stops cleanly" grep -E 'exit code 0 after [0-4]\.' "$work/end"

@@ -16,6 +16,33 @@ What several objects share. Only the label `app` selects, as in the manifest of 
 {{ .Values.secret.existing | default (include "dsmsg.name" .) | quote }}
 {{- end }}
 
+{{- /* Where the certificates come from. Empty without TLS. */}}
+{{- define "dsmsg.tlsSource" -}}
+{{- with .Values.tls -}}
+{{ if not .enabled }}{{ else if .existingSecret }}user{{ else if or .certManager .issuerRef }}cert-manager{{ else }}chart{{ end }}
+{{- end -}}
+{{- end }}
+
+{{- /* The names in the nodes' certificate, as JSON. A wildcard needs two more labels. Nine pods, so that the cluster can grow without a new
+certificate. */}}
+{{- define "dsmsg.hosts" -}}
+{{- $name := include "dsmsg.name" . }}
+{{- $short := list $name }}
+{{- range until (int (max 9 .Values.replicas)) }}{{ $short = append $short (printf "%s-%d.%s-nodes" $name . $name) }}{{ end }}
+{{- $hosts := list }}
+{{- range $short }}
+{{- $own := print . "." $.Release.Namespace }}
+{{- $hosts = concat $hosts (list . $own (print $own ".svc") (print $own ".svc." $.Values.clusterDomain)) }}
+{{- end }}
+{{- concat $hosts (list (print $name "-restore")) .Values.tls.dnsNames | toJson }}
+{{- end }}
+
+{{- /* Of the Secret in which the chart keeps the nodes' certificate. */}}
+{{- define "dsmsg.nodeTlsSuffix" -}}
+-tls-{{ include "dsmsg.hosts" . | sha256sum | trunc 8 }}
+{{- end }}
+
+{{- /* The Secret that has ca.crt. */}}
 {{- define "dsmsg.tlsSecret" -}}
 {{ .Values.tls.existingSecret | default (printf "%s-tls" (include "dsmsg.name" .)) | quote }}
 {{- end }}
@@ -108,7 +135,9 @@ securityContext: {{- toYaml .Values.securityContext | nindent 2 }}
 - { name: secrets, secret: { secretName: {{ include "dsmsg.secret" . }} } }
 - { name: scripts, configMap: { name: {{ include "dsmsg.name" . }}-scripts } }
 - { name: tmp, emptyDir: {} }
-{{- if .Values.tls.enabled }}
+{{- if eq (include "dsmsg.tlsSource" .) "chart" }}
+- { name: tls, secret: { secretName: {{ include "dsmsg.name" . }}{{ include "dsmsg.nodeTlsSuffix" . }} } }
+{{- else if .Values.tls.enabled }}
 - { name: tls, secret: { secretName: {{ include "dsmsg.tlsSecret" . }} } }
 {{- end }}
 {{- end }}

@@ -1,7 +1,7 @@
 {{- /* SPDX-License-Identifier: GPL-3.0-or-later
 
 For cert-manager. Every certificate of the authority counts as a node, so by default the release has an authority of its own. */}}
-{{- if and .Values.tls.enabled (not .Values.tls.existingSecret) }}
+{{- if eq (include "dsmsg.tlsSource" .) "cert-manager" }}
 {{- $name := include "dsmsg.name" . -}}
 apiVersion: cert-manager.io/v1
 kind: Certificate
@@ -12,18 +12,7 @@ spec:
   issuerRef: {{ .Values.tls.issuerRef | default (dict "name" (print $name "-ca")) | toJson }}
   usages: [digital signature, server auth, client auth]
   privateKey: { algorithm: ECDSA, encoding: PKCS8 }
-  dnsNames:
-    {{- /* A wildcard needs two more labels. Nine pods, so that the cluster can grow without a new certificate. */}}
-    {{- $hosts := list $name }}
-    {{- range until (int (max 9 .Values.replicas)) }}{{ $hosts = append $hosts (printf "%s-%d.%s-nodes" $name . $name) }}{{ end }}
-    {{- range $hosts }}
-    - {{ . }}
-    - {{ . }}.{{ $.Release.Namespace }}
-    - {{ . }}.{{ $.Release.Namespace }}.svc
-    - {{ . }}.{{ $.Release.Namespace }}.svc.{{ $.Values.clusterDomain }}
-    {{- end }}
-    - {{ $name }}-restore
-    {{- with .Values.tls.dnsNames }}{{ toYaml . | nindent 4 }}{{ end }}
+  dnsNames: {{ include "dsmsg.hosts" . }}
 {{- if not .Values.tls.issuerRef }}
 ---
 apiVersion: cert-manager.io/v1
