@@ -35,6 +35,20 @@ bool asksForMqtt(const HttpConnection& connection, const Request& request)
     return request.path == mqttPath || (isPathFree && offersMqtt(request));
 }
 
+/// A signature covers the path and the query as they were sent, and Qt has normalised their percent-encoding.
+/// The request has a route, so its target has a path.
+void restoreTarget(Request& request, std::string_view head)
+{
+    std::string_view target = head.substr(head.find(' ') + 1);
+    target = target.substr(0, target.find_first_of(" #"));
+    if (!target.starts_with('/')) // the absolute form
+        target.remove_prefix(target.find('/', target.find("//") + 2));
+    const std::size_t mark = target.find('?');
+    request.rawPath = target.substr(0, mark);
+    if (mark != std::string_view::npos)
+        request.query = target.substr(mark + 1);
+}
+
 } // namespace
 
 [[gnu::cold]] Server::Server(front::Front& front, net::SocketThreads& sockets, Application& application,
@@ -184,11 +198,8 @@ void Server::requested(HttpConnection& connection, std::uint64_t number, std::st
         takeLetThrough(*request);
     if (const auto stranger = pageRefusal(*request); stranger && !application_.needsSignature(*request))
         return refusePage(to, *stranger);
-    if (!request->query.empty() && application_.needsSignature(*request)) {
-        // A signature covers the query as it was sent, and Qt has normalised its percent-encoding.
-        const std::string_view sent = head.substr(head.find('?') + 1);
-        request->query = sent.substr(0, sent.find_first_of(" #\r\n"));
-    }
+    if (application_.needsSignature(*request))
+        restoreTarget(*request, head);
     request->body = body;
     request->seesPeers = !connection.secure() && (settings_.advertiseUrl.empty() ||
                                                   isAddress(request->header("host"), settings_.advertiseUrl));

@@ -175,6 +175,14 @@ class HooksTest(HookTest):
         for one in self.root.messages(recipient="spelt"):
             self.assertEqual(one["headers"]["dsmsg-query"], one["msg_id"])
 
+    def test_a_signed_path_counts_as_it_was_sent(self) -> None:
+        create_hook(self.root, "a-b", "twilio", url="")
+        for target in "/hooks/a%2db", "/hooks/%61-b?c=%2f", "http://sms.example/hooks/a%2Db":
+            with self.subTest(target):
+                url = "https://sms.example" + target.removeprefix("http://sms.example")
+                headers = headers_of("twilio", target, b"", url=url) | {"Host": "sms.example"}
+                self.assert_status(self.source.once("POST", target, b"", headers=headers), 200)
+
     def test_the_general_row_takes_each_hash_and_spelling(self):
         for name in ("sha1", "sha256", "sha512"):
             create_hook(self.root, name, "hmac", hash=name, id_from="")
