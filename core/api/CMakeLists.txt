@@ -23,7 +23,7 @@ dsmsg_layer(api HEADERS dsmsg_precompiled_gateway
        json/OwnerJson.cpp json/OwnerJson.h routes/Owners.cpp routes/Owners.h
        json/QueueJson.cpp json/QueueJson.h json/RecordJson.cpp json/RecordJson.h json/RequestTables.cpp json/RequestTables.h
        metrics/FrontFigures.h metrics/MetricsText.cpp metrics/MetricsText.h metrics/ProcessFigures.cpp metrics/ProcessFigures.h
-       metrics/PrometheusText.cpp metrics/PrometheusText.h
+       metrics/PrometheusText.cpp metrics/PrometheusText.h metrics/WorkMetrics.cpp metrics/WorkMetrics.h
        openapi/Notation.cpp openapi/Notation.h openapi/OpenApi.cpp openapi/OpenApi.h openapi/Responses.cpp openapi/Responses.h
        openapi/SchemaChoices.cpp openapi/SchemaWriter.cpp openapi/SchemaWriter.h openapi/Schemas.cpp openapi/Schemas.h
        openapi/rules/Cluster.h openapi/rules/Consuming.h openapi/rules/Messages.h

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/node/ApplyWorker.h"
 
+#include <algorithm>
+#include <span>
+
 #include <QLoggingCategory>
 
 #include "core/node/Damage.h"
@@ -139,21 +142,34 @@ void ApplyWorker::apply(std::vector<raft::EntryPtr> entries)
 void ApplyWorker::applyPending()
 {
     applyPosted_ = false;
-    if (!state_ || pending_.empty())
-        return;
+    for (bool mayGoOn = true; mayGoOn && state_ && !pending_.empty();)
+        mayGoOn = applyTerm();
+}
+
+bool ApplyWorker::applyTerm()
+{
+    const Term term = pending_.front()->term;
+    const auto isOfTerm = [term](const raft::EntryPtr& entry) { return entry->term == term; };
+    const std::span<const raft::EntryPtr> entries(pending_.begin(),
+                                                  std::ranges::partition_point(pending_, isOfTerm));
+    workCounter_.enter(term, state_->machine());
     const bool hadTail = state_->machine().tail().newest() != nullptr;
     const auto begun = std::chrono::steady_clock::now();
     auto applied = state_->apply(
-        pending_, [this] { return reclaimIfShort() && brake_.allows(directory_.freeBytes(), bootTime()); });
-    if (!applied && applied.error().kind == Error::Kind::DiskFull)
-        return waitForSpace();
-    if (!applied)
-        return fail(applied.error());
+        entries, [this] { return reclaimIfShort() && brake_.allows(directory_.freeBytes(), bootTime()); });
+    if (!applied) {
+        if (applied.error().kind == Error::Kind::DiskFull)
+            waitForSpace();
+        else
+            fail(applied.error());
+        return false;
+    }
+    const bool isWhole = applied->entries.size() == entries.size();
     const messaging::Tail& tail = state_->machine().tail();
     if (tail.newest())
         tailNote_.write(*tail.newest()->entry);
     pending_.erase(pending_.begin(), pending_.begin() + std::ssize(applied->entries));
-    if (!pending_.empty() && !retryTimer_.isActive())
+    if (!isWhole && !retryTimer_.isActive())
         retryTimer_.start(fullDiskRetry);
 
     countRemoved(applied->entries);
@@ -168,6 +184,7 @@ void ApplyWorker::applyPending()
         commit();
     else if (!hadTail || !commitTimer_.isActive())
         commitTimer_.start(commitPause);
+    return isWhole;
 }
 
 void ApplyWorker::commit()
@@ -233,6 +250,13 @@ Result<Figures> ApplyWorker::sampleQueues()
     if (!state_)
         return Error{Error::Kind::Refused, "this node's storage has failed, or it is shutting down"};
     return sampler_.sample(state_->machine().queues());
+}
+
+Result<WorkCounts> ApplyWorker::countWork()
+{
+    if (!state_)
+        return Error{Error::Kind::Refused, "this node's storage has failed, or it is shutting down"};
+    return workCounter_.counts(state_->machine());
 }
 
 void ApplyWorker::countRemoved(const std::vector<messaging::AppliedEntry>& entries)
@@ -477,6 +501,8 @@ void ApplyWorker::install(LogIndex index)
 {
     if (!store_)
         return;
+    if (state_)
+        workCounter_.leave(state_->machine());
     pending_.clear(); // the snapshot covers them
     directory_.tail().show({directory_.tail().view().newest, true});
     staging_.reset();

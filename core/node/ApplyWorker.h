@@ -23,6 +23,7 @@
 #include "core/node/RetentionStatus.h"
 #include "core/node/ScrubPace.h"
 #include "core/node/StateLook.h"
+#include "core/node/WorkCounter.h"
 #include "core/replica/Ports.h"
 #include "core/storage/snapshots/SnapshotStaging.h"
 #include "core/storage/state/StateStore.h"
@@ -74,6 +75,8 @@ public:
 
     // In the apply thread, by queued call.
     void apply(std::vector<raft::EntryPtr> entries);
+    /// This node is the leader of `term`. Call it before the first entry of that term is handed over.
+    void lead(Term term) { workCounter_.lead(term); }
     /// See replica::StatePort.
     void ask(const std::function<Result<replica::StatePort::Then>(replica::State&)>& work);
     void sync(const std::function<void(const Result<LogIndex>&)>& done);
@@ -99,10 +102,13 @@ public:
     std::uint64_t reusableBytes();
     StateLook look();
     Result<Figures> sampleQueues();
+    Result<WorkCounts> countWork();
     void close();
 
 private:
     void applyPending();
+    /// Applies the pending entries of the earliest term. False: some of them have to wait.
+    bool applyTerm();
     /// Writes the tail of the state into its database, unless the disk is full.
     void commit();
     void waitForSpace();
@@ -149,6 +155,7 @@ private:
     BackupReadings backups_;
     PieceSizes pieceSizes_;
     QueueSampler sampler_;
+    WorkCounter workCounter_;
     RemovalBrake brake_{settings_.reserveBytes};
     QTimer retryTimer_{this}; ///< while entries wait for room
     QTimer commitTimer_{this}; ///< runs while applied entries are only in memory

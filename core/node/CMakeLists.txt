@@ -5,4 +5,5 @@ dsmsg_layer(node HEADERS dsmsg_precompiled_gateway
           Observation.h Observer.cpp Observer.h OrderingStatus.h Requests.h DriverPorts.cpp RaftDriver.cpp RaftDriver.h Reporter.cpp Reporter.h ClusterHealth.h ReporterHealth.cpp ReporterObserve.cpp ReporterStatus.cpp RemovalBrake.h RetentionStatus.h RoundTrips.h RunIn.h SharedAccess.h StateLook.h TimeNote.cpp TimeNote.h MembershipStatus.cpp MembershipStatus.h
           DriverLinks.cpp ScrubPace.h UnstoredInbox.h
           Commands.cpp Commands.h Figures.cpp Figures.h QueueSampler.cpp QueueSampler.h
+  COLD WorkCounter.cpp WorkCounter.h WorkCounts.h WorkTotals.cpp WorkTotals.h
   DEPENDS dsmsg_replica dsmsg_base dsmsg_raft dsmsg_messaging dsmsg_state dsmsg_storage dsmsg_timesync dsmsg_net Qt6::Core)

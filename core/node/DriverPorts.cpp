@@ -26,7 +26,12 @@ void RaftDriver::read(const raft::LogReadRequest& request)
 
 void RaftDriver::apply(std::vector<raft::EntryPtr> entries)
 {
-    inApply([entries = std::move(entries)](ApplyWorker& apply) mutable { apply.apply(std::move(entries)); });
+    const Term led = replica_.core().role() == raft::Role::Leader ? replica_.core().term() : Term();
+    inApply([entries = std::move(entries), led](ApplyWorker& apply) mutable {
+        if (led != Term())
+            apply.lead(led);
+        apply.apply(std::move(entries));
+    });
 }
 
 void RaftDriver::readPiece(const raft::SnapshotReadRequest& request)
@@ -102,6 +107,11 @@ void RaftDriver::handle(const GetRetention& get, const replica::AnswerTo<GetRete
 void RaftDriver::handle(const SampleQueues&, const replica::AnswerTo<SampleQueues>& answer)
 {
     inApply([answer](ApplyWorker& apply) { answer(apply.sampleQueues()); });
+}
+
+void RaftDriver::handle(const CountWork&, const replica::AnswerTo<CountWork>& answer)
+{
+    inApply([answer](ApplyWorker& apply) { answer(apply.countWork()); });
 }
 
 void RaftDriver::handle(const ReadState& piece, const replica::AnswerTo<ReadState>& answer)

@@ -175,9 +175,7 @@ struct NodeStatus : Sample
     messaging::KeptMessages kept; ///< what retention and ttl have left
     std::shared_ptr<const messaging::RoomReport> room; ///< null unless this node leads a cluster with a room
     std::vector<messaging::QuotaUse> fullQuotas;       ///< empty unless this node leads
-    Bits128 stateHash;            ///< running hash at raft.applied
-    std::uint64_t lateMessages = 0;
-    std::uint64_t reorderedMessages = 0;
+    Bits128 stateHash;                                 ///< running hash at raft.applied
     std::vector<RecentDelivery> recentDeliveries; ///< newest last, up to 5
     replica::GetBridges::Answer bridges = std::make_shared<const messaging::BridgeRegistry::Bridges>();
     messaging::SessionCounts sessions;

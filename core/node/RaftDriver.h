@@ -78,6 +78,7 @@ public:
     void handle(const GetOrdering&, const replica::AnswerTo<GetOrdering>& answer);
     void handle(const GetRetention&, const replica::AnswerTo<GetRetention>& answer);
     void handle(const SampleQueues&, const replica::AnswerTo<SampleQueues>& answer);
+    void handle(const CountWork&, const replica::AnswerTo<CountWork>& answer);
     void handle(const ReadState& piece, const replica::AnswerTo<ReadState>& answer);
     void handle(const FindId& id, const replica::AnswerTo<FindId>& answer);
     void handle(const replica::FindMessages& request, const replica::AnswerTo<replica::FindMessages>& answer);

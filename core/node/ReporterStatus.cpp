@@ -145,8 +145,6 @@ void Reporter::handle(const GetStatus&, const replica::AnswerTo<GetStatus>& answ
     status.room = replica_.room();
     status.fullQuotas = replica_.quotas().full();
     status.stateHash = replica_.applied().hash;
-    status.lateMessages = replica_.applied().delivery.late;
-    status.reorderedMessages = replica_.applied().delivery.reordered;
     status.recentDeliveries = recent_;
     status.bridges = replica_.bridges().all();
     status.sessions = replica_.sessions().counts();

@@ -16,6 +16,7 @@
 #include "core/node/Observation.h"
 #include "core/node/OrderingStatus.h"
 #include "core/node/RetentionStatus.h"
+#include "core/node/WorkCounts.h"
 #include "core/raft/Message.h"
 #include "core/replica/MessageSearch.h"
 #include "core/replica/forwarding/LeaderRequest.h"
@@ -89,6 +90,12 @@ struct SampleQueues
     using Answer = Result<Figures>;
 };
 
+/// This node's part of the cluster's work; see WorkCounter.h.
+struct CountWork
+{
+    using Answer = Result<WorkCounts>;
+};
+
 /// A chunk (state/snapshots/Snapshot.h) of the applied state after `after`.
 struct ReadState
 {
@@ -143,6 +150,6 @@ using AnyRequest =
           replica::CompactLog, GetOrdering, replica::GetBridges, replica::FindRetained, replica::FindSessions,
           GetRetention, ReadState, FindId, replica::GetTime, replica::SyncTime, replica::ResetTimeFigures,
           replica::CorrectTime, ObserveWish, HistoryQuery, TraceQuery, GetFaults, InjectFault, HealFault,
-          replica::FindMessages, replica::FindLosses, replica::FindOwners, SampleQueues>;
+          replica::FindMessages, replica::FindLosses, replica::FindOwners, SampleQueues, CountWork>;
 
 } // namespace dsmsg::node

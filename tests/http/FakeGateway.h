@@ -82,6 +82,7 @@ public:
     std::variant<Seq, replica::Redirected, Error> acknowledged = Seq(); ///< a Seq: the cursor moves as asked
     std::optional<std::variant<replica::Redirected, Error>> retentionRefusal;
     queues::QueueReport queueReport;
+    std::optional<node::WorkCounts> workCounts = node::WorkCounts(); ///< none: the apply thread hangs
     /// Answers each queue request.
     std::function<queues::QueueAnswer(const queues::QueueRequest&)> queues = [](const auto&) {
         return Error{Error::Kind::Busy, "nobody is at the desk"};
@@ -195,6 +196,11 @@ private:
     static void handle(const node::SampleQueues&, const To<node::SampleQueues>& answer)
     {
         answer(node::Figures());
+    }
+    void handle(const node::CountWork&, To<node::CountWork> answer) const
+    {
+        if (workCounts)
+            answer(*workCounts);
     }
     void handle(const node::ReadState& piece, To<node::ReadState> answer);
     void handle(const node::FindId& id, To<node::FindId> answer);

@@ -119,10 +119,11 @@ private Q_SLOTS:
                 gateway.queueReport.queues.emplace_back();
                 gateway.queueReport.queues.back().queue = "q" + std::to_string(n);
                 gateway.queueReport.queues.back().dead = n;
-                gateway.queueReport.queues.back().totals.done = 100;
-                queues::Tally& tally = gateway.queueReport.queues.back().tally.emplace();
+                gateway.queueReport.queues.back().names.push_back({"a"});
+                queues::Tally tally;
                 tally.running.add(std::chrono::seconds(n));
-                gateway.queueReport.queues.back().names.push_back({"a", {}, tally});
+                gateway.workCounts.value().queues["q" + std::to_string(n)] = {
+                    .sent = 100 + n, .times = tally, .names = {{"a", tally}}};
             }
             gateway.queueReport.matching = 1200;
             gateway.queueReport.dead = 66;
@@ -135,6 +136,14 @@ private Q_SLOTS:
         QCOMPARE(text.value("dsmsg_queue_dead_messages"), std::optional(66.0));
         QCOMPARE(text.value("dsmsg_queue_messages{queue=\"q11\",state=\"dead\"}"), std::optional(11.0));
         QCOMPARE(text.value("dsmsg_queue_jobs_total{queue=\"q1\",event=\"sent\"}"), std::optional(101.0));
+    }
+
+    void aHangingApplyThreadCostsOnlyItsCounters()
+    {
+        server_->inHttp([](FakeGateway& gateway, api::Api&) { gateway.workCounts.reset(); });
+        const MetricsText text(ask(*server_, request("GET", "/metrics")).body);
+        QCOMPARE(text.value("dsmsg_raft_term"), std::optional(7.0));
+        QVERIFY(!text.value("dsmsg_messages_late_total"));
     }
 
     void theConsumersFurthestBehindAreNamed()

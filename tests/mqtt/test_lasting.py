@@ -65,7 +65,8 @@ class EndingTest(MqttTest):
         device = self.device(0, "gone", lasts=3600)
         self.assertEqual(device.terms[wire.SESSION_EXPIRY], 1)
         device.leave()
-        await_that(lambda: self.metric("dsmsg_mqtt_expired_sessions_total") == 1)
+        expired = "dsmsg_mqtt_expired_sessions_total"
+        await_that(lambda: sum(self.metric(expired, node) for node in range(3)) == 1)
         self.assertFalse(self.device(1, "gone", lasts=3600).resumed)
 
 

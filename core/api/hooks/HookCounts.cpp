@@ -33,6 +33,7 @@ void decodeHookCount(CborReader& reader, HookCount& count)
 {
     for (const auto counter : hookCounters)
         count.*counter = reader.unsignedInteger();
+    count.earlier = {count.stored, count.repeated, count.refused};
     if (!reader.skipNull())
         count.lastStored = UnixTime(Duration(reader.integer()));
     if (!reader.skipNull())

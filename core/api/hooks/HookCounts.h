@@ -35,6 +35,14 @@ struct HookCount
         Seq lastSeq{}; ///< this node's last seq at the last refusal
     };
 
+    /// The counts that HookCounts::restore() found.
+    struct Earlier
+    {
+        std::uint64_t stored = 0;
+        std::uint64_t repeated = 0;
+        std::uint64_t refused = 0;
+    };
+
     std::uint64_t stored = 0;
     std::uint64_t repeated = 0;
     std::uint64_t refused = 0;
@@ -43,6 +51,7 @@ struct HookCount
     std::optional<UnixTime> lastStored;
     std::optional<Refused> lastRefusal;
     Streak streak;
+    Earlier earlier;
     std::vector<Refused> recent; ///< the newest first; only lastRefusal outlasts a restart
 };
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// One function a subject. Everything counts from the start of the process unless its help says otherwise.
+// One function a subject. Every counter starts at 0 with the process.
 #include "core/api/metrics/MetricsText.h"
 
 #include <algorithm>
@@ -10,6 +10,7 @@
 #include "core/api/json/RaftNames.h"
 #include "core/api/metrics/PrometheusText.h"
 #include "core/api/metrics/QueueMetrics.h"
+#include "core/api/metrics/WorkMetrics.h"
 
 namespace dsmsg::api {
 
@@ -153,12 +154,6 @@ void writeMessages(PrometheusText& text, const node::NodeStatus& node)
                  node.counters.messagesDelivered);
     text.gauge("dsmsg_committed_seq", "Last seq applied here.", node.committedSeq.value);
     text.gauge("dsmsg_delivered_seq", "Last delivery seq assigned here.", node.deliveredSeq.value);
-    text.counter("dsmsg_messages_late_total",
-                 "Messages that arrived too late for send-time order, since the cluster was formed.",
-                 node.lateMessages);
-    text.counter("dsmsg_messages_reordered_total",
-                 "Messages ordered after one with a greater seq, since the cluster was formed.",
-                 node.reorderedMessages);
     text.histogram("dsmsg_send_latency_seconds",
                    "Time from a message's submission to its acknowledgement, on the leader.",
                    node.latencies->send);
@@ -189,33 +184,31 @@ void writeKept(PrometheusText& text, const StateFigures& figures)
 
 void writeBridges(PrometheusText& text, const node::NodeStatus& node)
 {
-    const auto each = [&](Type type, std::string_view name, std::string_view help, auto value) {
-        text.family(type, name, help);
+    const auto each = [&](std::string_view name, std::string_view help, auto value) {
+        text.family(Type::Gauge, name, help);
         for (const auto& [bridge, known] : *node.bridges)
             text.sample(std::uint64_t{value(known)}, {{"bridge", bridge}});
     };
     using messaging::Bridge;
-    each(Type::Gauge, "dsmsg_bridge_works", "1 while the bridge reports that it works.",
+    each("dsmsg_bridge_works", "1 while the bridge reports that it works.",
          [&](const Bridge& bridge) { return truth(bridge.works(node.clusterTime)); });
-    each(Type::Gauge, "dsmsg_bridge_lag_messages",
+    each("dsmsg_bridge_lag_messages",
          "Messages that wait for the bridge. An outgoing bridge counts all messages after its position.",
          [&](const Bridge& bridge) { return bridge.lag(node.committedSeq); });
-    each(Type::Counter, "dsmsg_bridge_messages_total", "Messages that the bridge has forwarded.",
-         [](const Bridge& bridge) { return bridge.moved; });
-    each(Type::Counter, "dsmsg_bridge_failures_total", "Failures of the bridge.",
-         [](const Bridge& bridge) { return bridge.failures; });
-    each(Type::Gauge, "dsmsg_bridge_set_aside_messages",
+    each("dsmsg_bridge_set_aside_messages",
          "Refused messages that the bridge has set aside. For Kafka it never decreases.",
          [](const Bridge& bridge) { return bridge.setAside; });
 }
 
+/// A crash loses the latest counts of a hook. Prometheus would take that fall for a reset, and count all the
+/// restored requests again, so they are left out.
 void writeHooks(PrometheusText& text, const StateFigures& state)
 {
     text.family(Type::Counter, "dsmsg_hook_requests_total", "Requests to a hook on this node, by outcome.");
     for (const auto& [hook, count] : state.hooks) {
-        text.sample(count.stored, {{"hook", hook}, {"outcome", "stored"}})
-            .sample(count.repeated, {{"hook", hook}, {"outcome", "repeated"}})
-            .sample(count.refused, {{"hook", hook}, {"outcome", "refused"}});
+        text.sample(count.stored - count.earlier.stored, {{"hook", hook}, {"outcome", "stored"}})
+            .sample(count.repeated - count.earlier.repeated, {{"hook", hook}, {"outcome", "repeated"}})
+            .sample(count.refused - count.earlier.refused, {{"hook", hook}, {"outcome", "refused"}});
     }
 }
 
@@ -238,8 +231,6 @@ void writeMqtt(PrometheusText& text, const mqtt::BrokerCounts& broker,
     text.gauge("dsmsg_mqtt_stored_filters", "Filters of persistent sessions and shared subscriptions.",
                sessions.filters);
     text.gauge("dsmsg_mqtt_retained_messages", "Topics with a retained message.", sessions.retained);
-    text.counter("dsmsg_mqtt_expired_sessions_total",
-                 "Persistent sessions whose clients did not come back in time.", sessions.expired);
 }
 
 /// The limits that answer somebody with a refusal, or hold something up.
@@ -392,6 +383,8 @@ void writeMetrics(std::string& out, const node::NodeStatus& node, const FrontFig
     writeKept(text, state);
     if (state.queues)
         writeQueues(text, *state.queues);
+    if (state.work)
+        writeWork(text, *state.work);
     writeBridges(text, node);
     writeHooks(text, state);
     writeMqtt(text, state.broker, node.sessions);

@@ -14,6 +14,7 @@
 #include "core/mqtt/Broker.h"
 #include "core/net/Expiry.h"
 #include "core/node/NodeStatus.h"
+#include "core/node/WorkCounts.h"
 
 namespace dsmsg::api {
 
@@ -23,6 +24,7 @@ struct StateFigures
     std::optional<messaging::AppliedState> state;
     std::optional<front::InboxLagSummary> inboxes;
     std::optional<queues::QueueReport> queues; ///< set only on the leader
+    std::optional<node::WorkCounts> work{};
     std::vector<net::Expiry> expiries{};
     std::vector<std::pair<std::string, HookCount>> hooks{}; ///< by name
     mqtt::BrokerCounts broker{};

@@ -20,61 +20,6 @@ void writeNames(PrometheusText& text, const queues::QueueReport& report)
                             {{"queue", queue.queue}, {"name", one.name}, {"state", statusNames[status]}});
         }
     }
-    text.family(PrometheusText::Type::Counter, "dsmsg_named_jobs_total",
-                "Leader: the totals of those names, by event.");
-    for (const Queue& queue : report.queues) {
-        for (const queues::NameSummary& one : queue.names) {
-            const queues::JobTotals totals = one.tally ? one.tally->totals : queues::JobTotals();
-            for (const auto& [event, jobs] :
-                 {std::pair("done", totals.done), std::pair("failed", totals.failed),
-                  std::pair("retried", totals.retried), std::pair("dead", totals.dead)})
-                text.sample(jobs, {{"queue", queue.queue}, {"name", one.name}, {"event", event}});
-        }
-    }
-}
-
-void writeHistogram(PrometheusText& text, const queues::TimeSpread& times, PrometheusText::Labels labels)
-{
-    std::vector<PrometheusText::Bucket> buckets;
-    buckets.reserve(times.counts.size());
-    std::uint64_t within = 0;
-    for (std::size_t i = 0; i < queues::TimeSpread::millisecondLimits.size(); ++i)
-        buckets.push_back(
-            {Milliseconds(queues::TimeSpread::millisecondLimits[i]), within += times.counts[i]});
-    text.histogramSamples(buckets, times.count(), static_cast<double>(times.microseconds) / 1e6, labels);
-}
-
-void writeHistograms(PrometheusText& text, const queues::QueueReport& report)
-{
-    constexpr std::size_t queuesMax = 200;
-    struct Family
-    {
-        queues::TimeSpread queues::Tally::*times;
-        std::string_view ofQueue, ofName, help;
-    };
-    for (const Family& family :
-         {Family{&queues::Tally::waiting, "dsmsg_queue_wait_seconds", "dsmsg_named_job_wait_seconds",
-                 "Leader: time from when a job was due until its attempt began"},
-          Family{&queues::Tally::running, "dsmsg_queue_run_seconds", "dsmsg_named_job_run_seconds",
-                 "Leader: run time of an attempt"}}) {
-        text.family(PrometheusText::Type::Histogram, family.ofQueue,
-                    std::string(family.help) + ", for 200 queues.");
-        for (std::size_t left = queuesMax; const Queue& queue : report.queues) {
-            if (!queue.tally || left == 0)
-                continue;
-            --left;
-            writeHistogram(text, *queue.tally.*family.times, {{"queue", queue.queue}});
-        }
-        text.family(PrometheusText::Type::Histogram, family.ofName,
-                    std::string(family.help) + ", by the job's name.");
-        for (const Queue& queue : report.queues) {
-            for (const queues::NameSummary& one : queue.names) {
-                if (one.tally)
-                    writeHistogram(text, *one.tally.*family.times,
-                                   {{"queue", queue.queue}, {"name", one.name}});
-            }
-        }
-    }
 }
 
 } // namespace
@@ -99,17 +44,6 @@ void writeQueues(PrometheusText& text, const queues::QueueReport& report)
         if (queue.awaiting > 0)
             text.sample(queue.awaiting, {{"queue", queue.queue}});
     }
-    text.family(Type::Counter, "dsmsg_queue_jobs_total", "Leader: the totals of a queue, by event.");
-    for (const Queue& queue : report.queues) {
-        const queues::JobTotals& totals = queue.totals;
-        if (queue.counted) // a counter that is too low would look like a restart
-            text.sample(queue.sent(), {{"queue", queue.queue}, {"event", "sent"}});
-        for (const auto& [event, jobs] :
-             {std::pair("done", totals.done), std::pair("retried", totals.retried),
-              std::pair("dead", totals.dead), std::pair("dropped", totals.dropped),
-              std::pair("expired", totals.expired), std::pair("failed", totals.failed)})
-            text.sample(jobs, {{"queue", queue.queue}, {"event", event}});
-    }
     text.family(Type::Gauge, "dsmsg_queue_oldest_age_seconds",
                 "Leader: time since the oldest open job of a queue became due.");
     for (const Queue& queue : report.queues)
@@ -118,7 +52,6 @@ void writeQueues(PrometheusText& text, const queues::QueueReport& report)
     for (const Queue& queue : report.queues)
         text.sample(std::uint64_t{queue.rule.paused ? 1U : 0U}, {{"queue", queue.queue}});
     writeNames(text, report);
-    writeHistograms(text, report);
 }
 
 } // namespace dsmsg::api

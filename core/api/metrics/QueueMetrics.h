@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The metrics of queues, and of the names of their jobs.
+// The gauges of queues, and of the names of their jobs.
 #pragma once
 
 #include "core/api/metrics/PrometheusText.h"

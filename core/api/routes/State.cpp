@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // A node's status: in short, in full, and for Prometheus.
+#include <functional>
+#include <utility>
+
+#include <QTimer>
+
 #include "core/api/Expiries.h"
 #include "core/api/concerns/Judgement.h"
 #include "core/api/json/OkJson.h"
@@ -9,6 +14,7 @@
 #include "core/api/metrics/PrometheusText.h"
 #include "core/api/openapi/OpenApi.h"
 #include "core/api/routes/Handlers.h"
+#include "core/http/Server.h"
 
 namespace dsmsg::api {
 
@@ -39,6 +45,37 @@ StateFigures stateFigures(const Caller& caller)
         figures.hooks.emplace_back(hook->hookName(), caller.services.countOf(*hook));
     figures.broker = caller.services.broker.counts();
     return figures;
+}
+
+/// Gives none if the apply thread is busy for long, as with a snapshot. Prometheus bridges a gap in a
+/// counter, but takes a node for down if its scrape times out.
+void countWork(const Caller& caller, std::function<void(std::optional<node::WorkCounts>)> then)
+{
+    constexpr std::chrono::seconds timeout(2);
+    const auto waiting = std::make_shared<decltype(then)>(std::move(then));
+    const auto finish = [waiting](std::optional<node::WorkCounts> work) {
+        if (const auto first = std::exchange(*waiting, nullptr))
+            first(std::move(work));
+    };
+    QTimer::singleShot(timeout, caller.services.server.get(), [finish] { finish(std::nullopt); });
+    caller.client.ask(node::CountWork{}, [finish](front::Outcome<Result<node::WorkCounts>> outcome) {
+        auto* work = std::get_if<0>(&outcome);
+        finish(work != nullptr && work->ok() ? std::optional(std::move(**work)) : std::nullopt);
+    });
+}
+
+void judgeAndAnswer(const Caller& caller, const node::NodeStatus& status,
+                    const std::shared_ptr<StateFigures>& figures)
+{
+    figures->bounds = boundsOf(status, caller.services, caller.reader());
+    judge(caller, status, figures->bounds, [caller, status, figures](front::Outcome<Concerns> concerns) {
+        if (auto* judged = std::get_if<Concerns>(&concerns))
+            figures->concerns = std::move(*judged);
+        Response response;
+        response.contentType = PrometheusText::contentType;
+        writeMetrics(response.body, status, caller.services.figures(), readProcessFigures(), *figures);
+        caller.answer(std::move(response));
+    });
 }
 
 } // namespace
@@ -91,23 +128,16 @@ void showStatus(const Request&, const Caller& caller)
 void showMetrics(const Request&, const Caller& caller)
 {
     caller.client.ask(node::GetStatus{}, caller.then([caller](const node::NodeStatus& status) {
-        caller.client.countQueues(
-            queuesCounted, [caller, status](front::Outcome<queues::QueueReport> queues) {
-                const auto figures = std::make_shared<StateFigures>(stateFigures(caller));
-                if (auto* report = std::get_if<queues::QueueReport>(&queues))
-                    figures->queues = std::move(*report);
-                figures->bounds = boundsOf(status, caller.services, caller.reader());
-                judge(caller, status, figures->bounds,
-                      [caller, status, figures](front::Outcome<Concerns> concerns) {
-                          if (auto* judged = std::get_if<Concerns>(&concerns))
-                              figures->concerns = std::move(*judged);
-                          Response response;
-                          response.contentType = PrometheusText::contentType;
-                          writeMetrics(response.body, status, caller.services.figures(), readProcessFigures(),
-                                       *figures);
-                          caller.answer(std::move(response));
-                      });
-            });
+        countWork(caller, [caller, status](std::optional<node::WorkCounts> work) {
+            const auto figures = std::make_shared<StateFigures>(stateFigures(caller));
+            figures->work = std::move(work);
+            caller.client.countQueues(queuesCounted,
+                                      [caller, status, figures](front::Outcome<queues::QueueReport> queues) {
+                                          if (auto* report = std::get_if<queues::QueueReport>(&queues))
+                                              figures->queues = std::move(*report);
+                                          judgeAndAnswer(caller, status, figures);
+                                      });
+        });
     }));
 }
 

@@ -112,6 +112,7 @@ constexpr const Operation& operationOf(const node::JsonAppendRequest&) { return 
 constexpr const Operation& operationOf(const node::FindId&) { return operations::identify; } // gives only a seq
 constexpr const Operation& operationOf(const replica::GetTime&) { return operations::ping; }
 constexpr const Operation& operationOf(const node::GetStatus&) { return operations::observeNode; }
+constexpr const Operation& operationOf(const node::CountWork&) { return operations::observeNode; }
 constexpr const Operation& operationOf(const node::GetOrdering&) { return operations::observeNode; }
 constexpr const Operation& operationOf(const node::ObserveWish&) { return operations::observeNode; }
 constexpr const Operation& operationOf(const node::HistoryQuery&) { return operations::observeNode; }

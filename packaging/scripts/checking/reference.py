@@ -65,6 +65,21 @@ def options_page(programs: Path) -> list[str]:
     return page
 
 
+QUERIES = """\
+Counters and histograms start at 0 with the process. A node counts the cluster's work only
+*while leading*, so a sum over the nodes has each event once:
+
+    sum by (queue) (increase(dsmsg_queue_jobs_total{event="done"}[1d]))
+
+As with any program, Prometheus misses what a node counts between its last scrape and its end, and
+the first value of a new queue or name. `dsmsg queue show` has the exact totals.
+
+Take `max` of a gauge about the cluster before you sum it. Several nodes may report it: around an
+election, Prometheus has a *Leader* gauge from both the old and the new leader.
+
+    sum by (queue) (max by (queue, state) (dsmsg_queue_messages))"""
+
+
 def metrics_page(metrics: str) -> list[str]:
     families = re.findall(r"# HELP (\w+) (.*)\n# TYPE \w+ (\w+)", metrics)
     rules = (ROOT / "packaging/prometheus/dsmsg.rules.yml").read_text().split("- alert: ")[1:]
@@ -76,8 +91,8 @@ def metrics_page(metrics: str) -> list[str]:
         delay = f"after {fields['for']}" if "for" in fields else "at once"
         alerts.append(f"- `{rule.split()[0]}`, {delay}: {summary}. {fields['description']}")
     return ["# Metrics and alerts",
-            "[Operating](../OPERATIONS.md#metrics) shows how Prometheus reads `/metrics`. "
-            "Counters start at 0 with the process.",
+            "[Operating](../OPERATIONS.md#metrics) shows how Prometheus reads `/metrics`.",
+            "## Queries", QUERIES,
             "## Metrics",
             wrapped([f"- `{name}` ({kind}): {text}" for name, text, kind in families]),
             "## Alerts", wrapped(alerts)]
