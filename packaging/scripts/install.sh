@@ -232,13 +232,15 @@ install_helm() {
     find_toolchain helm kubernetes-helm has_version 3.12 helm version --short
 }
 
-# install_outside_programs: Celery, Django, Kafka, Helm and the generators. Each is tried, so that one failure does not cost the suites of the others.
+# install_outside_programs: Celery, Django, Kafka, Helm, proxies and the generators. One failure does not cost the suites of the others.
 install_outside_programs() {
     local folder status=0
     (install_packages outside) || status=1
     for folder in client celery celery3 servers watched django django5; do (install_from_pypi "$folder") || status=1; done
     (install_from_maven kafka) || status=1
     (install_helm) || status=1
+    (find_toolchain caddy caddy has_version 2.11 caddy version) || status=1
+    (find_toolchain nginx nginx has_version 1.31 sh -c 'nginx -v 2>&1') || status=1
     install_generators || status=1
     return "$status"
 }

@@ -14,5 +14,6 @@ foreach(subject budget checks deadline skips suites translations)
 endforeach()
 
 dsmsg_suite(layout COMMAND ${DSMSG_PYTHON} -m unittest -v test_layout)
-dsmsg_script_suite(rolling_restart COMMAND ${DSMSG_PYTHON} -m unittest test_rolling_restart TIMEOUT 300)
+dsmsg_script_suite(rolling_restart COMMAND ${DSMSG_PYTHON} -m unittest test_rolling_restart TIMEOUT 400)
+dsmsg_script_suite(behind_proxies COMMAND ${DSMSG_PYTHON} -m unittest -v test_behind_proxies TIMEOUT 300)
 dsmsg_script_suite(prometheus COMMAND ${DSMSG_PYTHON} -m unittest -v test_prometheus TIMEOUT 300)

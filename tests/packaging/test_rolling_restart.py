@@ -5,8 +5,6 @@ import collections
 import concurrent.futures
 import itertools
 import re
-import shutil
-import subprocess
 import tempfile
 import threading
 import unittest
@@ -14,12 +12,9 @@ from pathlib import Path
 
 from cluster import Cluster, all_messages, await_that
 from links import BROKEN, Link
-from ports import free_port, listens
-from processes import make_certificate, run_cli, spawn
+from processes import run_cli
+from proxies import ARGUMENTS, Proxy, tls_options
 
-PROXIES = Path(__file__).parents[2] / "packaging" / "proxy"
-ARGUMENTS = {"nginx": "-e stderr -c", "haproxy": "-db -f",
-             "caddy": "run --adapter caddyfile --config"}
 SECRET = "a-long-shared-secret"
 # None has an id, so a request that a proxy repeats after it was carried out is stored twice.
 WORK = {
@@ -35,37 +30,6 @@ WORK = {
 
 
 class RollingRestart(unittest.TestCase):
-    def start_proxy(self, name, cluster, authority):
-        program = shutil.which(name) or shutil.which(name, path="/usr/sbin")
-        if not program:
-            self.skipTest(f"no {name}: apt-get install {name}")
-        folder, port = cluster.folder, free_port()
-        make_certificate(folder, "proxy", hosts="DNS:localhost")
-        both = folder / "both.pem"
-        both.write_text((folder / "proxy.pem").read_text() + (folder / "proxy.key").read_text())
-        text = (PROXIES / f"{name}.conf").read_text().replace("/etc/dsmsg/proxy.pem", str(both))
-        if authority:
-            text = re.sub("(?m)^#tls ", "", text).replace("/etc/dsmsg/ca.pem", str(authority))
-        own = {f"10.0.0.{number}:8000": f"127.0.0.1:{node.port}"
-               for number, node in enumerate(cluster.nodes, 1)}
-        for shipped, free in ("8080", port), ("8443", free_port()):
-            own |= {f"listen {shipped}": f"listen 127.0.0.1:{free}",
-                    f"bind :{shipped}": f"bind 127.0.0.1:{free}",
-                    f"://:{shipped} {{": f"://:{free} {{\n\tbind 127.0.0.1"}
-        text = re.sub("|".join(map(re.escape, own)), lambda found: own[found[0]], text)
-        if name == "nginx":  # the file is one of many that its own configuration includes
-            kinds = "client_body", "proxy", "fastcgi", "uwsgi", "scgi"
-            places = "".join(f"{kind}_temp_path {folder}/{kind};" for kind in kinds)
-            text = (f"daemon off; master_process off; pid {folder}/pid; events {{}}\n"
-                    f"http {{ access_log off; {places}\n{text}}}")
-        (folder / f"{name}.conf").write_text(text)
-        self.log = folder / f"{name}.log"
-        with self.log.open("w") as log:
-            spawn(self, program, *ARGUMENTS[name].split(), folder / f"{name}.conf",
-                  env={"HOME": str(folder)}, stdout=log, stderr=subprocess.STDOUT)
-        await_that(lambda: listens(port), self.log.read_text)
-        return port
-
     def restart_behind(self, name, *options, authority=None):
         cluster = self.enterContext(
             Cluster("--on-follower", "forward", "--trusted-proxy", "127.0.0.1", "--allow-anonymous",
@@ -76,11 +40,11 @@ class RollingRestart(unittest.TestCase):
         run_cli(cluster.folder, "hook", "create", "pushes", "--from", "gitlab", "--secret-file",
                 "secret", nodes=cluster.addresses)
         run_cli(cluster.folder, "send", "--to", "slow", "--id", "job", "1", nodes=cluster.addresses)
-        port = self.start_proxy(name, cluster, authority)
+        proxy = Proxy(self, name, cluster, authority)
         over, refused, served = threading.Event(), [], collections.defaultdict(list)
 
         def repeat(kind):
-            link = Link(port, {})
+            link = Link(proxy.port, {})
             while not over.wait(0.005):
                 try:
                     answer = link.ask(*WORK[kind])
@@ -109,7 +73,7 @@ class RollingRestart(unittest.TestCase):
                 over.set()
         for user in users:
             user.result()
-        unexpected = re.sub("(?im)^.*connection refused.*\n", "", self.log.read_text())
+        unexpected = re.sub("(?im)^.*connection refused.*\n", "", proxy.log.read_text())
         self.assertFalse(collections.Counter(refused), unexpected[-3000:])
         self.assertEqual({kind for kind in served if served[kind]}, set(WORK))
         link = Link(cluster.nodes[cluster.leader()].port, {})
@@ -120,7 +84,7 @@ class RollingRestart(unittest.TestCase):
 
     def test_a_node_that_hangs_holds_up_few_requests(self):
         cluster = self.enterContext(Cluster("--on-follower", "forward"))
-        ports = {name: self.start_proxy(name, cluster, None) for name in ARGUMENTS}
+        ports = {name: Proxy(self, name, cluster).port for name in ARGUMENTS}
         for node in cluster.nodes:
             node.await_ready()
         cluster.nodes[cluster.leader() - 1].pause()
@@ -144,16 +108,20 @@ class RollingRestart(unittest.TestCase):
     def test_caddy(self):
         self.restart_behind("caddy")
 
+    def test_newest_nginx(self):
+        self.restart_behind("newest nginx")
+
+    def test_newest_caddy(self):
+        self.restart_behind("newest caddy")
+
     def test_with_tls_to_the_nodes(self):
         folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        run_cli(folder, "certs", ".", "127.0.0.1")
+        options = tls_options(folder)
         run_cli(folder, "certs", "other", "127.0.0.1")
-        options = ("--tls-ca", folder / "ca.pem", "--tls-cert", folder / "127.0.0.1.pem",
-                   "--tls-key", folder / "127.0.0.1-key.pem")
         for name in ARGUMENTS:
             with self.subTest(name):
                 cluster = self.restart_behind(name, *options, authority=folder / "ca.pem")
-                link = Link(self.start_proxy(name, cluster, folder / "other" / "ca.pem"), {})
+                link = Link(Proxy(self, name, cluster, folder / "other" / "ca.pem").port, {})
                 self.addCleanup(link.close)
                 self.assertIn(link.ask("GET", "/readyz").status, (502, 503))
                 cluster.stop()
