@@ -20,7 +20,8 @@ dsmsg_layer(storage WITHOUT_MOC
           snapshots/SnapshotStaging.cpp snapshots/SnapshotStaging.h
           sqlite/Bytes.h sqlite/Database.cpp sqlite/Database.h sqlite/EarlyWrites.cpp sqlite/EarlyWrites.h sqlite/FreePages.cpp
           sqlite/FreePages.h sqlite/GatheredWrites.cpp sqlite/GatheredWrites.h sqlite/Holes.cpp sqlite/Holes.h sqlite/ReadAhead.cpp
-          sqlite/ReadAhead.h sqlite/ScrubStep.h sqlite/WalUpkeep.cpp sqlite/WalUpkeep.h sqlite/WriteRun.cpp sqlite/WriteRun.h
+          sqlite/ReadAhead.h sqlite/ScrubStep.h sqlite/WalLocks.cpp sqlite/WalLocks.h sqlite/WalUpkeep.cpp sqlite/WalUpkeep.h
+          sqlite/WriteRun.cpp sqlite/WriteRun.h
           state/BatchMerger.cpp state/BatchMerger.h state/DeliveryWriter.cpp state/DeliveryWriter.h state/IndexRecovery.cpp
           state/IndexRecovery.h state/JoinedRow.cpp state/JoinedRow.h
           state/MessageRemover.cpp state/MessageRemover.h state/SqliteStateStore.h state/StateForgetting.cpp

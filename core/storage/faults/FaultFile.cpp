@@ -181,7 +181,7 @@ int lockShared(sqlite3_file* file, int offset, int count, int flags)
 {
     if (offset == 0 && (flags & SQLITE_SHM_UNLOCK) != 0) // the WAL's write lock is released
         faultFile(file)->log->drop();
-    const int code = methodsBelow(file).xShmLock(fileBelow(file), offset, count, flags);
+    const int code = faultFile(file)->locks.change(fileBelow(file), offset, count, flags);
     if ((flags & SQLITE_SHM_SHARED) != 0) { // only a transaction holds a shared lock
         const bool begins = (flags & SQLITE_SHM_LOCK) != 0 && code == SQLITE_OK;
         faultFile(file)->ahead->restart(begins ? ReadAhead::File::Database : ReadAhead::File::None);

@@ -9,6 +9,7 @@
 #include "core/storage/faults/DiskFaults.h"
 #include "core/storage/sqlite/GatheredWrites.h"
 #include "core/storage/sqlite/ReadAhead.h"
+#include "core/storage/sqlite/WalLocks.h"
 
 namespace dsmsg::storage {
 
@@ -19,6 +20,7 @@ struct FaultFile
     PageWrites* pages; ///< set for a database file; null for all other files
     LogWrites* log;    ///< shared by a database file, which owns it, and its write-ahead log
     ReadAhead* ahead;  ///< same
+    WalLocks locks;    ///< used only for a database file
 };
 static_assert(sizeof(FaultFile) % 8 == 0, "the real file follows right behind, as SQLite would align it");
 

@@ -46,7 +46,7 @@ void addBuffers(FaultFile& file, const char* name, int flags)
 
 int openFile(sqlite3_vfs* vfs, const char* name, sqlite3_file* file, int flags, int* flagsOut)
 {
-    *faultFile(file) = {{}, faultsOf(vfs), nullptr, nullptr, nullptr};
+    *faultFile(file) = {{}, faultsOf(vfs), nullptr, nullptr, nullptr, {}};
     if (faultFile(file)->faults->dead())
         return SQLITE_CANTOPEN;
     const int code = below(vfs)->xOpen(below(vfs), name, fileBelow(file), flags, flagsOut);

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A pass-through sqlite3_vfs (sqlite.org/vfs.html) between every database and the system, for three reasons.
+// A pass-through sqlite3_vfs (sqlite.org/vfs.html) between every database and the system, for four reasons.
 //
 // SQLite's own VFS treats a read that fails with EIO as a corrupt file system, and SQLite reports
 // SQLITE_CORRUPT: a disk that was unavailable for a second would look like damaged data. It also reports an
 // exhausted quota as an I/O error. This VFS reports SQLITE_IOERR_READ and SQLITE_FULL instead.
 //
 // SQLite writes one page at a time. This VFS writes adjacent pages in one call (GatheredWrites.h).
+//
+// SQLite may reset a write-ahead log during a checkpoint. This VFS prevents that (WalLocks.h).
 //
 // It injects DiskFaults into the files of one data directory, so that the error paths of SQLite, Qt and the
 // node run as on a failing disk. SQLite's VFS registry is global to the process, so each VFS with faults is
