@@ -103,6 +103,9 @@ class AllAtOnce(unittest.TestCase):
     def test_from_1_1(self) -> None:
         self.upgrade("1.1")
 
+    def test_from_1_2(self) -> None:
+        self.upgrade("1.2")
+
 
 if __name__ == "__main__":
     unittest.main(argv=[sys.argv[0], *rest])

@@ -156,8 +156,8 @@ def main() -> int:
         description=__doc__, formatter_class=argparse.ArgumentDefaultsHelpFormatter
     )
     add = parser.add_argument
-    add("--from", dest="commit", default=RELEASES["1.1"], help="the older version")
-    add("--clients", default=RELEASES["1.0"], help="the version of dsmsg and the clients")
+    add("--from", dest="commit", default=RELEASES["1.2"], help="the older version")
+    add("--clients", default=RELEASES["1.2"], help="the version of dsmsg and the clients")
     add("--programs", type=Path, default="build/release/bin", help="the programs to upgrade to")
     add("--older", type=Path, default="build/older", help="where the older version is built")
     options = parser.parse_args()

@@ -8,7 +8,7 @@ import unittest
 from pathlib import Path
 
 from cluster import PROGRAMS
-from contents import RELEASES, check
+from contents import RELEASES, check, past_of
 from nodes import Node, dsmsg
 
 
@@ -22,11 +22,13 @@ class Released(unittest.TestCase):
             written = json.loads((folder / "written.json").read_text())
             node = self.enterContext(Node(name, folder, PROGRAMS))
             start(node, written)
-            started[release] = node, written["shown"]
-        for release, (node, shown) in started.items():
+            started[release] = node, written
+        for release, (node, written) in started.items():
             with self.subTest(release):
                 node.await_ready()
-                check(self, node, release, shown)
+                if name == "a" and "past" in written:  # a backup has no history
+                    self.assertLessEqual(written["past"].items(), past_of(node).items())
+                check(self, node, release, written["shown"])
                 node.terminate()
                 dsmsg(PROGRAMS, "verify", node.data)
 

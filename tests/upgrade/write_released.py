@@ -8,11 +8,12 @@ import sys
 import tarfile
 import tempfile
 from pathlib import Path
+from typing import Any
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "support/python"))
 sys.path.append(str(Path(__file__).resolve().parents[1] / "teams"))
 from cluster import await_that  # noqa: E402
-from contents import RELEASES, fill  # noqa: E402
+from contents import RELEASES, fill, past_of  # noqa: E402
 from nodes import Node, dsmsg, older_programs  # noqa: E402
 
 
@@ -25,7 +26,10 @@ def main() -> None:
     with tempfile.TemporaryDirectory() as name, Node("a", Path(name), programs) as node:
         node.start()
         await_that(node.is_leader)
-        written = {"url": node.url, "shown": fill(node, options.release)}
+        written: dict[str, Any] = {"url": node.url, "shown": fill(node, options.release)}
+        if options.release >= "1.2":
+            await_that(lambda: "lost_messages" in past_of(node), "the history stays empty")
+            written["past"] = past_of(node)
         (node.folder / "written.json").write_text(json.dumps(written))
         dsmsg(programs, "backup", node.folder / "backup", "--node", node.url)
         node.terminate()
