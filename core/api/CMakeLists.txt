@@ -17,7 +17,7 @@ dsmsg_layer(api HEADERS dsmsg_precompiled_gateway
        concerns/Concern.cpp concerns/Concern.h concerns/Judgement.cpp concerns/Judgement.h routes/Concerns.cpp
        concerns/RoomJudgement.cpp concerns/RoomJudgement.h
        history/ConcernHistory.cpp history/ConcernHistory.h history/FigureHistory.cpp history/FigureHistory.h history/History.cpp history/History.h
-       routes/Past.cpp
+       routes/Backups.cpp routes/Past.cpp
        json/BridgeJson.cpp json/BridgeJson.h json/MemberChanges.cpp json/MemberChanges.h json/ObserveJson.cpp json/ObserveJson.h
        json/OkJson.h json/OrderingJson.cpp json/OrderingJson.h json/StatusJson.cpp json/StatusJson.h json/TimeJson.cpp json/TimeJson.h
        json/OwnerJson.cpp json/OwnerJson.h routes/Owners.cpp routes/Owners.h

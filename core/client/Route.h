@@ -145,6 +145,8 @@ private:
         Row{"setRetention", Post, "/cluster/retention"},
         Row{"clearRetention", Delete, "/cluster/retention"},
         Row{"previewRetention", Post, "/cluster/retention/preview"},
+        Row{"noteBackup", Post, "/cluster/backup"},
+        Row{"giveUpBackups", Delete, "/cluster/backup"},
         Row{"showRoom", Get, "/cluster/room"},
         Row{"setRoom", Post, "/cluster/room"},
         Row{"clearRoom", Delete, "/cluster/room"},

@@ -44,6 +44,7 @@ messaging::Grant grantFor(const Intent& intent, const messaging::TokenPtr& token
         return {token && !token->may(Act::Consume, intent.name) ? Act::Read : Act::Consume, intent.name};
     return {right == Right::Consume || right == Right::List ? Act::Consume
             : right == Right::Observe                       ? Act::Observe
+            : right == Right::Backup                        ? Act::Backup
                                                             : Act::Administer,
             intent.name};
 }
@@ -52,6 +53,7 @@ messaging::Grant grantFor(const Intent& intent, const messaging::TokenPtr& token
 bool isOrder(const replica::LeaderRequest& request)
 {
     return std::holds_alternative<replica::SetInbox>(request) ||
+           std::holds_alternative<replica::NoteBackup>(request) ||
            std::holds_alternative<replica::NoteBridge>(request);
 }
 

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 dsmsg_layer(messaging WITHOUT_MOC
-  SOURCES Access.cpp Access.h Allowance.cpp Allowance.h AppliedEntry.h Bridges.cpp Bridges.h Command.cpp Command.h DeliveryOrder.cpp
+  SOURCES Access.cpp Access.h Allowance.cpp Allowance.h AppliedEntry.h BackupNote.h Bridges.cpp Bridges.h
+          Command.cpp Command.h DeliveryOrder.cpp
           DeliveryOrder.h Draft.cpp Draft.h FromLeader.h Hook.cpp Hook.h KeyNumbers.h Leaf.h Lineage.cpp Lineage.h Message.cpp Message.h
           MessageCodec.cpp MessageCodec.h Orders.cpp Orders.h PagedMap.cpp PagedMap.h Payload.cpp Payload.h Properties.cpp Properties.h
           Repeats.cpp Repeats.h ReservedNames.cpp ReservedNames.h RowsRead.h

@@ -12,6 +12,7 @@
 //   [15, thing, token]                         [14, room]
 //   [16, token, number, heir]                  [17, upkeep of an owner]
 //   [18, token, a cursor or a bridge that is set by it]
+//   [19, note of a backup]
 #include "core/messaging/Orders.h"
 
 namespace dsmsg::messaging {
@@ -37,7 +38,8 @@ enum Kind : std::uint64_t
     Claiming = 15,
     Departing = 16,
     Winding = 17,
-    ByToken = 18
+    ByToken = 18,
+    BackingUp = 19
 };
 
 void writeUnlessRemoved(CborWriter& writer, const auto& record)
@@ -70,6 +72,13 @@ void write(CborWriter& writer, const Room& order)
 {
     writer.array(2);
     writer.unsignedInteger(Budget);
+    writeRecord(writer, order);
+}
+
+void write(CborWriter& writer, const BackupNote& order)
+{
+    writer.array(2);
+    writer.unsignedInteger(BackingUp);
     writeRecord(writer, order);
 }
 
@@ -257,6 +266,8 @@ Order readOrderOfOneValue(CborReader& reader, std::uint64_t kind)
         return readRecord<RetentionRule>(reader);
     if (kind == Budget)
         return readRecord<Room>(reader);
+    if (kind == BackingUp)
+        return readRecord<BackupNote>(reader);
     if (kind == Forget)
         return Forgetting{readRanges(reader, forgettingsMax)};
     if (kind != Remove)
@@ -387,6 +398,8 @@ Need needOfRecord(const Order& order)
         return unlessRemoved(set->schedule);
     if (std::holds_alternative<Room>(order))
         return {Release::V1_2, "room"};
+    if (std::holds_alternative<BackupNote>(order))
+        return {Release::V2_0, "warn_after"};
     if (hasLongFilter(order))
         return {Release::V1_2, "a long filter"};
     const auto* rule = std::get_if<RetentionRule>(&order);

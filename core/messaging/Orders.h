@@ -17,6 +17,7 @@
 #include "core/base/Clock.h"
 #include "core/base/Ids.h"
 #include "core/messaging/Access.h"
+#include "core/messaging/BackupNote.h"
 #include "core/messaging/Bridges.h"
 #include "core/messaging/SeqSet.h"
 #include "core/messaging/jobs/Jobs.h"
@@ -140,7 +141,7 @@ struct Forgetting
 
 using Order = std::variant<MoveCursor, RetentionRule, Removal, SetCursor, SetToken, SetQueue, JobChange,
                            SetBridge, SetSchedule, Forgetting, SessionSteps, SessionUpkeep, JobOffer, Room,
-                           Claim, Departure, OwnerUpkeep>;
+                           Claim, Departure, OwnerUpkeep, BackupNote>;
 
 /// What came of an order.
 struct OrderOutcome

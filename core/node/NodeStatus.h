@@ -178,6 +178,7 @@ struct NodeStatus : Sample
     Bits128 stateHash;                                 ///< running hash at raft.applied
     std::vector<RecentDelivery> recentDeliveries; ///< newest last, up to 5
     replica::GetBridges::Answer bridges = std::make_shared<const messaging::BridgeRegistry::Bridges>();
+    messaging::BackupNote backup;
     messaging::SessionCounts sessions;
     Limits limits;
     Stocks stocks;

@@ -147,6 +147,7 @@ void Reporter::handle(const GetStatus&, const replica::AnswerTo<GetStatus>& answ
     status.stateHash = replica_.applied().hash;
     status.recentDeliveries = recent_;
     status.bridges = replica_.bridges().all();
+    status.backup = replica_.backups().last();
     status.sessions = replica_.sessions().counts();
     status.limits = {options_.readsWaitingMax, replica_.reads().refused(), options_.orderingBufferMax};
     status.stocks = stocks_;

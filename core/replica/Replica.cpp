@@ -97,6 +97,7 @@ Replica::~Replica() = default;
     tokens_.applied(found.state);
     tokenWatch_.applied(found.state);
     bridges_.applied(found.state);
+    backups_.applied(found.state);
     queues_.applied(found.state);
     sessions_.applied(found.state);
     stepped({});

@@ -11,6 +11,7 @@
 
 #include <tuple>
 
+#include "core/replica/Backups.h"
 #include "core/replica/Bridges.h"
 #include "core/replica/CatchUp.h"
 #include "core/replica/Clocks.h"
@@ -118,6 +119,7 @@ public:
     const Tokens& tokens() const { return tokens_; }
     TokenKnowledge tokenKnowledge() const { return tokenWatch_.knowledge(); }
     const Bridges& bridges() const { return bridges_; }
+    const Backups& backups() const { return backups_; }
     const Sessions& sessions() const { return sessions_; }
     const std::shared_ptr<const messaging::RoomReport>& room() const { return roomWatch_.report(); }
     const QuotaGate& quotas() const { return quotas_; }
@@ -132,7 +134,7 @@ private:
         return std::tie(leadership_, firstRoom_, orders_, screening_, roomWatch_, clocks_, members_,
                         forwarding_, writes_, inboxes_, reads_, retention_, deliveries_, compaction_,
                         divergence_, tokens_, tokenWatch_, bridges_, queues_, graphs_, sessions_, serving_,
-                        requestForwarding_, catchUp_);
+                        requestForwarding_, catchUp_, backups_);
     }
     template <class Call>
     void each(const Call& call)
@@ -166,6 +168,7 @@ private:
     Tokens tokens_;
     TokenWatch tokenWatch_;
     Bridges bridges_;
+    Backups backups_{time_, leadership_, orders_};
     Sessions sessions_;
     Deliveries deliveries_;
     Compaction compaction_;

@@ -294,6 +294,15 @@ struct NoteBridge
     Need need() const { return messaging::needOfRecord(order); }
 };
 
+/// Notes that a regular backup was made just now. If the note is not set, no further backup is expected.
+struct NoteBackup
+{
+    using Answer = FromLeader<messaging::BackupNote>;
+    messaging::BackupNote note;
+
+    static Need need() { return {Release::V2_0, "warn_after"}; }
+};
+
 /// Lists the bridges in this node's applied state.
 struct GetBridges
 {

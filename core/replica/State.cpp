@@ -85,6 +85,7 @@ StateReport State::report() const
     report.isRoomDecided = machine_.isRoomDecided();
     report.access = machine_.access();
     report.bridges = machine_.bridges().all();
+    report.backup = machine_.backup();
 
     return report;
 }

@@ -47,6 +47,7 @@ struct StateReport
     std::shared_ptr<const messaging::Access> access = std::make_shared<const messaging::Access>();
     std::shared_ptr<const messaging::BridgeRegistry::Bridges> bridges =
         std::make_shared<const messaging::BridgeRegistry::Bridges>();
+    messaging::BackupNote backup{};
 };
 
 /// What a search for history has found out.

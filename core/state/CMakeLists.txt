@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 dsmsg_layer(state WITHOUT_MOC
-  SOURCES InboxWalk.cpp InboxWalk.h StateHash.cpp StateHash.h
+  SOURCES BackupPart.h InboxWalk.cpp InboxWalk.h StateHash.cpp StateHash.h
   Cursors.cpp Cursors.h
           StateMachine.cpp StateMachine.h StateMachineCommits.cpp StateMachineRemovals.cpp StateMachineTopics.cpp
           Tail.cpp Tail.h

@@ -7,6 +7,7 @@
 
 #include "core/base/ShortHashes.h"
 #include "core/messaging/Command.h"
+#include "core/state/BackupPart.h"
 #include "core/state/StateHash.h"
 #include "core/state/room/RoomPart.h"
 #include "core/state/sessions/RemovedTopics.h"
@@ -123,6 +124,10 @@ Result<void> StateMachine::load()
         return room.error();
     room_ = room->value_or(Room());
     isRoomDecided_ = room->has_value();
+    const auto backup = backupNoteIn(*parts);
+    if (!backup)
+        return backup.error();
+    backup_ = *backup;
     loadTopics(*parts);
     keepingHooks_.load(*parts);
     ownership_.load();
@@ -399,6 +404,14 @@ Result<OrderOutcome> StateMachine::carryOut(const Room& order, AppliedState&, Ap
         return set.error();
     room_ = order;
     isRoomDecided_ = true;
+    return OrderOutcome{true};
+}
+
+Result<OrderOutcome> StateMachine::carryOut(const BackupNote& order, AppliedState&, AppliedEntry&)
+{
+    if (auto set = store_.setPart(partOfBackupNote(order)); !set)
+        return set.error();
+    backup_ = order.isSet() ? order : BackupNote();
     return OrderOutcome{true};
 }
 

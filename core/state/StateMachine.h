@@ -67,6 +67,8 @@ public:
     RoomAccounts& accounts() { return accounts_; }
     /// The bridge registry; valid when order() is.
     const BridgeRegistry& bridges() const { return bridges_; }
+    /// The last regular backup; valid when order() is.
+    const BackupNote& backup() const { return backup_; }
     /// The room; valid when order() is.
     const Room& room() const override { return room_; }
     /// Whether a room was ever set or taken away.
@@ -99,6 +101,7 @@ private:
     Result<OrderOutcome> carryOut(const SetCursor& order, AppliedState& state, AppliedEntry& out);
     Result<OrderOutcome> carryOut(const RetentionRule& order, AppliedState& state, AppliedEntry& out);
     Result<OrderOutcome> carryOut(const Room& order, AppliedState& state, AppliedEntry& out);
+    Result<OrderOutcome> carryOut(const BackupNote& order, AppliedState& state, AppliedEntry& out);
     Result<OrderOutcome> carryOut(const Removal& order, AppliedState& state, AppliedEntry& out);
     Result<OrderOutcome> carryOut(const Forgetting& order, AppliedState& state, AppliedEntry& out);
     Result<OrderOutcome> carryOut(const SetToken& order, AppliedState& state, AppliedEntry& out);
@@ -154,6 +157,7 @@ private:
     Cursors cursors_{store_, queues_.owners()};
     Ownership ownership_{store_, access_, queues_, sessions_, cursors_, bridges_};
     Room room_;
+    BackupNote backup_;
     RecentRemovals recentRemovals_;
     const std::size_t removalBytes_;
     Seq slicedBefore_;                   ///< the next entry's slices have removed its messages before this

@@ -204,7 +204,7 @@ groups:
       - alert: DsmsgWorkNeedsAttention
         expr: >-
           max without (severity) (dsmsg:concern{severity!="note",
-            kind!~"inbox_behind|dead_jobs|old_jobs|refusing_hook|stuck_bridge|set_aside|lost_messages",
+            kind!~"inbox_behind|dead_jobs|old_jobs|refusing_hook|stuck_bridge|set_aside|lost_messages|stopped_backups",
             kind!~"no_quorum|no_leader|damaged_node|failed_storage|other_cluster|no_redundancy|low_redundancy|silent_member",
             kind!~"removed_node|differing_mode|differing_quorum|filling_disk|near_limit|full_room|held_room|ids_in_room|small_disk"})
         for: 5m
@@ -239,13 +239,13 @@ groups:
         annotations:
           summary: "the {{ $labels.kind }} of {{ $labels.job }} needs attention; time left: {{ $value | humanizeDuration }}"
           description: "It expires soon, has a problem, or its renewal is not in use. dsmsg status says which, and on which nodes."
-      # A node forgets the time when it restarts, so the rule looks back.
       - alert: DsmsgBackupsStopped
-        expr: time() - max without (instance, pod) (topk by (job) (1, max_over_time(dsmsg_backup_timestamp_seconds[14d]))) > 2 * 86400
+        expr: max without (severity, kind, name) (dsmsg:concern{kind="stopped_backups"})
+        for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "the last backup of {{ $labels.job }} is {{ $value | humanizeDuration }} old"
-          description: "Find out why the scheduled backup fails: journalctl -u 'dsmsg-backup@*'."
+          summary: "the backups of {{ $labels.job }} have stopped"
+          description: "Find out why the scheduled backup fails. dsmsg status says when the last one was made, and how to end this alert."
       - alert: DsmsgFaultsInjected
         expr: dsmsg_faults_active > 0
         for: 1m

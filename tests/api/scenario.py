@@ -409,6 +409,9 @@ def the_node(s: Session) -> None:
     s.ask("POST /time/correct", {"timestamp": 1}, 400)
     s.ask("POST /time/reset")
     s.ask("GET /clock")
+    s.ask("POST /cluster/backup", {"warn_after": 172_800})
+    s.ask("POST /cluster/backup", {"warn_after": 0}, 400)
+    s.ask("DELETE /cluster/backup")
     s.ask("POST /cluster/snapshot", {})
     s.ask("POST /cluster/snapshot", {"now": True}, 400)
     s.ask("POST /request_vote",

@@ -21,6 +21,7 @@ JSON = "application/json"
 _NOT_AUDITED = {
     *RAFT, "POST /send", "POST /send/batch", "POST /replicate", "POST /in/{recipient}",
     "POST /queue/{name}/take", "POST /queue/{name}/settle", "POST /inbox/{recipient}/ack",
+    "POST /cluster/backup",
     "PUT /bridges/{name}", "POST /sync", "POST /ticket", "POST /time/sync", "POST /time/correct",
     "POST /cluster/retention/preview", "POST /retained", "POST /mqtt/publish",
     "POST /cluster/room/preview", "POST /send/graph", "POST /settings/check",

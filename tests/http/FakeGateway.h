@@ -191,6 +191,7 @@ private:
         answer(remove.order);
     }
     void handle(const replica::SetRoom& set, To<replica::SetRoom> answer) { answer(set.room); }
+    void handle(const replica::NoteBackup& request, To<replica::NoteBackup> answer) { answer(request.note); }
     void handle(const replica::ShowRoom&, To<replica::ShowRoom> answer) { answer(messaging::RoomReport()); }
     void handle(const node::GetRetention&, To<node::GetRetention> answer) { answer(retention); }
     static void handle(const node::SampleQueues&, const To<node::SampleQueues>& answer)

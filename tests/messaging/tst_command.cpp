@@ -265,6 +265,16 @@ private Q_SLOTS:
             std::vector<Order>{quota});
     }
 
+    void aStoredNoteOfABackupStaysReadable()
+    {
+        const std::string command =
+            QByteArray::fromHex(
+                "8614011b00066491837738a180818213a2011a000f4240021b0006649183c383d41b0006649183c383ea")
+                .toStdString();
+        const BackupNote note{std::chrono::seconds(1), UnixTime(Duration(0x0006649183c383d4))};
+        QVERIFY(readBatch(command).value().orders == std::vector<Order>{note});
+    }
+
     void aStoredMessageWithAKeyStaysReadable()
     {
         const std::string command =

@@ -43,15 +43,20 @@ tests:
       - { eval_time: 35m, alertname: DsmsgExpiresSoon, exp_alerts: [] }
   - interval: 1m
     input_series:
-      # The node that has served the last backup restarts. After 50 hours another node serves one.
-      - { series: 'dsmsg_backup_timestamp_seconds{job="dsmsg", instance="n1"}', values: 0x60 stale }
-      - { series: 'dsmsg_backup_timestamp_seconds{job="dsmsg", instance="n2"}', values: _x3000 180000x60 }
+      # The backups have stopped. Another node leads after 20 minutes, and a backup succeeds after 40.
+      - series: 'dsmsg_concern{job="dsmsg", namespace="shop", instance="n1", kind="stopped_backups", severity="warning"}'
+        values: 1x19 stale
+      - series: 'dsmsg_concern{job="dsmsg", namespace="shop", instance="n2", kind="stopped_backups", severity="warning"}'
+        values: _x20 1x19 stale
+      # This cluster has had one backup, by hand, three days ago.
+      - { series: 'dsmsg_backup_timestamp_seconds{job="dsmsg-laptop", instance="n1"}', values: -259200x50 }
     promql_expr_test:
-      - { eval_time: 47h, expr: ALERTS, exp_samples: [] }
-      - eval_time: 49h
-        expr: count by (job) (ALERTS{alertname="DsmsgBackupsStopped", alertstate="firing"})
-        exp_samples: [{ labels: '{job="dsmsg"}', value: 1 }]
-      - { eval_time: 51h, expr: ALERTS, exp_samples: [] }
+      - eval_time: 21m
+        expr: ALERTS
+        exp_samples:
+          - labels: 'ALERTS{alertname="DsmsgBackupsStopped", alertstate="firing", job="dsmsg", namespace="shop", severity="warning"}'
+            value: 1
+      - { eval_time: 45m, expr: ALERTS, exp_samples: [] }
   - interval: 1m
     input_series:
       # Fills for half an hour, until a rule ends the growth.
@@ -114,7 +119,7 @@ tests:
       - { series: 'dsmsg_rejections_total{job="dsmsg", namespace="shop", team="pay", instance="n0", pod="n0", limit="a"}', values: 0+1x20 }
       - { series: 'dsmsg_expiry_timestamp_seconds{job="dsmsg", namespace="shop", team="pay", instance="n0", pod="n0", kind="ca"}', values: 9000x20 }
       - { series: 'dsmsg_expiry_warning{job="dsmsg", namespace="shop", team="pay", instance="n0", pod="n0", kind="ca"}', values: 1x20 }
-      - { series: 'dsmsg_backup_timestamp_seconds{job="dsmsg", namespace="shop", team="pay", instance="n0", pod="n0"}', values: -200000x20 }
+      - { series: 'dsmsg_concern{job="dsmsg", namespace="shop", team="pay", instance="n0", pod="n0", kind="stopped_backups"}', values: 1x20 }
       - { series: 'dsmsg_faults_active{job="dsmsg", namespace="shop", team="pay", instance="n0", pod="n0"}', values: 1x20 }
     promql_expr_test:
       - eval_time: 20m
@@ -130,15 +135,13 @@ tests:
           - { labels: '{alertname="DsmsgStorageFailed"}', value: 1 }
           - { labels: '{alertname="DsmsgSlowDisk"}', value: 1 }
           - { labels: '{alertname="DsmsgFaultsInjected"}', value: 1 }
-  # A label in which the nodes differ does not split the cluster. Zone b has no leader, then no node, and an old backup.
+  # A label in which the nodes differ does not split the cluster. Zone b has no leader, and then no node.
   - interval: 1m
     input_series:
       - { series: 'up{job="dsmsg", instance="n0", zone="a"}', values: 1x20 }
       - { series: 'up{job="dsmsg", instance="n1", zone="b"}', values: 1x5 0x5 stale }
       - { series: 'dsmsg_raft_serving{job="dsmsg", instance="n0", zone="a"}', values: 1x20 }
       - { series: 'dsmsg_raft_serving{job="dsmsg", instance="n1", zone="b"}', values: 0x5 stale }
-      - { series: 'dsmsg_backup_timestamp_seconds{job="dsmsg", instance="n0", zone="a"}', values: 0x20 }
-      - { series: 'dsmsg_backup_timestamp_seconds{job="dsmsg", instance="n1", zone="b"}', values: -200000x5 stale }
       # Only together are the elections too many, and the cluster ids two.
       - { series: 'dsmsg_raft_elections_won_total{job="other", instance="n0", zone="a"}', values: 0x5 2x14 }
       - { series: 'dsmsg_raft_elections_won_total{job="other", instance="n1", zone="b"}', values: 0x5 2x14 }

@@ -156,7 +156,7 @@ class Run:
                 must("DELETE", f"{target}?name={in_url(schedule['name'])}")
         elif path == "/cluster/retention":
             self.remove_rules()
-        elif path == "/cluster/room":
+        elif path in ("/cluster/room", "/cluster/backup"):
             must("DELETE", path)
         elif path == "/cluster/members":
             own = [node.name for node in self.cluster.nodes]

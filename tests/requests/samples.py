@@ -195,6 +195,7 @@ class Samples:
             "DELETE /cluster/members": lambda: {"query": {
                 "id": self._existing("/cluster/members", self._spare_member(), "spare")}},
             "POST /cluster/transfer": lambda: {"body": {"to": self._cluster.followers()[0].name}},
+            "POST /cluster/backup": lambda: {"body": {"warn_after": 172_800}},
             "POST /cluster/room": lambda: {"body": {"bytes": 2**30}},
             "POST /cluster/room/preview": lambda: {"body": {"bytes": 2**20}},
             "POST /settings/check": lambda: {"body": {"route": "PUT /queue/{name}", "name": name}},

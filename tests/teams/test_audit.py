@@ -18,7 +18,7 @@ FLOW_OF_MESSAGES = {
     "POST /send", "POST /send/batch", "POST /send/graph", "POST /replicate", "POST /in/{recipient}",
     "POST /queue/{name}/take", "POST /queue/{name}/settle", "POST /inbox/{recipient}/ack",
     "PUT /bridges/{name}", "POST /request_vote", "POST /append_entries", "POST /retained",
-    "POST /mqtt/publish"}
+    "POST /mqtt/publish", "POST /cluster/backup"}
 READS = {"POST /sync", "POST /ticket", "POST /time/correct", "POST /time/sync",
          "POST /cluster/retention/preview", "POST /cluster/room/preview", "POST /settings/check"}
 REFUSALS_AT_ONCE = 10

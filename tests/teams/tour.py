@@ -96,6 +96,7 @@ def _samples(to: Target) -> dict[str, list[Any]]:
         "GET /endpoints/{name}/attempts": ["", by_id, by_seq],
         "PUT /bridges/{name}": [{"engine": "test", "direction": "out", "needed": True}],
         "POST /time/correct": [{"timestamp": time.time()}],
+        "POST /cluster/backup": [{"warn_after": DAY}],
         "POST /cluster/room": [{"bytes": 2**30}],
         "POST /cluster/room/preview": [{"bytes": 2**20}],
         "POST /settings/check": [

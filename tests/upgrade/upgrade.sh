@@ -9,7 +9,7 @@ set -u -o pipefail
 # shellcheck source=packaging/scripts/common.sh
 . "$(dirname "${BASH_SOURCE[0]}")/../../packaging/scripts/common.sh"
 
-from=20eaaf63 programs=build/release/bin older=build/older
+from=95aca1a9 programs=build/release/bin older=build/older
 usage() {
     cat <<END
 usage: tests/upgrade/upgrade.sh [--from COMMIT] [--programs DIR] [--older DIR]
@@ -70,9 +70,9 @@ done
 wait "$soak" || fail "messages are missing, doubled or different: $(cat "$data/soak.json" "$data/soak.log")"
 cat "$data/soak.json"
 
-# Only the newer version knows the losses of a bridge, so this report waits for the new level.
-curl --silent --show-error --fail --noproxy '*' --retry 10 --retry-delay 1 --retry-all-errors --location --request PUT \
-    --json '{"engine":"nats","direction":"in","lost":1}' "$(url 3)/bridges/new" >"$data/new.log" 2>&1 ||
+# Only the newer version knows the notes of backups, so this report waits for the new level.
+curl --silent --show-error --fail --noproxy '*' --retry 10 --retry-delay 1 --retry-all-errors --location \
+    --json '{"warn_after":3600}' "$(url 3)/cluster/backup" >"$data/new.log" 2>&1 ||
     fail "what the older version does not know is not used: $(cat "$data/new.log")"
 "$programs/dsmsg" messages --limit 1 --node "$(url 3)" >/dev/null # it answers when it has applied that
 kill "${pids[3]}" && wait "${pids[3]}"

@@ -42,6 +42,8 @@ constexpr auto findingWords = std::to_array<FindingWords>({
      "", ""},
     {"low_redundancy", "shield-alert", QT_TRANSLATE_NOOP("WorkFindings", "The cluster survives fewer failures"), "",
      "", ""},
+    {"stopped_backups", "hard-drive", QT_TRANSLATE_NOOP("WorkFindings", "The backups have stopped"), "",
+     "", ""},
     {"crashed_node", "power-off", QT_TRANSLATE_NOOP("WorkFindings", "%1 was killed or lost power during this period"), "",
      "", ""},
     {"stopped_node", "power", QT_TRANSLATE_NOOP("WorkFindings", "%1 was stopped"), "",
@@ -148,7 +150,8 @@ void leadToCause(Concern& concern, const Finding& finding)
             concern.arguments.insert(QLatin1String(argument), value);
     };
     const QLatin1String endpointPrefix("$endpoint/");
-    if (finding.kind.endsWith(u"_room") || finding.kind == u"small_disk") {
+    if (finding.kind.endsWith(u"_room") || finding.kind == u"small_disk" ||
+        finding.kind == u"stopped_backups") {
         lead("storage", "", {});
     } else if (finding.subject == u"node" || finding.subject == u"cluster") {
         lead("cluster", "", {});

@@ -114,6 +114,14 @@ void judgeMembers(const node::ClusterHealth& health, std::vector<Concern>& all)
         all);
 }
 
+/// Only a serving leader is sure to have the last note.
+void judgeBackups(const node::NodeStatus& node, std::vector<Concern>& all)
+{
+    const Duration age = node.clusterTime - node.backup.at;
+    if (node.raft.serving && node.backup.isSet() && age > node.backup.warnAfter)
+        all.push_back({Kind::StoppedBackups, {}, 1, age});
+}
+
 } // namespace
 
 std::vector<Concern> judgeCluster(const node::NodeStatus& node, std::span<const Bound> bounds)
@@ -123,6 +131,7 @@ std::vector<Concern> judgeCluster(const node::NodeStatus& node, std::span<const 
     if (node.health.redundancy)
         judgeRedundancy(*node.health.redundancy, all);
     judgeMembers(node.health, all);
+    judgeBackups(node, all);
     for (const Bound& bound : bounds) {
         const std::uint64_t percent = bound.limit > 0 ? 100 * bound.used / bound.limit : 0;
         if (percent >= nearLimitPercent)

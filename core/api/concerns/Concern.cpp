@@ -36,6 +36,9 @@ constexpr auto concernWords = std::to_array<Concern::Words>({
     {"filling_disk", "warning", "node", "the node {name} is running out of disk space",
      "free some space, or enlarge the disk; a node with a full disk does not count for the quorum"},
     {"small_disk", "warning", "node", "the disk of the node {name} is too small for the room", ""},
+    {"stopped_backups", "warning", "cluster", "the backups have stopped: the last one was made {time} ago",
+     "see why the scheduled dsmsg backup fails (journalctl -u 'dsmsg-backup@*'); if backups are meant to be this rare, "
+     "add --warn-after; if they have ended for good: dsmsg backup --give-up"},
     {"full_room", "critical", "limit", "the room is full, and senders are refused", ""},
     {"held_room", "warning", "limit", "{%|%} of the room cannot be freed", ""},
     {"ids_in_room", "warning", "limit", "the ids of removed messages take {%|%} of the room", ""},

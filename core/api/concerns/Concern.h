@@ -31,6 +31,7 @@ struct Concern
         DifferingQuorum,
         FillingDisk,
         SmallDisk,
+        StoppedBackups,
         FullRoom,
         HeldRoom,
         IdsInRoom,

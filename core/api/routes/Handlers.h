@@ -176,6 +176,10 @@ void setRetention(const Request& request, const Caller& caller);
 void previewRetention(const Request& request, const Caller& caller);
 void clearRetention(const Request& request, const Caller& caller);
 
+// Backups.cpp
+void noteBackup(const Request& request, const Caller& caller);
+void giveUpBackups(const Request& request, const Caller& caller);
+
 // Room.cpp
 void showRoom(const Request& request, const Caller& caller);
 void setRoom(const Request& request, const Caller& caller);

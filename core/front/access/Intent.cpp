@@ -23,6 +23,7 @@ Intent intentOf(const replica::AckInbox& request) { return {operations::consume,
 Intent intentOf(const replica::SetInbox& request) { return {operations::manage, request.order.recipient, Subject::Inbox}; }
 Intent intentOf(const replica::ChangeToken& request) { return {request.order.token ? operations::createToken : operations::administerCluster}; }
 Intent intentOf(const replica::NoteBridge& request) { return {request.order.bridge && !request.order.bridge->acceptsLoss ? operations::consume : operations::manage, request.order.name, Subject::Other, Code::Unavailable}; }
+Intent intentOf(const replica::NoteBackup& request) { return {.operation = request.note.isSet() ? operations::noteBackup : operations::administerCluster, .refused = Code::Unavailable}; }
 Intent intentOf(const replica::SetRetention&) { return {.operation = operations::administerCluster, .refused = Code::Unavailable}; }
 Intent intentOf(const replica::PreviewRetention&) { return {.operation = operations::previewRetention, .refused = Code::Unavailable}; }
 Intent intentOf(const replica::SetRoom&) { return {.operation = operations::administerCluster, .refused = Code::Unavailable}; }

@@ -95,6 +95,7 @@ inline constexpr Operation inspectEndpoint{.right = Right::Endpoint, .effect = E
 inline constexpr Operation recallEndpoint{.right = Right::Endpoint, .effect = Effect::Reads};
 inline constexpr Operation manageEndpoint{.right = Right::Endpoint, .byLeader = true};
 inline constexpr Operation backUp{.right = Right::Backup, .effect = Effect::Reads, .readsMessages = true};
+inline constexpr Operation noteBackup{.right = Right::Backup, .effect = Effect::Flows, .byLeader = true};
 inline constexpr Operation listTokens{.right = Right::Administer, .effect = Effect::Reads};
 inline constexpr Operation listClients{.right = Right::Administer, .effect = Effect::Reads};
 inline constexpr Operation listSessions{.right = Right::Administer, .effect = Effect::Reads, .readsMessages = true};

@@ -205,6 +205,11 @@ constexpr Field bridge[]{
     {15, "accepts_loss", member<&Bridge::acceptsLoss>, plain, Nothing, V1_2},
 };
 
+constexpr Field backupNote[]{
+    {1, "warn_after", member<&BackupNote::warnAfter>, lease, Both, V2_0, "seconds without a further backup after which the cluster has a concern"},
+    {2, "made", member<&BackupNote::at>, plain, See, V2_0},
+};
+
 constexpr Form roomBytes{roomBytesMin, std::uint64_t{1} << 60, "a whole number of bytes, from 1048576 (1 MiB) to 1e18"};
 constexpr Field room[]{
     {1, "bytes", member<&Room::bytes>, orNull(roomBytes), Both, V1_2, "the size of the room; at least 1 MiB"},
@@ -246,6 +251,7 @@ const Table Attempt::table{tables::attempt, defaultsOf<Attempt>};
 const Table Reopening::table{tables::reopening, defaultsOf<Reopening>};
 const Table RetentionRule::table{tables::retentionRule, defaultsOf<RetentionRule>, &arrays::retentionRule,
                                  tables::isSoundRule};
+const Table BackupNote::table{tables::backupNote, defaultsOf<BackupNote>};
 const Table Room::table{tables::room, defaultsOf<Room>};
 const Table Token::table{tables::token, defaultsOf<Token>, &arrays::token, tables::isSoundToken};
 const Table PreviousSecret::table{tables::previousSecret, defaultsOf<PreviousSecret>,

@@ -19,7 +19,7 @@ struct LeaderRequest
                    PreviewRetention, RemoveMessage, ChangeToken, NoteBridge, ForceDelivery, ChangeMembers,
                    TransferLeadership, queues::ShowJob, queues::ChangeJob, queues::ShowSchedules,
                    queues::ChangeSchedule, AmendToken, ChangeHook, ExchangeSessions, ChangeUsers, SetRoom,
-                   ShowRoom, RemoveOwner, queues::ChangeJobs, SendGraph>
+                   ShowRoom, RemoveOwner, queues::ChangeJobs, SendGraph, NoteBackup>
 {
     using variant::variant;
     LeaderRequest();
@@ -35,7 +35,7 @@ struct LeaderAnswer
                    messaging::RetentionEffect, RemoveMessage::Outcome, messaging::SetToken,
                    messaging::SetBridge, ForcedDelivery, raft::Configuration, queues::JobReport,
                    queues::Schedules, ExchangedSessions, ChangeUsers::Count, messaging::Room,
-                   messaging::RoomReport, messaging::Departure, SentGraph>
+                   messaging::RoomReport, messaging::Departure, SentGraph, messaging::BackupNote>
 {
     using variant::variant;
     LeaderAnswer();

@@ -57,6 +57,7 @@ void parts(auto& io, A<RemoveOwner> auto& v) { record(io, v.order); }
 void parts(auto& io, A<messaging::Grant> auto& v) { record(io, v.act, v.names); }
 void parts(auto& io, A<AmendToken::Secret> auto& v) { record(io, v.hash, v.ticketKey); }
 void parts(auto& io, A<NoteBridge> auto& v) { record(io, v.order); }
+void parts(auto& io, A<NoteBackup> auto& v) { record(io, v.note); }
 void parts(auto& io, A<ForceDelivery> auto&) { record(io); }
 
 void parts(auto& io, A<raft::MemberChange> auto& v)

@@ -42,7 +42,7 @@ inline void parts(In& in, messaging::Message& message)
 template <class Order>
 concept InLog = A<Order, messaging::RetentionRule> || A<Order, messaging::SetToken> ||
     A<Order, messaging::SetBridge> || A<Order, messaging::SetSchedule> || A<Order, messaging::SessionSteps> ||
-    A<Order, messaging::Room> || A<Order, messaging::Departure>;
+    A<Order, messaging::Room> || A<Order, messaging::Departure> || A<Order, messaging::BackupNote>;
 
 void parts(Out& out, const InLog auto& order)
 {

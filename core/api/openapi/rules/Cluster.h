@@ -52,6 +52,7 @@ The answer has the worst 20 concerns of each kind. The leader reports these kind
 - `lost_messages`: a bridge has reported a loss, and nobody has accepted it yet.
 - `lost_events`: a paused or disabled endpoint has lost events at some time. The concern ends when the
   endpoint is resumed.
+- `stopped_backups`: no backup was reported within the `warn_after` of the last report (`POST /cluster/backup`).
 - `full_room`: the room refuses senders; `count` is the number of refused accounts.
 - `full_quota`: a quota refuses senders; `count` is the number of its messages.
 - `held_room`: one holder needs half of the room. `ids_in_room`: the ids of removed messages use a third.
