@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # Reading a backup from a running cluster into a file. Shared by `dsmsg backup` and the monitor.
-add_library(dsmsg_backup STATIC Download.cpp Download.h)
+add_library(dsmsg_backup STATIC Download.cpp Download.h Mounts.cpp Mounts.h)
 set_target_properties(dsmsg_backup PROPERTIES AUTOMOC OFF)
 dsmsg_reuse_headers(dsmsg_backup dsmsg_precompiled)
 dsmsg_cold(dsmsg_backup)

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/backup/Download.h"
 
+#include <QFileInfo>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QLocale>
 
+#include "app/backup/Mounts.h"
 #include "core/base/Random.h"
 
 namespace dsmsg::backup {
@@ -57,6 +59,8 @@ void Download::open(const QJsonObject& status)
                          " knows no leader, so it may lack acknowledged messages. Name another node, or back "
                          "up this node as it is: dsmsg backup FILE --local"});
     progress_.cluster = header.cluster;
+    if (const auto mounted = checkMounted(QFileInfo(path_).absolutePath()); !mounted)
+        return fail(mounted.error());
     auto writer = storage::BackupWriter::create(path_, header);
     if (!writer)
         return fail(writer.error());

@@ -34,7 +34,8 @@ add_library(dsmsg_cli STATIC
   words/Forms.cpp words/Forms.h words/Names.cpp words/Names.h words/Rephrase.cpp words/Rephrase.h
   # A folder for each command, or for a few related ones.
   apply/Apply.cpp apply/Export.cpp apply/File.cpp apply/File.h apply/Plan.cpp apply/Plan.h apply/Target.cpp apply/Target.h apply/Things.cpp apply/Things.h
-  backup/Backup.cpp backup/NewDirectory.h backup/Recover.cpp backup/Restore.cpp backup/Salvage.cpp backup/Verify.cpp
+  backup/Backup.cpp backup/NewDirectory.h backup/Recover.cpp backup/Restore.cpp backup/Salvage.cpp backup/Series.cpp backup/Series.h
+  backup/Verify.cpp
   bench/Bench.cpp bench/Report.cpp bench/Report.h bench/Settings.cpp bench/Settings.h
   bridges/BridgeText.cpp bridges/BridgeText.h bridges/Bridges.cpp
   certs/Authority.cpp certs/Authority.h certs/Certs.cpp

@@ -8,6 +8,7 @@ import re
 import time
 import unittest
 import urllib.request
+from pathlib import Path
 
 from cluster import PROGRAMS, Cluster, await_that, environment_in
 from processes import run, run_cli
@@ -17,7 +18,8 @@ class Backups(unittest.TestCase):
     def setUp(self):
         self.cluster = self.enterContext(Cluster(size=1))
         self.cluster.leader()
-        self.folder = self.cluster.folder / "kept" / "here"
+        self.folder = self.cluster.folder / "kept"
+        self.folder.mkdir()
 
     def cli(self, *words, **how):
         return run_cli(self.cluster.folder, *words, **{"nodes": self.cluster.addresses} | how)
@@ -35,7 +37,7 @@ class Backups(unittest.TestCase):
         self.assertEqual(self.numbers(), [2, 3])
         self.assertRegex(told["file"], r"/dsmsg-000003-\d{8}T\d{6}Z\.backup$")
         self.assertIn("3 messages", self.cli("verify", told["file"]).stdout)
-        self.assertEqual(self.folder.stat().st_mode & 0o77, 0)
+        self.assertEqual(os.stat(told["file"]).st_mode & 0o77, 0)
         self.back_up(1)
         self.assertEqual(self.numbers(), [4])
 
@@ -70,6 +72,43 @@ class Backups(unittest.TestCase):
         self.assertIn("not a backup of this cluster", self.back_up(1).stderr)
         self.assertLess(foreign, set(self.folder.iterdir()))
         self.assertEqual(len(set(self.folder.iterdir()) - foreign), 1)
+
+    def test_the_latest_is_refused_once_an_empty_cluster_has_made_backups(self):
+        self.assertIn("has no backup", self.cli("backup", self.folder, "--latest", code=1).stderr)
+        self.back_up(2)
+        good = json.loads(self.back_up(2, "--json").stdout)["file"]
+        self.assertEqual(self.cli("backup", self.folder, "--latest").stdout, good + "\n")
+        with Cluster(size=1) as empty:
+            empty.leader()
+            for _ in range(3):
+                self.back_up(2, nodes=empty.addresses)
+        self.assertEqual(self.numbers(), [1, 2, 4, 5])
+        refused = self.cli("backup", self.folder, "--latest", code=1)
+        self.assertEqual(refused.stdout, "")
+        self.assertRegex(refused.stderr, "several clusters.*dsmsg-000005-.*dsmsg-000002-")
+        self.cli("backup", self.folder, "--latest", "--keep", 1, code=2)
+
+    def test_a_missing_directory_is_not_created(self):
+        self.folder.rmdir()
+        self.assertIn("Mount its disk", self.back_up(1, code=1).stderr)
+        self.assertFalse(self.folder.exists())
+
+    def test_nothing_is_written_below_a_disk_that_is_not_mounted(self):
+        may_mount = run("unshare", "--mount", "true", code=None).returncode == 0
+        if not may_mount or not Path("/etc/fstab").exists():
+            self.skipTest("needs root and /etc/fstab, to have mounts of its own")
+        script = """mkdir -p "a disk/below" "a disk2" && ln -s "a disk" link || exit
+            printf '%s\\n' "tmpfs $PWD/a\\\\040disk/ tmpfs nofail" "swap none swap sw" >fstab
+            mount --bind fstab /etc/fstab || exit
+            back_up() { "$0" backup "$@" >/dev/null; echo $? $(find a* -type f | wc -l); }
+            back_up "a disk" --keep 1; back_up link/below --keep 1; back_up link/monday.backup
+            back_up "a disk2" --keep 1
+            mount -t tmpfs tmpfs "a disk" && back_up link --keep 1"""
+        variables = environment_in(self.cluster.folder) | {"DSMSG_NODES": self.cluster.addresses}
+        done = run("unshare", "--mount", "sh", "-c", script, PROGRAMS / "dsmsg",
+                   cwd=self.cluster.folder, env=variables)
+        self.assertEqual(done.stdout.splitlines(), ["3 0", "3 0", "3 0", "0 1", "0 2"])
+        self.assertIn("a disk is not mounted", done.stderr)
 
     def test_a_backup_that_fails_removes_nothing(self):
         self.back_up(2)
@@ -121,7 +160,8 @@ class Backups(unittest.TestCase):
         copier, viewer = (
             self.cli("token", "create", right, "--allow", right, token=root).stdout.strip()
             for right in ("backup", "observe"))
-        self.back_up(1, token=copier)
+        self.assertEqual(self.back_up(1, "--warn-after", "2d", token=copier).stderr, "")
+        self.assertIn("administer", self.cli("backup", "--give-up", token=copier, code=1).stderr)
         self.assertIn("lacks the right backup", self.back_up(1, token=viewer, code=1).stderr)
         self.cli("send", "--to", "a", "text", token=copier, code=1)
         self.cli("token", "create", "more", "--allow", "observe", token=copier, code=1)

@@ -1,25 +1,24 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // `dsmsg backup`: writes the state of a running cluster into one file, and rotates such files.
-#include <fcntl.h>
 #include <sys/statvfs.h>
 
 #include <limits>
-#include <map>
 
 #include <QCoreApplication>
-#include <QDateTime>
 #include <QDir>
 #include <QJsonObject>
-#include <QRegularExpression>
 
 #include "app/backup/Download.h"
 #include "app/cli/Commands.h"
 #include "app/cli/arguments/CommandLine.h"
+#include "app/cli/backup/Series.h"
 #include "app/cli/calls/Members.h"
+#include "app/cli/calls/OneRequest.h"
 #include "app/cli/output/Console.h"
 #include "app/cli/output/Texts.h"
 #include "app/cli/process/Interrupt.h"
+#include "core/client/Route.h"
 #include "core/storage/directory/SystemFiles.h"
 
 namespace dsmsg::cli {
@@ -30,16 +29,18 @@ CommandLine commandLine()
 {
     static constexpr CommandLine::Page page{
         "backup",
-        "FILE | DIR --keep N [OPTIONS]",
+        "FILE | DIR --keep N | DIR --latest | --give-up [OPTIONS]",
         "Writes the cluster's state into one file, without stopping the cluster. The file contains everything\n"
         "acknowledged before the command began, up to the printed entry and seq. It is verified before it gets its final\n"
         "name, so a failed backup leaves no file. dsmsg restore starts a new cluster from it.\n\n"
-        "Exit codes: 0 done; 1 refused: the file already exists, or an answer was damaged; 2 wrong usage; 3 no answer in\n"
-        "time, or the disk is full or failed; 130 interrupted.\n\n"
+        "Exit codes: 0 done; 1 refused: the file already exists, DIR is missing, or an answer was damaged; 2 wrong usage;\n"
+        "3 no answer in time, or the disk is full, failed or not mounted; 130 interrupted.\n\n"
         "The command never overwrites a file. A backup that is killed leaves FILE.partial, which the next run reuses.\n\n"
         "With --keep it writes DIR/dsmsg-NUMBER-TIME.backup, and only then removes all but the newest N. So the disk\n"
         "needs space for N + 1 backups. NUMBER decides which are newest, not TIME. Other files and other clusters'\n"
-        "backups stay.",
+        "backups stay. DIR must exist. If /etc/fstab has a disk for it, that disk must be mounted.\n\n"
+        "From the second backup in DIR on, or with --warn-after, the cluster expects further backups. It has a concern\n"
+        "when they stop.",
         "  dsmsg backup monday.backup\n"
         "  dsmsg backup /srv/backups --keep 7\n"
         "  dsmsg backup monday.backup --node http://10.0.0.1:8000",
@@ -49,6 +50,11 @@ CommandLine commandLine()
         {"keep", "N", "write a new file into DIR, and keep the newest N"},
         {"shared-disk", "",
          "leave space for a node on this disk: keep fewer backups, or fail if two do not fit"},
+        {"warn-after", "DURATION",
+         "raise a concern if no further backup follows within this time (default with --keep: 2d)"},
+        {"give-up", "", "write nothing; the cluster expects no further backup, and ends that concern"},
+        {"latest", "",
+         "write nothing; print the newest backup in DIR, unless DIR has backups of several clusters"},
         CommandLine::localOption,
     };
     return CommandLine(page, {options});
@@ -60,59 +66,6 @@ int failed(const Error& error)
     const bool later = error.kind == Error::Kind::Busy || error.kind == Error::Kind::Io ||
                        error.kind == Error::Kind::DiskFull;
     return later ? ExitCode::Unreachable : ExitCode::Refused;
-}
-
-/// The backups of a directory with --keep. They are ordered by their numbers, because a clock may jump.
-struct Series
-{
-    storage::Descriptor lock;
-    std::multimap<qint64, QString, std::greater<>> earlier; ///< the newest first
-    QString next;
-};
-
-/// Also removes what killed backups have left.
-Result<void> openSeries(const QDir& folder, Series& series)
-{
-    if (auto made = storage::createDirectory(folder.absolutePath()); !made)
-        return made;
-    series.lock = storage::Descriptor(folder.path(), O_RDONLY);
-    if (series.lock.lock() != 0 && errno == EWOULDBLOCK)
-        return Error{Error::Kind::Refused,
-                     filled("Another backup is being written to %1", folder.path()).toStdString()};
-    const auto names = storage::namesIn(folder.path());
-    if (!names)
-        return names.error();
-    const QRegularExpression own(uR"(\Adsmsg-(\d{6,15})-\d{8}T\d{6}Z\.backup(\.partial)?\z)"_s);
-    for (const QString& name : *names) {
-        const QRegularExpressionMatch parts = own.match(name);
-        if (parts.hasCaptured(2))
-            QFile::remove(folder.filePath(name));
-        else if (parts.hasMatch())
-            series.earlier.emplace(parts.captured(1).toLongLong(), folder.filePath(name));
-    }
-    const qint64 number = series.earlier.empty() ? 1 : series.earlier.begin()->first + 1;
-    series.next =
-        folder.filePath(filled("dsmsg-%1-%2.backup", QString::number(number).rightJustified(6, u'0'),
-                               QDateTime::currentDateTimeUtc().toString(u"yyyyMMddTHHmmss'Z'")));
-    return {};
-}
-
-/// The earlier backups of that cluster, the newest first. Only these are ever removed: an empty cluster must
-/// not displace the backups of the one that was lost.
-QStringList backupsOf(const ClusterId& cluster, const Series& series)
-{
-    QStringList own;
-    for (const auto& [number, path] : series.earlier) {
-        const QFileInfo file(path);
-        if (file.isSymLink() || !file.isFile())
-            continue;
-        if (const auto backup = storage::BackupReader::open(path);
-            backup && backup->header().cluster == cluster)
-            own << path;
-        else
-            complain(filled("%1 is not a backup of this cluster, so it stays until you remove it", path));
-    }
-    return own;
 }
 
 /// The free bytes beside `path`, less the reserve of a node on that disk.
@@ -182,16 +135,58 @@ void report(const storage::BackupTotals& totals, const QString& path, bool asJso
                  grouped(totals.state.lastSeq.value), path));
 }
 
-int run(const CommandLine& line)
+/// A failure is only complained of: the backup itself is sound.
+void expectNext(const client::Client::Options& options, Milliseconds warnAfter)
+{
+    client::Client client(options);
+    auto note = client::Route("noteBackup").request();
+    note.body = compact(objectWith({{"warn_after", std::chrono::duration<double>(warnAfter).count()}}));
+    if (runOneRequest(client, note, client::Client::To::Leader, [](const QByteArray&) {}) != ExitCode::Ok)
+        complain(u"the backup is complete, but the cluster has not been told of it"_s);
+}
+
+int giveUp(const CommandLine& line)
+{
+    if (!line.positional().isEmpty())
+        return line.wrongUsage(u"--give-up takes no file"_s);
+    const auto options = line.clientOptions();
+    if (!options)
+        return ExitCode::Usage;
+    client::Client client(*options);
+    return runOneRequest(client, client::Route("giveUpBackups").request(), client::Client::To::Leader,
+                         [&line](const QByteArray& answer) {
+                             line.isSet("json") ? print(answer)
+                                                : print(u"the cluster expects no further backup"_s);
+                         });
+}
+
+int printLatest(const CommandLine& line)
+{
+    if (line.positional().size() != 1)
+        return line.wrongUsage(u"--latest takes one directory"_s);
+    const auto path = latestBackupIn(QDir(line.positional().first()));
+    if (!path)
+        return failed(path.error());
+    line.isSet("json") ? print(compact(objectWith({{"file", *path}}))) : print(*path);
+    return ExitCode::Ok;
+}
+
+int writeBackup(const CommandLine& line)
 {
     if (line.positional().size() != 1)
         return line.wrongUsage(u"takes the file to write, or a directory with --keep N"_s);
     const auto keep = line.number("keep", 0, 1, 1'000'000);
     const auto options = line.clientOptions();
-    if (!keep || !options)
+    const auto warnAfter = line.seconds("warn-after", std::chrono::days(2), std::chrono::days(366));
+    if (!keep || !options || !warnAfter)
         return ExitCode::Usage;
+    if (*warnAfter < std::chrono::seconds(1))
+        return line.wrongUsage(
+            u"--warn-after takes at least 1s; to expect no backup, run dsmsg backup --give-up"_s);
+    if (line.isSet("warn-after") && line.isSet("local"))
+        return line.wrongUsage(u"a backup with --local may be stale, so it cannot count for --warn-after"_s);
     QString path = line.positional().first();
-    Series series;
+    BackupSeries series;
     if (*keep != 0) {
         if (path.isEmpty())
             return line.wrongUsage(u"--keep needs the name of a directory"_s);
@@ -230,13 +225,30 @@ int run(const CommandLine& line)
         if (line.isSet("local"))
             complain(
                 u"with --local this is what the first node that answered has; it may lack acknowledged messages"_s);
-        return own ? removeOldest(*own, *keep,
-                                  sharesDisk ? std::optional(QFileInfo(path).size()) : std::nullopt)
-                   : ExitCode::Ok;
+        const bool isRegular = line.isSet("warn-after") || (own && !own->isEmpty());
+        const int code =
+            own ? removeOldest(*own, *keep, sharesDisk ? std::optional(QFileInfo(path).size()) : std::nullopt)
+                : ExitCode::Ok;
+        if (isRegular)
+            expectNext(*options, *warnAfter);
+        return code;
     }
     if (!result || interrupt.came())
         return ExitCode::Interrupted;
     return failed(result->error());
+}
+
+int run(const CommandLine& line)
+{
+    const bool givesUp = line.isSet("give-up");
+    if (!givesUp && !line.isSet("latest"))
+        return writeBackup(line);
+    for (const char* other : {"keep", "shared-disk", "warn-after", "local", givesUp ? "latest" : "give-up"}) {
+        if (line.isSet(other))
+            return line.wrongUsage(
+                filled("--%1 does not go with --%2", other, givesUp ? "give-up" : "latest"));
+    }
+    return givesUp ? giveUp(line) : printLatest(line);
 }
 
 } // namespace backupParts

@@ -73,6 +73,7 @@ backup:
   schedule: "17 3 * * *"
   timeZone: "" # such as Europe/Berlin; empty: that of the controller manager
   keep: 7
+  warnAfter: 2d # without a further backup, the cluster has a concern; make it longer than the pauses of the schedule
   # The key of the Secret that backups use: `backup`, a token that can only observe and make backups, or `admin`.
   # Empty: `backup` of the chart's Secret, but `admin` of your own, which may lack that key.
   tokenKey: ""
@@ -83,7 +84,7 @@ backup:
 # Starts from a backup instead of an empty cluster. All volumes of the nodes must be new. Turn restore off when the nodes are ready.
 restore:
   enabled: false
-  # A file in the claim of the backups, or `latest`. Check `latest`: it may be a backup of an empty cluster that ran after the loss.
+  # A file in the claim of the backups, or `latest`. Among backups of several clusters, the Job refuses `latest` and lists them.
   # Empty: the first pod waits for you to send a file, and its log says how.
   # A Job offers a named file to the first pod. The pod needs ephemeral storage of the file's size, and the Job twice as much.
   file: ""

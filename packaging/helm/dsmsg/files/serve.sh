@@ -14,7 +14,7 @@ first_pod_has_data() {
 }
 
 case "$1" in
-    latest) for file in /backups/*.backup; do :; done ;; # their names begin with a rising number
+    latest) file=$(dsmsg backup /backups --latest) || { echo "Set restore.file to one of these:" && ls /backups; exit 1; } ;;
     *) file=/backups/$1 ;;
 esac
 if [ ! -f "$file" ]; then

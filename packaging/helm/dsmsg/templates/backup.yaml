@@ -23,7 +23,7 @@ spec:
           containers:
             - name: backup
               {{- include "dsmsg.container" . | nindent 14 }}
-              command: [dsmsg, backup, /backups, --keep, "{{ .Values.backup.keep }}"]
+              command: [dsmsg, backup, /backups, --keep, "{{ .Values.backup.keep }}", --warn-after, {{ quote .Values.backup.warnAfter }}]
               env:
                 {{- include "dsmsg.clientEnv" . | nindent 16 }}
                 - { name: DSMSG_TOKEN, valueFrom: { secretKeyRef: { name: {{ include "dsmsg.secret" . }}, key: {{ include "dsmsg.backupKey" . }} } } }
