@@ -2,8 +2,11 @@
 #include "core/api/Api.h"
 
 #include "core/api/Parameters.h"
+#include "core/api/json/OutcomeJson.h"
 #include "core/http/Credentials.h"
 #include "core/http/MethodName.h"
+#include "core/messaging/Lineage.h"
+#include "core/node/MembershipStatus.h"
 
 namespace dsmsg::api {
 
@@ -132,6 +135,9 @@ void Api::dispatch(const Request& request, Caller caller)
         response.offersBasic = route->anyBody && http::awaitsChallenge(request);
         return caller.answer(std::move(response));
     }
+    if (const auto refusal = operation.isPublic() ? std::nullopt : checkCluster(request, caller))
+        return caller.answer(operation.right == front::Right::Send ? rejectedResponse(*refusal)
+                                                                   : refusalResponse(*refusal));
     if (caller.client.isAudited(operation))
         beginAudit(*route, request, caller.client);
     if (const auto refusal = checkParameters(*route, request, limits_))
@@ -140,6 +146,35 @@ void Api::dispatch(const Request& request, Caller caller)
         request.prefersFresh())
         return handleWhenFresh(*route, request, caller);
     route->handler(request, caller);
+}
+
+/// Refuses a request that is meant for another cluster, with a status after which clients try their next
+/// node. A client that does not know the id yet, or knows the one from before a restore, gets it with the
+/// answer. So does a page, which sends no header that needs a preflight until it knows that the nodes allow
+/// it.
+std::optional<Refusal> Api::checkCluster(const Request& request, const Caller& caller)
+{
+    const std::string_view named = request.header("x-dsmsg-expected-cluster");
+    if (named.empty() && request.header("origin").empty())
+        return std::nullopt;
+    if (!named.empty() && named != "any") {
+        ClusterId expected;
+        if (!fromHex(named, expected))
+            return Refusal{
+                400, "X-Dsmsg-Expected-Cluster must be any, or 32 hexadecimal digits as nodes report them"};
+        const ClusterId own = caller.client.cluster();
+        if (own == expected)
+            return std::nullopt;
+        if (own.isZero())
+            return Refusal{503, "this node belongs to no cluster yet; ask another node, or retry"};
+        if (!messaging::sharedWith(expected, own))
+            return Refusal{503, "this node belongs to another cluster (" + toHex(own) +
+                                    ") than the one that the client has used (" + toHex(expected) +
+                                    "), so nothing was done. Remove it from the client's addresses; if the "
+                                    "cluster was replaced, restart the client"};
+    }
+    askingForCluster_.emplace(caller.to.connection, caller.to.request);
+    return std::nullopt;
 }
 
 /// Answers a request that has no route: OPTIONS, or else with 404 or 405.
@@ -185,9 +220,18 @@ Response Api::overloaded() const
 
 void Api::answer(ReplyTo to, Response response)
 {
+    if (askingForCluster_.erase({to.connection, to.request}) != 0)
+        response.clusterId = node::clusterIdText(front_.feed().cluster());
     const std::size_t bytes = response.body.size();
     server_->answer(to, std::move(response));
     answers_.answered(bytes);
+}
+
+void Api::closed(front::ConnectionId connection)
+{
+    askingForCluster_.erase(askingForCluster_.lower_bound({connection, 0}),
+                            askingForCluster_.lower_bound({connection + 1, 0}));
+    answers_.forget(connection);
 }
 
 void Api::setAcceptor(std::shared_ptr<const net::AcceptorCounters> counters, std::size_t connectionsMax)

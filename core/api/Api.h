@@ -3,7 +3,11 @@
 // The HTTP API of a node: gives each request its client and its handler, and owns what handlers share.
 #pragma once
 
+#include <cstdint>
 #include <memory>
+#include <optional>
+#include <set>
+#include <utility>
 
 #include "core/api/BatchWrites.h"
 #include "core/api/Routes.h"
@@ -45,7 +49,7 @@ private:
     bool takesAnyBody(const Request& request) const override;
     bool needsSignature(const Request& request) const override;
     Response overloaded() const override;
-    void closed(front::ConnectionId connection) override { answers_.forget(connection); }
+    void closed(front::ConnectionId connection) override;
     void refusedMqtt(const std::string& address, const std::string& why) override
     {
         broker_.turnedAway(address, {}, why, true);
@@ -58,6 +62,7 @@ private:
     }
 
     void dispatch(const Request& request, Caller caller);
+    std::optional<Refusal> checkCluster(const Request& request, const Caller& caller);
     static Response otherMethod(const Request& request);
 
     front::Front& front_;
@@ -68,6 +73,8 @@ private:
     const messaging::RowsRead* rowsRead_ = nullptr;          ///< null until setRowsRead()
     std::size_t connectionsMax_ = 0;
     std::shared_ptr<const net::TlsIdentity> tls_;
+    /// The connections and numbers of the requests whose answers will name the cluster.
+    std::set<std::pair<std::uint64_t, std::uint64_t>> askingForCluster_;
     const FiguresSource figuresSource_ = [this] { return figures(); };
     LongAnswers answers_;
     SingleWrites singleWrites_{sink_};
