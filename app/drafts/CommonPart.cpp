@@ -15,6 +15,7 @@ client::Draft completed(client::Draft draft, const client::Draft& common, const 
     for (const auto& header : common.headers)
         if (std::ranges::find(own, header.first, &client::Headers::value_type::first) == own.end())
             draft.headers.append(header);
+    draft.keepFirst = draft.keepFirst || common.keepFirst;
     if (!draft.ttl)
         draft.ttl = common.ttl;
     if (!draft.priority)

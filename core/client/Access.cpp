@@ -3,10 +3,12 @@
 
 #include <QFile>
 #include <QFileInfo>
+#include <QHostAddress>
 #include <QRegularExpression>
 
 #include "core/base/PlainText.h"
 
+#include <algorithm>
 #include <set>
 
 namespace dsmsg::client {
@@ -65,14 +67,54 @@ bool Access::refresh()
     return true;
 }
 
+[[gnu::cold]] QList<QUrl> Access::resolve(QList<QUrl> endpoints)
+{
+    if (!allowsPlainHttp)
+        allowsPlainHttp = std::ranges::any_of(endpoints, [](const QUrl& url) {
+            return url.scheme() == QLatin1String("http") && !isLoopback(url);
+        });
+    alwaysEncrypted = alwaysEncrypted || std::ranges::any_of(endpoints, [this](const QUrl& url) {
+                          return secured(url).scheme() == QLatin1String("https");
+                      });
+    for (QUrl& url : endpoints) {
+        if (url.scheme().isEmpty())
+            url = secured(url);
+    }
+    return endpoints;
+}
+
 QUrl Access::secured(const QUrl& url) const
 {
-    if (!alwaysEncrypted || token.isEmpty() || url.scheme() != QLatin1String("http"))
-        return url;
-    QUrl secure = url;
-    secure.setPort(url.port(80));
-    secure.setScheme(QStringLiteral("https"));
-    return secure;
+    QUrl result = url;
+    if (url.scheme().isEmpty()) {
+        const bool needsTls =
+            alwaysEncrypted || !authorities.isEmpty() || (!token.isEmpty() && !isLoopback(url));
+        result.setScheme(needsTls ? QStringLiteral("https") : QStringLiteral("http"));
+    } else if (!token.isEmpty() && url.scheme() == QLatin1String("http") &&
+               (alwaysEncrypted || !(allowsPlainHttp.value_or(false) || isLoopback(url)))) {
+        result.setPort(url.port(80));
+        result.setScheme(QStringLiteral("https"));
+    }
+    return result;
+}
+
+QByteArray Access::expectedCluster() const
+{
+    return !clusterId ? QByteArray() : clusterId->isEmpty() ? QByteArrayLiteral("any") : *clusterId;
+}
+
+bool Access::noteCluster(const QByteArray& expected, const QByteArray& told) const
+{
+    if (expected.isEmpty() || told.isEmpty() || told == expected)
+        return true;
+    if (expected == expectedCluster())
+        *clusterId = told;
+    return told == *clusterId;
+}
+
+bool isLoopback(const QUrl& url)
+{
+    return url.host() == QLatin1String("localhost") || QHostAddress(url.host()).isLoopback();
 }
 
 [[gnu::cold]] Result<QByteArray> readToken(const QByteArray& text)

@@ -78,6 +78,7 @@ void Call::attempt()
     if (!request_.query.isEmpty())
         request.url.setQuery(request_.query, QUrl::StrictMode);
     request.body = request_.body;
+    request.staysInCluster = true;
     if (!request_.contentType.isEmpty())
         request.contentType = request_.contentType;
     request.timeout = std::max(Milliseconds(1), std::min(limits_.attempt, remaining()));

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "core/client/Client.h"
 
-#include <algorithm>
+#include <memory>
+#include <utility>
 
 #include <QScopeGuard>
 #include <QUrlQuery>
@@ -73,11 +74,11 @@ QString pageQuery(const MessagesQuery& query)
     return parameters.toString(QUrl::FullyEncoded);
 }
 
-/// If one endpoint is https, the token is never sent to any node in the clear.
-Client::Options withSecrecy(Client::Options options)
+Client::Options withResolvedAccess(Client::Options options)
 {
-    options.access.alwaysEncrypted |= std::ranges::any_of(
-        options.endpoints, [](const QUrl& url) { return url.scheme() == QLatin1String("https"); });
+    options.endpoints = options.access.resolve(std::move(options.endpoints));
+    if (!options.access.clusterId)
+        options.access.clusterId = std::make_shared<QByteArray>();
     return options;
 }
 
@@ -89,7 +90,7 @@ QUrl baseOf(const QUrl& url)
 } // namespace
 
 Client::Client(Options options)
-    : options_(withSecrecy(std::move(options)))
+    : options_(withResolvedAccess(std::move(options)))
     , random_(options_.seed)
     , endpoints_(options_.endpoints)
     , readers_(options_.endpoints)

@@ -44,8 +44,8 @@ bool fitInUrl(const Headers& headers)
 /// Whether POST /in can carry all options of `draft`.
 bool fitsIntake(const Draft& draft)
 {
-    return !isForQueue(draft) && draft.idSpace.isEmpty() && !draft.briefId &&
-           !draft.fromJob.value_or(false) && fitInUrl(draft.headers);
+    return !isForQueue(draft) && draft.idSpace.isEmpty() && !draft.briefId && !draft.ts &&
+           draft.ack != Ack::All && !draft.fromJob.value_or(false) && fitInUrl(draft.headers);
 }
 
 /// The request POST /in for `draft`.
@@ -56,10 +56,11 @@ Call::Request intakeRequest(const Draft& draft)
         query += QStringLiteral("&sender=") + encoded(draft.sender);
     if (draft.ttl)
         query += QStringLiteral("&ttl=") + QString::number(*draft.ttl, 'f', 6);
+    if (draft.keepFirst)
+        query += QStringLiteral("&keep_first=true");
     query += headersQuery(draft.headers);
-    const QString recipient = draft.recipient.isEmpty() ? QStringLiteral("all") : draft.recipient;
-    return {HttpRequest::Method::Post, QStringLiteral("/in/") + encoded(recipient), query, draft.payload,
-            draft.contentType};
+    return {HttpRequest::Method::Post, QStringLiteral("/in/") + encoded(draft.recipient), query,
+            draft.payload, draft.contentType};
 }
 
 SendResult rejection(const QString& msgId, const QString& reason, Milliseconds waited)
@@ -71,20 +72,19 @@ SendResult rejection(const QString& msgId, const QString& reason, Milliseconds w
     return result;
 }
 
-/// Whether a JSON payload is invalid. Pasted into the request, such a payload could change its other members.
 bool isMalformed(const Draft& draft)
 {
-    return draft.contentType.isEmpty() && !draft.payload.isEmpty() && !isJsonValue(draft.payload);
+    return !flawOfDraft(draft).isEmpty();
 }
 
-/// The refusal that a node would give for a payload that is not valid JSON.
-SendResult refusalAsMalformed(const QString& msgId)
+/// The refusal that a node would give for a draft with this flaw.
+SendResult refusalAsMalformed(const QString& msgId, const QString& flaw)
 {
     SendResult result;
     result.outcome = SendOutcome::Refused;
     result.msgId = msgId;
-    result.reason = QStringLiteral("the payload is not one JSON value in UTF-8; send it as a JSON string, or "
-                                   "as bytes with a content type");
+    result.reason = flaw;
+    result.code = Code::Invalid;
     result.messageAtFault = true;
     result.status = 400;
     return result;
@@ -131,13 +131,14 @@ void Client::sendOne(const Draft& draft, std::optional<Ack> lane, std::function<
     if (!named.contentType.isEmpty() && !fitsIntake(named))
         named = inJson(named);
     const QByteArray body = bodyOf(named);
-    if (isMalformed(draft))
-        return QTimer::singleShot(0, &calls_, [receiver = std::move(receiver), id = named.msgId] {
-            receiver(refusalAsMalformed(id));
+    if (const QString flaw = flawOfDraft(draft); !flaw.isEmpty())
+        return QTimer::singleShot(0, &calls_, [receiver = std::move(receiver), id = named.msgId, flaw] {
+            receiver(refusalAsMalformed(id, flaw));
         });
     const bool isJson = named.contentType.isEmpty();
     QByteArray shared = isJson ? body : QByteArray();
-    if (!isJson && lane && named.payload.size() <= sharedBytesMax) {
+    // POST /in may store a body that is JSON in another form than a batch, so a retry would be a conflict.
+    if (!isJson && lane && named.payload.size() <= sharedBytesMax && !isJsonValue(named.payload)) {
         Draft converted = inJson(named);
         shared = bodyOf(converted);
     }
@@ -177,7 +178,7 @@ void Client::sendGraph(QList<Draft> drafts, std::function<void(QList<SendResult>
     DSMSG_ASSERT(!drafts.isEmpty(), "a graph without a message has no result");
     const auto malformed = std::ranges::find_if(std::as_const(drafts), isMalformed);
     if (malformed != drafts.cend()) {
-        SendResult refusal = refusalAsMalformed({});
+        SendResult refusal = refusalAsMalformed({}, flawOfDraft(*malformed));
         refusal.reason.prepend(
             QStringLiteral("message %1 of the graph: ").arg(malformed - drafts.cbegin() + 1));
         QList<SendResult> results;

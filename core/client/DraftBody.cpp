@@ -2,6 +2,8 @@
 #include "core/client/DraftBody.h"
 
 #include <algorithm>
+#include <cmath>
+#include <utility>
 
 #include "core/client/BodyJson.h"
 #include "core/client/HeadersJson.h"
@@ -84,6 +86,8 @@ QByteArray draftMembers(const Draft& draft, UnixTime now, const std::optional<Cl
         body += ",\"job\":" + jobOptionsJson(draft.job);
     if (draft.briefId)
         body += ",\"brief_id\":true";
+    if (draft.keepFirst)
+        body += ",\"keep_first\":true";
     if (draft.fromJob.value_or(false))
         body += ",\"from_job\":true";
     if (!draft.headers.isEmpty())
@@ -91,6 +95,30 @@ QByteArray draftMembers(const Draft& draft, UnixTime now, const std::optional<Cl
     if (!draft.payload.isEmpty())
         body += ",\"payload\":" + draft.payload;
     return body;
+}
+
+QString flawOfDraft(const Draft& draft)
+{
+    if (draft.recipient.isEmpty())
+        return QStringLiteral("a message needs a recipient; use \"all\" to broadcast");
+    // Pasted into the request, such a payload could change its other members.
+    if (draft.contentType.isEmpty() && !draft.payload.isEmpty() && !isJsonValue(draft.payload))
+        return QStringLiteral("the payload is not one JSON value in UTF-8; send it as a JSON string, or "
+                              "as bytes with a content type");
+    for (const auto& [name, seconds] :
+         {std::pair("ts", draft.ts), std::pair("ttl", draft.ttl), std::pair("delay", draft.delay),
+          std::pair("at", draft.at), std::pair("job.maxTime", draft.job.maxTime)}) {
+        if (seconds && !std::isfinite(*seconds))
+            return QLatin1String(name) + QLatin1String(" must be a finite number of seconds");
+    }
+    if (draft.job.backoff &&
+        !std::ranges::all_of(*draft.job.backoff, [](double pause) { return std::isfinite(pause); }))
+        return QStringLiteral("job.backoff must have finite numbers of seconds");
+    if (draft.priority && (*draft.priority < -priorityMax || *draft.priority > priorityMax))
+        return QStringLiteral("priority must be from -9 to 9");
+    if (draft.job.afterFailure != AfterFailure::Hold && draft.job.after.isEmpty())
+        return QStringLiteral("job.afterFailure needs job.after");
+    return {};
 }
 
 bool isForQueue(const Draft& draft)
@@ -110,7 +138,7 @@ Draft inJson(Draft draft)
         return draft;
     draft.payload = payloadOf({draft.payload, draft.contentType});
     draft.contentType.clear();
-    draft.ack = Ack::Quorum;
+    draft.ack = std::max(draft.ack, Ack::Quorum);
     return draft;
 }
 

@@ -14,12 +14,15 @@ QByteArray draftBody(const Draft& draft, UnixTime now, const std::optional<Clock
 /// The members of draftBody() except `msg_id`, each preceded by a comma.
 QByteArray draftMembers(const Draft& draft, UnixTime now, const std::optional<ClockOffset>& clock);
 
+/// Why the draft cannot be sent as it is written, with the name of the member. Empty: it can.
+QString flawOfDraft(const Draft& draft);
+
 /// Whether the draft has a field that only queues use. POST /in does not take those.
 bool isForQueue(const Draft& draft);
 /// Whether one of the drafts has JobOptions::after, which a node before release 1.2 would ignore.
 bool hasSuccessor(const QList<Draft>& drafts);
-/// Converts a draft with a content type into a JSON draft, with the payload that a node would store for it. A
-/// majority acknowledges it, as for POST /in.
+/// Converts a draft with a content type into a JSON draft, with the payload that a node would store for it.
+/// At least a majority acknowledges it, as for POST /in.
 Draft inJson(Draft draft);
 
 } // namespace dsmsg::client

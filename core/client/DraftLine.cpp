@@ -93,9 +93,8 @@ Result<void> readMember(std::string_view name, const JsonValue& value, Draft& dr
         return readName(value, "sender", draft.sender);
     if (name == "recipient") {
         const auto read = readName(value, "recipient", draft.recipient);
-        return read && draft.recipient.isEmpty()
-                   ? invalid("recipient is empty; a message to all has no recipient")
-                   : read;
+        return read && draft.recipient.isEmpty() ? invalid("recipient is empty; a broadcast names all")
+                                                 : read;
     }
     if (name == "ts")
         return readTs(value, "ts", times.ts);
@@ -112,10 +111,12 @@ Result<void> readMember(std::string_view name, const JsonValue& value, Draft& dr
     if (name == "group")
         return readName(value, "group", draft.group);
     if (name == "priority") {
-        const QByteArray digits =
-            value.kind == JsonKind::String ? textOf(value).toUtf8() : bytesOf(value.raw);
-        draft.priority = priorityOf({JsonKind::Number, viewOf(digits)});
+        draft.priority = priorityOf(value);
         return draft.priority ? Result<void>() : invalid("priority must be a whole number from -9 to 9");
+    }
+    if (name == "keep_first") {
+        draft.keepFirst = isTrue(value);
+        return value.kind == JsonKind::Boolean ? Result<void>() : invalid("keep_first must be true or false");
     }
     if (name == "delay")
         return readNumber(value, "delay", draft.delay);
@@ -136,7 +137,7 @@ Result<void> readMember(std::string_view name, const JsonValue& value, Draft& dr
         return {};
     return invalid(
         "unknown member '" + std::string(name) +
-        "'; a message has payload, sender, recipient, msg_id, ts, ttl, headers, key, priority, group, delay, at and job");
+        "'; a message has payload, sender, recipient, msg_id, ts, ttl, headers, key, priority, group, delay, at, keep_first and job");
 }
 
 /// Unescapes the name of a member: programs may write any character of it as an escape.

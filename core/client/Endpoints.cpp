@@ -20,14 +20,14 @@ bool isPort(const QString& text)
 [[gnu::cold]] Result<QList<QUrl>> parseEndpoints(const QString& text)
 {
     QList<QUrl> urls;
-    QString host = QStringLiteral("127.0.0.1"), scheme = QStringLiteral("http");
+    QString host = QStringLiteral("127.0.0.1");
+    QString scheme;
     for (const QString& part : text.split(QLatin1Char(','))) {
         QString item = part.trimmed();
         if (isPort(item))
             item = host + QLatin1Char(':') + item;
-        if (!item.contains(QLatin1String("://")))
-            item.prepend(scheme + QLatin1String("://"));
-        QUrl url(item, QUrl::StrictMode);
+        const bool hasScheme = item.contains(QLatin1String("://"));
+        QUrl url(hasScheme ? item : QLatin1String("http://") + item, QUrl::StrictMode);
         if (url.isValid() && !url.userInfo().isEmpty())
             return Error{Error::Kind::Invalid, "the address of " + url.host().toStdString() +
                                                    " contains a password; put a token in a file or the "
@@ -40,7 +40,9 @@ bool isPort(const QString& text)
                                                    "http://127.0.0.1:8000, as host:port or as a port"};
         url.setPath(QString());
         host = url.host();
-        scheme = url.scheme();
+        if (hasScheme)
+            scheme = url.scheme();
+        url.setScheme(scheme);
         if (host.contains(QLatin1Char(':')))
             host = QLatin1Char('[') + host + QLatin1Char(']');
         if (!urls.contains(url))

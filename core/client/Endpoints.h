@@ -14,9 +14,9 @@
 
 namespace dsmsg::client {
 
-/// Reads "URL[,URL...]". Short forms: "host:port" has the scheme of the URL before it (first: http), a bare
-/// port is on the host before it (first: 127.0.0.1). Paths, queries and schemes other than http and https are
-/// refused.
+/// Reads "URL[,URL...]". Short forms: "host:port" has the scheme of the URL before it, a bare port is on the
+/// host before it (first: 127.0.0.1). Paths, queries and schemes other than http and https are refused. An
+/// address that has no scheme this way gets one from Access::resolve(), which Client calls.
 Result<QList<QUrl>> parseEndpoints(const QString& text);
 
 class Endpoints

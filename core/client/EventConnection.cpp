@@ -32,6 +32,8 @@ EventConnection::EventConnection(const QUrl& url, Settings settings, const Moved
     QNetworkRequest request = requestTo(url, hosts, settings_.access);
     request.setRawHeader("Accept", "text/event-stream");
     request.setRawHeader("Cache-Control", "no-store");
+    if (const QByteArray expected = settings_.access.expectedCluster(); !expected.isEmpty())
+        request.setRawHeader(expectedClusterHeader, expected);
     reply_ = manager_.get(request);
     reply_->setReadBufferSize(settings_.readBufferBytes);
     connect(reply_, &QNetworkReply::metaDataChanged, this, &EventConnection::headArrived);
@@ -57,6 +59,13 @@ void EventConnection::headArrived()
         return;
     if (type != "text/event-stream") {
         end({QStringLiteral("the answer is not an event stream; is it a dsmsg node?"), false, {}});
+        return;
+    }
+    if (!settings_.access.noteCluster(reply_->request().rawHeader(expectedClusterHeader),
+                                      reply_->rawHeader(clusterIdHeader))) {
+        end({QStringLiteral("the node belongs to another cluster than the one that answered first"),
+             false,
+             {}});
         return;
     }
     open_ = true;
@@ -94,7 +103,7 @@ std::optional<StreamEvent> EventConnection::next()
 
 QString EventConnection::clusterId() const
 {
-    return QString::fromLatin1(reply_->rawHeader("X-Dsmsg-Cluster-Id"));
+    return QString::fromLatin1(reply_->rawHeader(clusterIdHeader));
 }
 
 void EventConnection::setPaused(bool paused)

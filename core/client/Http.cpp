@@ -151,6 +151,9 @@ QString failureInWords(const QNetworkReply& reply)
         return QStringLiteral("unknown host name");
     case QNetworkReply::RemoteHostClosedError:
         return QStringLiteral("closed the connection without an answer");
+    case QNetworkReply::SslHandshakeFailedError:
+        return reply.errorString() +
+               QLatin1String("; if this node has no TLS, name it with http:// in the list of nodes");
     case QNetworkReply::ProtocolFailure:
     case QNetworkReply::ProtocolInvalidOperationError:
         return notHttp();
@@ -186,6 +189,9 @@ void Http::start(const HttpRequest& request, QObject* owner, Answer answer)
     }
     QNetworkRequest head = requestTo(request.url, hosts_, access_);
     head.setRawHeader("Accept", "application/json");
+    const QByteArray expected = request.staysInCluster ? access_.expectedCluster() : QByteArray();
+    if (!expected.isEmpty())
+        head.setRawHeader(expectedClusterHeader, expected);
     QNetworkReply* reply = nullptr;
     if (request.method == HttpRequest::Method::Post || request.method == HttpRequest::Method::Put) {
         head.setHeader(QNetworkRequest::ContentTypeHeader, request.contentType);
@@ -226,12 +232,13 @@ void Http::start(const HttpRequest& request, QObject* owner, Answer answer)
         watch(reply, progress, request, firstLook);
     const QPointer<QObject> guard(owner);
     connect(reply, &QNetworkReply::finished, this,
-            [this, reply, progress, guard, request, answer = std::move(answer)] {
+            [this, reply, progress, guard, request, expected, answer = std::move(answer)] {
                 HttpReply result = progress->conclude(*reply, request.url, request.timeout);
                 reply->deleteLater();
                 if (result.unreachable && manager_.proxy().type() == QNetworkProxy::NoProxy)
                     hosts_.notReached(request.url);
-                if (guard && result.status == 401 && hasNewerToken(*reply))
+                const bool isUsable = access_.noteCluster(expected, reply->rawHeader(clusterIdHeader));
+                if (guard && (!isUsable || (result.status == 401 && hasNewerToken(*reply))))
                     start(request, guard, answer);
                 else if (guard)
                     answer(std::move(result));

@@ -46,6 +46,7 @@ struct HttpRequest
     /// Timeout of the liveness probe, which is sent when a node has not answered for a moment. If the probe
     /// times out, the request is aborted: a frozen machine accepts requests too. 0: no probe.
     Milliseconds aliveWithin{0};
+    bool staysInCluster = false; ///< a node of another cluster than Access::clusterId refuses it
 };
 
 struct HttpReply
@@ -64,6 +65,9 @@ struct HttpReply
 
 /// A request with the client's common headers, for the current address of the host.
 QNetworkRequest requestTo(const QUrl& url, const MovedHosts& hosts, const Access& access);
+/// The request's header for Access::expectedCluster(), and the answer's header with the id of the cluster.
+inline constexpr const char* expectedClusterHeader = "X-Dsmsg-Expected-Cluster";
+inline constexpr const char* clusterIdHeader = "X-Dsmsg-Cluster-Id";
 /// What failureInWords() says of an answer that is not HTTP.
 QString notHttp();
 /// Why a reply has no HTTP answer.

@@ -29,9 +29,9 @@ bool readPredecessorIds(const JsonValue& list, QStringList& ids)
 std::optional<int> priorityOf(const JsonValue& value)
 {
     const auto number = numberOf(value);
-    if (!number || *number != std::floor(*number))
+    if (!number || *number != std::floor(*number) || std::abs(*number) > priorityMax)
         return std::nullopt;
-    return int(std::clamp<double>(*number, -priorityMax, priorityMax));
+    return int(*number);
 }
 
 std::optional<QList<double>> numbersOf(const JsonValue& list)

@@ -2,11 +2,14 @@
 #include "core/client/QueueAdmin.h"
 
 #include <cmath>
+#include <limits>
+#include <utility>
 
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QTimer>
+#include <QVariant>
 
 #include "core/client/DraftBody.h"
 #include "core/client/QueueAnswers.h"
@@ -19,6 +22,13 @@ namespace {
 [[gnu::cold]] Error foreignAnswer(const QString& path)
 {
     return Error{Error::Kind::Corrupt, "the answer to " + path.toStdString() + " is not from a dsmsg node"};
+}
+
+/// QJsonValue writes NaN and infinity as null, which resets a setting. As a text, the node refuses them by
+/// name.
+QJsonValue settingJson(const QVariant& value)
+{
+    return std::isfinite(value.toDouble()) ? QJsonValue::fromVariant(value) : QJsonValue(value.toString());
 }
 
 /// Makes a request whose answer `read` turns into a value. Cold code is compiled for size.
@@ -47,7 +57,7 @@ QJsonObject membersOf(const QueueSettings& settings)
     QJsonObject body;
     const auto add = [&body](const char* name, const auto& value) {
         if (value)
-            body.insert(QLatin1String(name), QJsonValue::fromVariant(*value));
+            body.insert(QLatin1String(name), settingJson(*value));
     };
     add("lease", settings.lease);
     add("attempts", settings.attempts);
@@ -60,8 +70,9 @@ QJsonObject membersOf(const QueueSettings& settings)
     add("group_rate", settings.groupRate);
     add("group_rate_period", settings.groupRatePeriod);
     if (settings.keepDone)
-        body.insert(QLatin1String("keep_done"),
-                    std::isinf(*settings.keepDone) ? QJsonValue() : QJsonValue(*settings.keepDone));
+        body.insert(QLatin1String("keep_done"), *settings.keepDone == std::numeric_limits<double>::infinity()
+                                                    ? QJsonValue()
+                                                    : settingJson(*settings.keepDone));
     if (settings.filter)
         body.insert(QLatin1String("filter"),
                     settings.filter->isEmpty() ? QJsonValue() : QJsonValue(*settings.filter));
@@ -69,9 +80,12 @@ QJsonObject membersOf(const QueueSettings& settings)
         body.insert(QLatin1String("from"), QLatin1String("first"));
     if (settings.deadHoldsKey)
         body.insert(QLatin1String("on_dead"), QLatin1String(*settings.deadHoldsKey ? "hold" : "pass"));
-    if (settings.backoff)
-        body.insert(QLatin1String("backoff"),
-                    QJsonArray::fromVariantList({settings.backoff->cbegin(), settings.backoff->cend()}));
+    if (settings.backoff) {
+        QJsonArray pauses;
+        for (const double pause : *settings.backoff)
+            pauses.append(settingJson(pause));
+        body.insert(QLatin1String("backoff"), pauses);
+    }
     return body;
 }
 
@@ -299,6 +313,13 @@ void QueueAdmin::forget(Receiver<QueueChange> receiver) const
 
 void QueueAdmin::setSchedule(const Schedule& schedule, Receiver<Schedule> receiver) const
 {
+    Draft addressed = schedule.message;
+    if (addressed.recipient.isEmpty())
+        addressed.recipient = queue_;
+    if (const QString flaw = flawOfDraft(addressed); !flaw.isEmpty())
+        return QTimer::singleShot(0, client_, [flaw, receiver = std::move(receiver)] {
+            receiver(Error{Error::Kind::Invalid, flaw.toStdString(), Code::Invalid});
+        });
     QByteArray body = "{\"name\":" + jsonString(schedule.name);
     if (!schedule.every || !schedule.cron.isEmpty())
         body += ",\"cron\":" + jsonString(schedule.cron);

@@ -64,7 +64,8 @@ struct QueueResult
     QString reason{};                    ///< of Retry and Dead; beyond 4 KiB, its middle is left out
     std::optional<Milliseconds> after{}; ///< Return and Retry: the delay; none: the queue's setting
     /// Follow-up messages. They are stored atomically with the result. A message without an id gets one that
-    /// is the same for each attempt. They may be a graph of up to 1000 jobs; see parallelThen().
+    /// is the same for each attempt, and Draft::keepFirst. The attempt fails if a message's own id belongs to
+    /// a different message. They may be a graph of up to 1000 jobs; see parallelThen().
     QList<Draft> send{};
     QByteArray result{}; ///< Done: one JSON value of up to 64 KiB, which the job keeps; empty: none
     /// The webhook receiver's answer. Unless all nodes run release 1.1, only `retryAfter` counts, as `after`.

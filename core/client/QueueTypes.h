@@ -107,11 +107,12 @@ enum class JobState
     Leased,
     Dead,
     Cancelled,
-    Done, ///< a purged job has this state, too
+    Done,
+    Purged, ///< QueueAdmin::purge() has ended it
 };
 /// The names of the values of JobState, in their order.
 inline constexpr std::array jobStateNames{"ready", "delayed",   "blocked", "leased",
-                                          "dead",  "cancelled", "done"};
+                                          "dead",  "cancelled", "done",    "purged"};
 
 /// The id of a job's message, or its seq.
 using JobId = std::variant<QString, quint64>;

@@ -19,7 +19,6 @@ constexpr qsizetype idBytesMax = 256;
 constexpr qsizetype reasonBytesMax = 4096;  ///< what a node keeps
 constexpr qsizetype reasonHeadBytes = 1024; ///< kept of a longer reason's start; its end fills the rest
 constexpr qsizetype workerHostMax = 48;     ///< characters; the cluster keeps 64 of a worker's name
-constexpr Milliseconds afterMax = std::chrono::hours(24 * 365); ///< the longest pause that a node accepts
 
 /// Leaves out the middle of a long reason, as a node does. A node refuses a request that is too large,
 /// and one with half of a surrogate pair, which the conversion to UTF-8 replaces.
@@ -83,7 +82,8 @@ bool readCounted(const JsonObject& object, JobsAnswer::Counted& counted)
     using State = QueueOutcome::State;
     counted.lease = textOf(object["lease"]);
     counted.lost = textOf(object["status"]) == QLatin1String("lost");
-    counted.outcome.reason = textOf(object["reason"]);
+    // With `conflict`, the node has failed the attempt: the id of a follow-up message belongs to another one.
+    counted.outcome.reason = textOf(object[object["conflict"].missing() ? "reason" : "conflict"]);
     const QString state = textOf(object["state"]);
     counted.outcome.state = counted.lost                          ? State::Lost
                             : state == QLatin1String("waiting")   ? State::Waiting
@@ -213,9 +213,9 @@ QList<Draft> named(QList<Draft> drafts, const QString& cause)
         ++number;
         if (!draft.msgId.isEmpty())
             continue;
-        const QString to = draft.recipient.isEmpty() ? QStringLiteral("all") : draft.recipient;
+        draft.keepFirst = true; // another attempt may have other output
         const QString which = number == 1 ? QString() : QString::number(number);
-        draft.msgId = QStringLiteral("out%1:%2:%3").arg(which, to, cause);
+        draft.msgId = QStringLiteral("out%1:%2:%3").arg(which, draft.recipient, cause);
         if (const QByteArray whole = draft.msgId.toUtf8(); whole.size() > idBytesMax)
             draft.msgId =
                 QStringLiteral("out:") +

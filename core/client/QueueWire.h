@@ -11,6 +11,9 @@
 
 namespace dsmsg::client {
 
+/// The longest QueueResult::after that a node accepts.
+inline constexpr Milliseconds afterMax = std::chrono::hours(24 * 365);
+
 inline constexpr std::size_t resultsPerRequest = 500;
 inline constexpr qsizetype bytesPerRequest =
     qsizetype{180} * 1024; ///< a request takes no further result once it is this large

@@ -83,8 +83,12 @@ void QueueWorker::settle(const QString& lease, QueueResult result, Told told)
     known->second.settled = true;
     --held_;
     Lease& held = known->second;
-    if (result.what != QueueResult::Do::Done)
+    if (result.what != QueueResult::Do::Done && !result.result.isEmpty()) {
+        logJob(held.msgId, "keeps no result", QStringLiteral("only Do::Done has one"));
         result.result.clear();
+    }
+    if (result.after > afterMax)
+        logJob(held.msgId, "is due in 365 days", QStringLiteral("`after` cannot be longer"));
     if (!result.result.isEmpty() && !acceptsReports_) {
         logJob(held.msgId, "keeps no result", QStringLiteral("not all nodes run release 1.1"));
         result.result.clear();
@@ -96,6 +100,10 @@ void QueueWorker::settle(const QString& lease, QueueResult result, Told told)
     if (!acceptsGraphs_ && std::exchange(result.wholeGroup, false))
         logJob(held.msgId, "is postponed without its group", QStringLiteral("not all nodes run release 1.2"));
     QString flaw = result.result.isEmpty() ? QString() : flawOfValue("result", result.result, resultBytesMax);
+    for (const Draft& draft : std::as_const(result.send)) {
+        if (const QString own = flawOfDraft(draft); !own.isEmpty())
+            flaw = QStringLiteral("its output cannot be sent: ") + own;
+    }
     if (!acceptsGraphs_ && hasSuccessor(result.send))
         flaw =
             QStringLiteral("its output has a job with `after`, which needs release 1.2; upgrade all nodes");

@@ -80,8 +80,10 @@ QList<Draft> parallelThen(QList<Draft> parallel, Draft then)
     int number = 0;
     for (Draft& draft : parallel) {
         ++number;
-        if (draft.msgId.isEmpty())
+        if (draft.msgId.isEmpty()) {
             draft.msgId = stem + QString::number(number);
+            draft.keepFirst = draft.keepFirst || then.keepFirst;
+        }
         then.job.after.append(draft.msgId);
     }
     parallel.append(std::move(then));

@@ -44,7 +44,7 @@ struct ClockOffset
 /// headers, a name 1 to 256 bytes of UTF-8, and all names and texts together at most 64 KiB.
 using Headers = QList<std::pair<QString, QString>>;
 
-/// Priorities go from -priorityMax to priorityMax. Nodes clamp others to that range.
+/// Priorities go from -priorityMax to priorityMax. A draft with another one is refused.
 constexpr int priorityMax = 9;
 
 /// What becomes of a job when one of its predecessors ends without success.
@@ -71,22 +71,22 @@ struct JobOptions
     /// The ids of its predecessors: the jobs, in any queues, that must end first. They are stored already, or
     /// are in the same graph. Needs release 1.2.
     QStringList after{};
-    AfterFailure afterFailure = AfterFailure::Hold; ///< counts only with `after`
+    AfterFailure afterFailure = AfterFailure::Hold; ///< needs `after`
 
     bool isEmpty() const
     {
         return unique.isEmpty() && !replace && !attempts && !backoff && !maxTime && name.isEmpty() &&
-               ref.isEmpty() && summary.isEmpty() && after.isEmpty();
+               ref.isEmpty() && summary.isEmpty() && after.isEmpty() && afterFailure == AfterFailure::Hold;
     }
 };
 
 /// A message to send. Names and ids are up to 256 bytes of UTF-8, a payload up to 1 MiB, or as the nodes are
-/// set. Empty names are left to the cluster's defaults: "unknown" sends, "all" receive.
+/// set. A draft that a node could not take as it is written is refused, with the name of the member.
 struct Draft
 {
     QString msgId; ///< deduplicated: a repeat gets the first one's seq; empty: the client draws one
-    QString sender;
-    QString recipient;
+    QString sender;            ///< empty: "unknown"
+    QString recipient;         ///< required; "all" makes it a broadcast
     QByteArray payload;        ///< one JSON value, sent byte for byte; jsonString() makes one of a text
     std::optional<double> ts;  ///< seconds since the Unix epoch, by the clock of `clock`; none: now
     std::optional<double> ttl; ///< seconds until it expires; none: as long as the cluster keeps messages
@@ -94,7 +94,7 @@ struct Draft
     std::optional<ClockOffset>
         clock{}; ///< the offset of the clock that `ts` is from; none: the local clock, as measured
     /// Set: `payload` is a body of that type, of any bytes, and comes back as such from /messages/{seq}/body.
-    /// A majority acknowledges it, and it is stamped with the cluster's time.
+    /// At least a majority acknowledges it. Without `ts`, it is stamped with the cluster's time.
     QByteArray contentType{};
     QString key{};                 ///< a queue keeps the order of messages with the same key; empty: none
     std::optional<double> delay{}; ///< seconds until a queue may hand it out; excludes `at`
@@ -108,10 +108,14 @@ struct Draft
     /// A full cluster takes it, because a job cannot end without it. None: true during the call of a worker's
     /// handler, and else as Client::Options::fromJob.
     std::optional<bool> fromJob{};
+    /// If `msgId` belongs to a message with another recipient or content, that message stays and this one
+    /// counts as its duplicate. False: this one is refused with Code::Conflict.
+    bool keepFirst = false;
 };
 
 /// The graph "these in parallel, then that", for Client::sendGraph() or QueueResult::send. A draft of
 /// `parallel` without an id gets the id of `then`, or else a random one, followed by a slash and its number.
+/// With an id from `then`, it also gets Draft::keepFirst from it.
 QList<Draft> parallelThen(QList<Draft> parallel, Draft then);
 
 /// Where and on which disks a message is.
@@ -146,7 +150,7 @@ struct SendResult
     Milliseconds elapsed{0}; ///< from the call to send() to now, waits included
     QByteArray body;         ///< the last answer as received; empty when there was none
     bool noAccess = false;   ///< Refused for lack of a valid token, as any other message would be
-    bool differs = false;    ///< `duplicate`, but the first copy has another payload, sender or recipient
+    bool differs = false;    ///< with Draft::keepFirst: `duplicate`, but the first copy has other content
     /// The node refused the message itself: its form, its size or its id. False: it was refused for a missing
     /// right, for lack of room, or by a proxy, and the same message succeeds once that is corrected.
     bool messageAtFault = false;

@@ -52,6 +52,7 @@ private:
         for (int i = 1; i <= count; ++i) {
             dsmsg::Draft draft;
             draft.sender = QStringLiteral("subscribe-and-send");
+            draft.recipient = QStringLiteral("greetings");
             draft.payload = dsmsg::jsonString(QStringLiteral("hello %1").arg(i));
             client_.send(draft, [](const dsmsg::SendResult& result) {
                 // Unknown: it may be stored; sending it again under the same msgId would be safe.

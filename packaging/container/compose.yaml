@@ -17,7 +17,7 @@ x-names: &names
   DSMSG_JOIN: http://n1:8000,http://n2:8000,http://n3:8000 # they form a cluster only if all are empty
   DSMSG_ALLOW_ANONYMOUS: "on" # only this machine reaches the ports below. Remove it before you publish them at another address
   DSMSG_ROOM: auto/3 # the three volumes share one disk
-  DSMSG_NODES: n1:8000,n2:8000,n3:8000 # for `docker compose exec n1 dsmsg status`
+  DSMSG_NODES: http://n1:8000,n2:8000,n3:8000 # for `docker compose exec n1 dsmsg status`
 
 services:
   n1:

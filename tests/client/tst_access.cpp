@@ -42,6 +42,7 @@ Draft note(const char* id)
 {
     Draft draft;
     draft.msgId = QString::fromLatin1(id);
+    draft.recipient = QStringLiteral("bob");
     draft.payload = "1";
     return draft;
 }
@@ -144,6 +145,51 @@ private Q_SLOTS:
         QTRY_VERIFY(!leader.requests.isEmpty() && leader.requests.last().target.startsWith("/events"));
         for (const FakeRequest& request : follower.requests + leader.requests)
             QCOMPARE(request.authorization, "Bearer " + secret);
+    }
+
+    void addressesGetTheirScheme_data()
+    {
+        QTest::addColumn<QString>("given");
+        QTest::addColumn<bool>("hasToken");
+        QTest::addColumn<QString>("first");   // where a request to the first given address goes
+        QTest::addColumn<QString>("learned"); // and one to http://n9:9
+        const auto row = [](const char* given, bool hasToken, const char* first, const char* learned) {
+            QTest::addRow("%s, token: %d", given, int(hasToken))
+                << QString::fromLatin1(given) << hasToken << QString::fromLatin1(first)
+                << QString::fromLatin1(learned);
+        };
+        row("n1:1", false, "http://n1:1", "http://n9:9");
+        row("n1:1", true, "https://n1:1", "https://n9:9");
+        row("127.0.0.1.example:1", true, "https://127.0.0.1.example:1", "https://n9:9");
+        row("1,n1:1", true, "https://127.0.0.1:1", "https://n9:9");
+        row("1", true, "http://127.0.0.1:1", "https://n9:9");
+        row("[::1]:1,localhost:1", true, "http://[::1]:1", "https://n9:9");
+        row("http://localhost:1", true, "http://localhost:1", "https://n9:9");
+        row("http://n1:1,n2:1", true, "http://n1:1", "http://n9:9");
+        row("https://n1:1", true, "https://n1:1", "https://n9:9");
+    }
+
+    void addressesGetTheirScheme()
+    {
+        QFETCH(QString, given);
+        QFETCH(bool, hasToken);
+        Access access{.token = hasToken ? secret : QByteArray()};
+        const QList<QUrl> urls = access.resolve(*parseEndpoints(given));
+        QTEST(access.secured(urls.first()).toString(), "first");
+        // A client that is made for a learned address does not take it for one that the user wrote.
+        const QList<QUrl> learned = access.resolve({QUrl(QStringLiteral("http://n9:9"))});
+        QTEST(access.secured(learned.first()).toString(), "learned");
+    }
+
+    void onlyTheFirstAnswerOfConcurrentRequestsChoosesTheCluster()
+    {
+        const Access access{.clusterId = std::make_shared<QByteArray>()};
+        const QByteArray atFirst = access.expectedCluster();
+        QVERIFY(access.noteCluster(atFirst, "a"));
+        QVERIFY(!access.noteCluster(atFirst, "b"));
+        QVERIFY(access.noteCluster(atFirst, "a"));
+        QVERIFY(access.noteCluster("a", "restored"));
+        QCOMPARE(access.expectedCluster(), QByteArray("restored"));
     }
 
     void theTokenIsNotSentInTheClear()

@@ -202,9 +202,12 @@ private Q_SLOTS:
         const QString node = taker.node.url().toString();
         run(words("send --to q --priority -3 --group g{{n}} --repeat 1 hi"), {}, node);
         run(words("send --to q --priority 5 --group g --import -"),
-            json("{'payload':1}\n{'payload':2,'priority':0,'group':'own'}\n{'payload':3,'priority':'99'}\n"),
+            json("{'payload':1}\n{'payload':2,'priority':0,'group':'own'}\n{'payload':3,'priority':9}\n"),
             node);
-        QCOMPARE(run(words("send --ndjson"), json("{'payload':1,'priority':1.5}\n"), node).code, 1);
+        for (const char* wrong : {"1.5}\n", "'9'}\n", "10}\n"})
+            QCOMPARE(
+                run(words("send --to q --ndjson"), json("{'payload':1,'priority':") + json(wrong), node).code,
+                1);
         QStringList sent;
         for (const QJsonObject& message : std::as_const(taker.taken))
             sent.append(message["group"_L1].toString() + u':' +

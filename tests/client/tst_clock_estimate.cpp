@@ -135,6 +135,7 @@ private Q_SLOTS:
         node.requests.clear();
         bool done = false;
         Draft draft;
+        draft.recipient = QStringLiteral("bob");
         draft.payload = "1";
         client.send(draft, [&done](const SendResult&) { done = true; });
         QTRY_VERIFY(done);
@@ -162,7 +163,9 @@ private Q_SLOTS:
         QTRY_VERIFY(measured.has_value());
         QVERIFY(!measured->has_value());
         bool done = false;
-        client.send(Draft(), [&done](const SendResult&) { done = true; });
+        Draft draft;
+        draft.recipient = QStringLiteral("bob");
+        client.send(draft, [&done](const SendResult&) { done = true; });
         QTRY_VERIFY(done);
         for (const FakeRequest& request : std::as_const(node.requests))
             QVERIFY(!request.body.contains("clock") && !request.body.contains("ts"));

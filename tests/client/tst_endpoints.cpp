@@ -33,11 +33,11 @@ private Q_SLOTS:
         };
         row("url", "http://10.0.0.1:8000", "http://10.0.0.1:8000");
         row("trailing slash", "http://a:1/", "http://a:1");
-        row("port", "8001", "http://127.0.0.1:8001");
-        row("host and port", "db1:9000", "http://db1:9000");
+        row("port", "8001", "//127.0.0.1:8001");
+        row("host and port", "db1:9000", "//db1:9000");
         row("ports after a host", "http://db1:9000,9001", "http://db1:9000 http://db1:9001");
         row("ports after an IPv6 host", "http://[::1]:9000,9001", "http://[::1]:9000 http://[::1]:9001");
-        row("blanks and repeats", "8000, 8001 ,8000", "http://127.0.0.1:8000 http://127.0.0.1:8001");
+        row("blanks and repeats", "8000, 8001 ,8000", "//127.0.0.1:8000 //127.0.0.1:8001");
         row("https", "https://a", "https://a");
         row("nothing", "", "");
         row("an empty item", "8000,,8001", "");

@@ -92,6 +92,7 @@ private:
         client::Client client(options);
         client::Draft draft;
         draft.msgId = u"m"_s;
+        draft.recipient = u"all"_s;
         draft.payload = "\xff";
         draft.contentType = "a/b";
         draft.headers = headers;

@@ -62,6 +62,7 @@ struct Poster
         for (const QString& id : QString::fromLatin1(ids).split(u' ')) {
             Draft draft;
             draft.msgId = id;
+            draft.recipient = QStringLiteral("bob");
             draft.ack = ack;
             client->send(draft, [this](const SendResult& result) { results[result.msgId] = result; });
         }
@@ -138,6 +139,7 @@ private Q_SLOTS:
         Poster poster(node);
         poster.post("a b");
         Draft bytes;
+        bytes.recipient = QStringLiteral("bob");
         bytes.payload = "\xff";
         bytes.contentType = "image/png";
         poster.client->send(bytes, [](const SendResult&) {});
@@ -146,12 +148,31 @@ private Q_SLOTS:
         QCOMPARE(node.requests.last().target, "/send/batch?ack=quorum");
     }
 
+    // A node stores JSON from POST /in in another form than from a batch.
+    void aBodyThatIsJsonHasOneFormInEveryAttempt()
+    {
+        FakeNode node([](const FakeRequest& request) { return storing(request); });
+        Poster poster(node);
+        poster.post("a b");
+        Draft body;
+        body.recipient = QStringLiteral("bob");
+        body.payload = "{}";
+        body.contentType = "application/json";
+        body.keepFirst = true;
+        poster.client->send(body, [](const SendResult&) {});
+        QTRY_COMPARE(node.requests.size(), 3);
+        const QByteArray target = node.requests.last().target;
+        QVERIFY2(target.startsWith("/in/bob?") && target.contains("&keep_first=true"), target.constData());
+    }
+
     void aReceiverMayDestroyTheClient()
     {
         FakeNode node([](const FakeRequest& request) { return storing(request); });
         Poster poster(node);
         poster.post("a");
-        poster.client->send({}, [&](const SendResult&) { poster.client.reset(); });
+        Draft last;
+        last.recipient = QStringLiteral("bob");
+        poster.client->send(last, [&](const SendResult&) { poster.client.reset(); });
         poster.post("c");
         QTRY_VERIFY(!poster.client);
         QCOMPARE(poster.results.size(), 1);
@@ -165,6 +186,7 @@ private Q_SLOTS:
         poster.post("a b c");
         poster.post("d e", Ack::Quorum);
         Draft join;
+        join.recipient = QStringLiteral("bob");
         join.msgId = QStringLiteral("join");
         join.job.after = {QStringLiteral("c"), QStringLiteral("e")};
         qsizetype resultsBefore = -1;
@@ -185,7 +207,9 @@ private Q_SLOTS:
         });
         Poster poster(node);
         QList<SendResult> results;
-        poster.client->sendBatch(parallelThen({{}, {}}, {}), [&](const auto& all) { results = all; });
+        Draft job;
+        job.recipient = QStringLiteral("bob");
+        poster.client->sendBatch(parallelThen({job, job}, job), [&](const auto& all) { results = all; });
         QTRY_COMPARE(results.size(), 3);
         QCOMPARE(node.requests.size(), 1);
         for (const SendResult& result : std::as_const(results)) {
@@ -199,10 +223,12 @@ private Q_SLOTS:
     {
         FakeNode node([](const FakeRequest& request) { return storing(request); });
         Poster poster(node);
-        Draft malformed;
+        Draft fine;
+        fine.recipient = QStringLiteral("bob");
+        Draft malformed = fine;
         malformed.payload = "{";
         QList<SendResult> results;
-        poster.client->sendGraph({{}, malformed}, [&](const auto& all) { results = all; });
+        poster.client->sendGraph({fine, malformed}, [&](const auto& all) { results = all; });
         QTRY_COMPARE(results.size(), 2);
         QCOMPARE(results[0].outcome, SendOutcome::Refused);
         QVERIFY(results[0].reason.startsWith(QLatin1String("message 2 of the graph")));

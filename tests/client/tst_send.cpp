@@ -7,8 +7,14 @@
 #include <optional>
 
 #include <QDeadlineTimer>
+#include <array>
+#include <cmath>
+#include <functional>
+#include <limits>
+
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QRegularExpression>
 #include <QTest>
 
 #include "FakeNode.h"
@@ -60,6 +66,7 @@ Client::Options impatient(QList<QUrl> endpoints, Milliseconds total, Timeouts& t
 Draft hello()
 {
     Draft draft;
+    draft.recipient = QStringLiteral("bob");
     draft.payload = jsonString(QStringLiteral("hello"));
     return draft;
 }
@@ -107,7 +114,8 @@ private Q_SLOTS:
         QCOMPARE(result->receipt->durableOn.size(), 2);
         QCOMPARE(result->attempts, 1);
         QCOMPARE(node.requests.first().body,
-                 QByteArray(R"({"msg_id":"my id","sender":"me","payload":12345678901234567890})"));
+                 QByteArray(
+                     R"({"msg_id":"my id","sender":"me","recipient":"bob","payload":12345678901234567890})"));
     }
 
     void aPayloadThatIsNoJsonIsRefusedAloneAndUnsent()
@@ -124,6 +132,58 @@ private Q_SLOTS:
             QVERIFY(result.outcome == SendOutcome::Refused && result.messageAtFault);
         QCOMPARE(results[2].outcome, SendOutcome::Acknowledged);
         QCOMPARE(node.requests.size(), 1);
+    }
+
+    // These are all values that the types allow and a node could not take as they are.
+    void aWrongMemberIsRefusedByItsName()
+    {
+        FakeNode node(sequence({acknowledge(5)}));
+        Client client(options({node.url()}));
+        Random random(20);
+        for (int round = 0; round < 10; ++round) {
+            constexpr double infinity = std::numeric_limits<double>::infinity();
+            const double odd = std::array{infinity, -infinity, std::nan("")}.at(random.below(3));
+            const int beyond = priorityMax + 1 + int(random.below(3));
+            const std::pair<const char*, std::function<void(Draft&)>> slips[] = {
+                {"recipient", [](Draft& draft) { draft.recipient.clear(); }},
+                {"ts", [=](Draft& draft) { draft.ts = odd; }},
+                {"ttl", [=](Draft& draft) { draft.ttl = odd; }},
+                {"delay", [=](Draft& draft) { draft.delay = odd; }},
+                {"at", [=](Draft& draft) { draft.at = odd; }},
+                {"priority", [=](Draft& draft) { draft.priority = round % 2 == 0 ? beyond : -beyond; }},
+                {"job.maxTime", [=](Draft& draft) { draft.job.maxTime = odd; }},
+                {"job.backoff",
+                 [=](Draft& draft) {
+                     draft.job.backoff = QList{1.0, odd};
+                 }},
+                {"job.afterFailure", [](Draft& draft) { draft.job.afterFailure = AfterFailure::Run; }}};
+            for (const auto& [name, slip] : slips) {
+                Draft draft = hello();
+                draft.contentType = random.below(2) == 0 ? "text/plain" : "";
+                slip(draft);
+                std::optional<SendResult> result;
+                const auto keep = [&result](const QList<SendResult>& all) { result = all.first(); };
+                round % 2 == 0 ? client.sendBatch({draft}, keep) : client.sendGraph({draft}, keep);
+                QTRY_VERIFY(result);
+                QCOMPARE(result->outcome, SendOutcome::Refused);
+                QVERIFY2(result->reason.split(QRegularExpression(QStringLiteral("[ ;]")))
+                             .contains(QLatin1String(name)),
+                         name);
+            }
+        }
+        QVERIFY(node.requests.isEmpty());
+    }
+
+    void keepFirstIsSentOnlyIfItIsSet()
+    {
+        FakeNode node(sequence({acknowledge(5)}));
+        Client client(options({node.url()}));
+        Draft draft = hello();
+        sendNow(client, draft);
+        QVERIFY(!node.requests.last().body.contains("keep_first"));
+        draft.keepFirst = true;
+        sendNow(client, draft);
+        QVERIFY(node.requests.last().body.contains(R"("keep_first":true)"));
     }
 
     void whoseDisksCountIsSaidToEveryNode()

@@ -94,6 +94,7 @@ public:
         timer_.setInterval(pause);
         QObject::connect(&timer_, &QTimer::timeout, &timer_, [this] {
             client::Draft draft;
+            draft.recipient = QStringLiteral("all");
             draft.payload = client::jsonString(QString::number(++sent));
             client_.send(draft, [this](const client::SendResult& result) {
                 ++(result.outcome == client::SendOutcome::Acknowledged ? acknowledged : failed);
@@ -364,6 +365,7 @@ void TestClient::theClockIsStated()
     QVERIFY(std::chrono::abs(clock->offset) <= clock->error + Milliseconds(100));
     std::optional<client::SendResult> sent;
     client::Draft draft;
+    draft.recipient = QStringLiteral("all");
     draft.payload = "1";
     client.send(draft, [&sent](client::SendResult result) { sent = std::move(result); });
     QVERIFY(eventually([&] { return sent.has_value(); }));
@@ -384,7 +386,7 @@ void TestClient::aKilledConsumerLosesNothing()
         client::Draft draft;
         draft.recipient = i % 3 == 0   ? QStringLiteral("bob")
                           : i % 3 == 1 ? QStringLiteral("alice")
-                                       : QString();
+                                       : QStringLiteral("all");
         draft.payload = QByteArray::number(i);
         client.send(draft, [&acknowledged](const client::SendResult& result) {
             acknowledged += result.outcome == client::SendOutcome::Acknowledged ? 1 : 0;

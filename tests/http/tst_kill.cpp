@@ -138,6 +138,7 @@ int TestKill::send(int count)
     int answered = 0;
     for (int i = 0; i < count; ++i) {
         client::Draft draft;
+        draft.recipient = QStringLiteral("all");
         draft.payload = QByteArray::number(i);
         client_->send(draft, [&](const client::SendResult& result) {
             ++answered;
@@ -217,6 +218,7 @@ void TestKill::whatWasAcknowledgedIsThere()
         acknowledged += 50;
         for (int i = 0; i < 200; ++i) {
             client::Draft draft;
+            draft.recipient = QStringLiteral("all");
             draft.payload = "1";
             client_->send(draft, [&](const client::SendResult& result) {
                 acknowledged += result.outcome == client::SendOutcome::Acknowledged ? 1 : 0;
@@ -244,7 +246,9 @@ void TestKill::aPausedOrSlowNodeDiesAtOnce()
     QFETCH(QByteArray, fault);
     QCOMPARE(send(1), 1);
     inject(fault);
-    client_->send({}, [](const client::SendResult&) {});
+    client::Draft draft;
+    draft.recipient = QStringLiteral("all");
+    client_->send(draft, [](const client::SendResult&) {});
     QTest::qWait(50); // until it is in the middle of it; where exactly is not asked for
     if (fault.contains("disk_slow")) // the first history waits for the disk, too, unless it was quicker
         QTRY_VERIFY(QFileInfo::exists(file("/n1/history.new")) || QFileInfo::exists(file("/n1/history")));

@@ -33,7 +33,9 @@ quint64 send(const QList<QUrl>& urls)
 {
     client::Client client(clientOf(urls));
     std::optional<client::SendResult> result;
-    client.send({}, [&](const client::SendResult& one) { result = one; });
+    client::Draft draft;
+    draft.recipient = QStringLiteral("all");
+    client.send(draft, [&](const client::SendResult& one) { result = one; });
     if (!QTest::qWaitFor([&] { return result.has_value(); }, patienceMs))
         return 0;
     return result->outcome == client::SendOutcome::Acknowledged ? result->seq : 0;

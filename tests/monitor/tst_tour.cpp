@@ -53,7 +53,9 @@ void TestTour::everyStepSeesThatItWasDone()
     client::Client::Options options;
     options.endpoints = embedded.urls();
     client::Client client(options);
-    client.send({}, [&tour](const client::SendResult& result) { tour.sent(double(result.seq)); });
+    client::Draft draft;
+    draft.recipient = QStringLiteral("all");
+    client.send(draft, [&tour](const client::SendResult& result) { tour.sent(double(result.seq)); });
     QTRY_COMPARE_WITH_TIMEOUT(tour.step(), int(Tour::Watch), patienceMs);
     QVERIFY(tour.praise().startsWith(QStringLiteral("Acknowledged as number ")));
 

@@ -302,6 +302,7 @@ std::optional<client::Client::Options> CommandLine::clientOptions() const
         return std::nullopt;
     options.endpoints = std::move(destination->nodes);
     options.access = std::move(destination->access);
+    options.access.clusterId = std::make_shared<QByteArray>(); // all clients of a command use one cluster
     options.limits.total = *total;
     options.limits.attempt = std::min(options.limits.attempt, std::max(*total, Milliseconds(1)));
     options.freshReads = optionNames().contains(u"local") && !isSet("local");

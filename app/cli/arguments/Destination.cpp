@@ -88,8 +88,7 @@ Result<Destination> findDestination(const Named& named)
     if (!endpoints)
         return endpoints.error();
     found.nodes = *endpoints;
-    found.access.alwaysEncrypted =
-        std::ranges::any_of(found.nodes, isSecure) || areSecureElsewhere(found.nodes);
+    found.access.alwaysEncrypted = areSecureElsewhere(found.nodes);
     if (!profile.nodes.isEmpty()) {
         const auto own = client::parseEndpoints(profile.nodes);
         if (!own)
@@ -107,15 +106,16 @@ Result<Destination> findDestination(const Named& named)
         found.access.authorities = std::move(*authorities);
     }
     const Choice token = choose(named.tokenFile, "DSMSG_TOKEN", profile.tokenFile, chosen);
-    if (token.source == Source::Nowhere)
-        return found;
-    const bool isItself = token.source == Source::Environment;
-    auto secret = isItself ? client::readToken(token.text.toUtf8()) : tokenIn(token.text);
-    if (!secret)
-        return Error{Error::Kind::Invalid, (isItself ? "DSMSG_TOKEN: " : "") + secret.error().text};
-    found.access.token = std::move(*secret);
-    if (!isItself)
-        found.access.tokenFile = token.text;
+    if (token.source != Source::Nowhere) {
+        const bool isItself = token.source == Source::Environment;
+        auto secret = isItself ? client::readToken(token.text.toUtf8()) : tokenIn(token.text);
+        if (!secret)
+            return Error{Error::Kind::Invalid, (isItself ? "DSMSG_TOKEN: " : "") + secret.error().text};
+        found.access.token = std::move(*secret);
+        if (!isItself)
+            found.access.tokenFile = token.text;
+    }
+    found.nodes = found.access.resolve(found.nodes);
     return found;
 }
 

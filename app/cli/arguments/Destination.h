@@ -28,7 +28,7 @@ struct Destination
     client::Access access;
 };
 
-inline constexpr const char* defaultNodes = "http://127.0.0.1:8000,8001,8002";
+inline constexpr const char* defaultNodes = "127.0.0.1:8000,8001,8002";
 
 /// Warns if other users may read the token's file.
 Result<Destination> findDestination(const Named& named);

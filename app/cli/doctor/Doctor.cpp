@@ -149,7 +149,9 @@ int run(const CommandLine& line)
     cluster.run();
     append(findings, examinePorts(*ports, cluster.localPorts()));
     // Nobody asked about the default nodes; if they happen to run, they are worth a look.
-    const bool areDefault = options->endpoints == *client::parseEndpoints(QLatin1String(defaultNodes));
+    const bool areDefault =
+        options->endpoints ==
+        client::Access(options->access).resolve(*client::parseEndpoints(QLatin1String(defaultNodes)));
     if (!areDefault || line.isSet("node") || !qEnvironmentVariableIsEmpty("DSMSG_NODES") ||
         cluster.anyAnswered())
         append(findings, cluster.findings());

@@ -82,6 +82,7 @@ client::Draft answerTo(const client::Message& question, const QString& name, con
         answer.ttl = ttl.toDouble();
     answer.ack = client::Ack::Quorum; // the question is acknowledged next, perhaps at another leader
     answer.fromJob = true;
+    answer.keepFirst = true; // a question that is handled twice may get another answer
     setOutput(answer, output);
     return answer;
 }

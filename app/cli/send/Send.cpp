@@ -25,6 +25,7 @@ namespace sendParts {
 constexpr CommandLine::Option messageOptions[] = {
     {"from", "NAME", "sender (unknown)"},
     {"id", "ID", "message id, up to 256 bytes (a new UUID); for several messages: ID-1, ID-2, ..."},
+    {"keep-first", "", "if the id belongs to a different message, keep that one and succeed"},
     {"value", "", "TEXT is one JSON value, stored exactly as written"},
     {"file", "FILE", "read the message from FILE, text or binary; repeat the option for several"},
     {"type", "TYPE", "content type, such as text/csv; the payload can be read back byte for byte"},
@@ -175,6 +176,7 @@ int run(const CommandLine& line)
         return ExitCode::Usage;
     client::Draft common;
     common.msgId = line.text("id");
+    common.keepFirst = line.isSet("keep-first");
     common.sender = line.text("from");
     common.recipient = line.text("to");
     if (line.isSet("ttl"))

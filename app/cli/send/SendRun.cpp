@@ -124,9 +124,6 @@ void SendRun::settled(quint64 number, const QString& recipient, const SendResult
         print(settings_.many ? "{\"line\":" + QByteArray::number(number) + ',' + json.mid(1) : json);
     } else if (result.outcome == SendOutcome::Acknowledged && !settings_.many) {
         print(receiptInWords(result, recipient));
-        if (result.differs)
-            complain(
-                u"not stored: its id is taken by a different message, to this or another recipient. Choose a new id"_s);
     }
     const ExitCode code = exitCodeOf(result);
     const bool isUnsettled = code == ExitCode::Unreachable || code == ExitCode::Undecided || result.noAccess;

@@ -66,6 +66,7 @@ Drafts::Next TemplateDrafts::next(client::Draft& draft)
     draft.delay = common_.delay;
     draft.at = common_.at;
     draft.job = common_.job;
+    draft.keepFirst = common_.keepFirst;
     if (const auto checked = drafts::checkDraft(draft, now); !checked) {
         problem_ = QString::fromStdString(checked.error().text);
         return Next::Bad;

@@ -69,7 +69,8 @@ private:
     QString ownerOf(const QByteArray& secret) const
     {
         client::Client::Options options = options_;
-        options.access = {secret, options.access.authorities, options.access.alwaysEncrypted};
+        options.access.token = secret;
+        options.access.tokenFile.clear();
         client::Client client(options);
         QString owner;
         client.request({Method::Get, u"/whoami"_s, {}, {}}, client::Client::To::AnyNode,
@@ -141,8 +142,10 @@ private:
 
     int shortenOverlap(double seconds)
     {
-        if (isOwn_)
-            options_.access = {secret_, options_.access.authorities, options_.access.alwaysEncrypted};
+        if (isOwn_) {
+            options_.access.token = secret_;
+            options_.access.tokenFile.clear();
+        }
         const int code = ask(Method::Put, tokenPath(name_), objectWith({{"overlap", seconds}}));
         if (code != ExitCode::Ok)
             complain(u"the token is rotated, but the overlap may be longer than you asked for. "

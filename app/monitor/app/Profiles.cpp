@@ -11,6 +11,7 @@
 #include "app/cli/arguments/Destination.h"
 #include "app/cli/arguments/Profiles.h"
 #include "app/monitor/cluster/NodeAddress.h"
+#include "core/client/Access.h"
 #include "core/client/Endpoints.h"
 
 namespace dsmsg::monitor {
@@ -121,11 +122,16 @@ QString Profiles::share(const QString& name)
     if (!nodes)
         return QString::fromStdString(nodes.error().text);
     // As on the command line, one https address keeps the token from every plain connection.
-    const bool encrypts = std::ranges::any_of(*nodes, isSecure);
+    const bool encrypts =
+        std::ranges::any_of(*nodes, isSecure) || (nodes->first().scheme().isEmpty() && !read->ca.isEmpty());
+    const bool isLocal = std::ranges::all_of(*nodes, client::isLoopback);
     QStringList urls;
     for (QUrl node : *nodes) {
+        if (node.scheme().isEmpty() && (encrypts || isLocal))
+            node.setScheme(encrypts ? QStringLiteral("https") : QStringLiteral("http"));
         node.setPort(node.port(isSecure(node) ? 443 : 80));
-        urls.append((encrypts ? secured(node) : node).toString());
+        urls.append(node.scheme().isEmpty() ? node.authority()
+                                            : (encrypts ? secured(node) : node).toString());
     }
     const int row = int(std::ranges::find(profiles_, name, &Profile::sharedAs) - profiles_.begin());
     if (row == capacity)

@@ -2,6 +2,7 @@
 #include "app/monitor/app/Session.h"
 
 #include <algorithm>
+#include <optional>
 
 #include <QSaveFile>
 #include <QTimer>
@@ -18,11 +19,14 @@ namespace {
 const auto embeddedPrefix = QStringLiteral("embedded:");
 constexpr std::chrono::seconds keyringTimeout{1};
 
-QString joined(const QList<QUrl>& urls)
+/// Leaves out an http:// that the user has not written, because it would let the token travel in the clear.
+QString joined(const QList<QUrl>& urls, const client::Access& access)
 {
+    const bool isGuessed = !access.allowsPlainHttp.value_or(true) && std::ranges::none_of(urls, isSecure) &&
+                           !std::ranges::all_of(urls, client::isLoopback);
     QStringList texts;
     for (const QUrl& url : urls)
-        texts.append(url.toString());
+        texts.append(isGuessed ? url.authority() : url.toString());
     return texts.join(QLatin1Char(','));
 }
 
@@ -81,7 +85,7 @@ void Session::renew(const client::Access& access, const QList<QUrl>& nodes)
     if (!nodes.isEmpty()) {
         const bool ours =
             std::ranges::all_of(nodes, [this](const QUrl& url) { return embedded_.byUrl(url) != nullptr; });
-        urls_ = ours ? embeddedPrefix + QString::number(embedded_.size()) : joined(nodes);
+        urls_ = ours ? embeddedPrefix + QString::number(embedded_.size()) : joined(nodes, access);
         cluster()->connectWith(access, nodes);
         cluster()->tryAlso(members_.of(urls_));
     }
@@ -107,7 +111,8 @@ void Session::reconnect()
         embedded_.start(last.mid(embeddedPrefix.size()).toInt());
     else if (!connectTo(last).isEmpty())
         // The authority's file is missing. The window says that the nodes are not trusted, and what to do.
-        renew({}, readAddresses(last).urls);
+        renew({.allowsPlainHttp = readAddresses(last).hasScheme ? std::nullopt : std::optional(false)},
+              readAddresses(last).urls);
 }
 
 QString Session::connectToProfile(int row)
@@ -134,6 +139,10 @@ QString Session::connectWith(const QString& nodes, const QString& authority, con
         else if (!authority.isEmpty() || std::ranges::any_of(read.urls, isSecure))
             return tr("The CA certificate cannot be used: %1. Choose the file again, such as ca.pem.")
                 .arg(QString::fromStdString(authorities.error().text));
+    }
+    if (!read.hasScheme) {
+        access.allowsPlainHttp = false;
+        access.alwaysEncrypted = !access.authorities.isEmpty();
     }
     if (token.isEmpty() && !profile.tokenFile.isEmpty()) {
         if (const auto inFile = client::readTokenFile(profile.tokenFile))
@@ -239,7 +248,7 @@ void Session::noteProfile()
 
 QString Session::currentUrls() const
 {
-    return urls_.startsWith(embeddedPrefix) ? joined(embedded_.urls()) : urls_;
+    return urls_.startsWith(embeddedPrefix) ? joined(embedded_.urls(), {}) : urls_;
 }
 
 QString Session::clusterName() const

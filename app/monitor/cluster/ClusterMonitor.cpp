@@ -43,13 +43,14 @@ ClusterMonitor::~ClusterMonitor() = default;
 void ClusterMonitor::connectWith(client::Access access, const QList<QUrl>& nodes)
 {
     disconnectFromCluster();
-    secure_ = std::any_of(nodes.begin(), nodes.end(), isSecure);
-    access.alwaysEncrypted = secure_;
+    const QList<QUrl> resolved = access.resolve(nodes);
+    secure_ = access.alwaysEncrypted;
+    const bool impliesTls = secure_ && std::ranges::none_of(resolved, isSecure);
     requests_.setAccess(access);
     given_.clear();
-    for (const QUrl& url : nodes) {
+    for (const QUrl& url : resolved) {
         given_.append(url.authority());
-        add(url);
+        add(impliesTls ? secured(url) : url);
     }
     tick_.start();
     lookNow();

@@ -70,6 +70,7 @@ NodeAddresses readAddresses(const QString& text)
             NodeAddressText::tr(
                 "There are more than %1 addresses. One is enough: the monitor discovers the other nodes.")
                 .arg(addressesMax);
+    read.hasScheme = words.value(0).contains(QLatin1String("://"));
     QString scheme = QStringLiteral("http");
     for (const QString& word : words) {
         if (!read.problem.isEmpty())

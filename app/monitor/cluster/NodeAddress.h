@@ -12,6 +12,7 @@ namespace dsmsg::monitor {
 struct NodeAddresses
 {
     QList<QUrl> urls; ///< base URLs with a port
+    bool hasScheme = false; ///< the text begins with one; otherwise `urls` begin with http, as a guess
     QString problem;  ///< what is wrong and what to do; empty: nothing
 };
 
