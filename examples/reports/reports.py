@@ -44,7 +44,7 @@ def plan(job: dsmsg.Message) -> dsmsg.Graph:
     return dsmsg.parallel(
         dsmsg.Draft({**job.payload, "week": number}, QUEUE, group=customer, job=week)
         for number in range(1, WEEKS + 1)
-    ).then(dsmsg.Draft(job.payload, QUEUE, msg_id=sum_id(job.msg_id), job=total))
+    ).then(dsmsg.Draft(job.payload, QUEUE, msg_id=sum_id(job.msg_id), job=total, keep_first=True))
 
 
 def sales_of(customer: str, week: int, day: int) -> int:

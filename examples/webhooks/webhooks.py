@@ -47,7 +47,10 @@ class Endpoint(BaseHTTPRequestHandler):
         try:
             # The sender forgets what we confirm, so a majority must have it, in any mode.
             id = self.headers["webhook-id"]
-            client.send(json.loads(body), QUEUE, msg_id=id, ack="quorum", timeout=10)
+            # A redelivery may differ, for example in its count of attempts.
+            client.send(
+                json.loads(body), QUEUE, msg_id=id, keep_first=True, ack="quorum", timeout=10
+            )
         except ValueError as error:
             self.log_error("%s", error)
             return self.answer(400)

@@ -4,7 +4,7 @@
 import unittest
 
 from dsmsg import Client, Draft
-from dsmsg._cluster import read_nodes
+from dsmsg._addresses import for_token, read_nodes
 
 
 class TestAccess(unittest.TestCase):
@@ -18,6 +18,27 @@ class TestAccess(unittest.TestCase):
             "8000,8001": ["http://127.0.0.1:8000", "http://127.0.0.1:8001"],
         }.items():
             self.assertEqual(read_nodes(text), nodes)
+
+    def test_an_authority_or_a_token_for_another_machine_implies_tls(self):
+        for text, access, scheme in (
+            ("8000", {"has_ca": True}, "https"), ("http://a:1", {"has_ca": True}, "http"),
+            ("8000,localhost:1,[::1]:1,127.0.0.2", {"has_token": True}, "http"),
+            ("8000,a:1", {"has_token": True}, "https"),
+            ("127.0.0.1.example", {"has_token": True}, "https"),
+            ("http://a:1,b:1", {"has_token": True}, "http"),
+        ):
+            schemes = {url.partition(":")[0] for url in read_nodes(text, **access)}
+            self.assertEqual(schemes, {scheme}, text)
+
+    def test_a_learned_address_is_no_more_open_than_the_given_ones(self):
+        for learned, given, url in (
+            ("http://b", "https://a", "https://b:80"),
+            ("http://localhost:2", "https://a", "https://localhost:2"),
+            ("http://b:2", "http://localhost:1", "https://b:2"),
+            ("http://localhost:2", "http://localhost:1", "http://localhost:2"),
+            ("http://b:2", "http://a:1", "http://b:2"),
+        ):
+            self.assertEqual(for_token(learned, [given]), url)
 
     def test_nodes_that_are_none(self):
         for text in (

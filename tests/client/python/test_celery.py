@@ -292,9 +292,20 @@ class TestCelery(CeleryTest):
 
         await_that(lambda: kept() == {f"{self.namespace}.bindings"}, kept)
 
+    def test_a_token_goes_to_another_machine_without_tls_only_on_request(self):
+        program = (
+            "from dsmsg.celery._site import Site, Url\n"
+            "for url in 'n1:1', 'n1:1?tls=off', '127.0.0.1:1':\n"
+            "    rewritten = Url.read('dsmsg://:secret@' + url).written('secret')\n"
+            "    print(*Site(Url.read(rewritten)).session.access.nodes)"
+        )
+        self.assertEqual(self.launch(program).stdout.split(),
+                         ["https://n1:1", "http://n1:1", "http://127.0.0.1:1"])
+
     def test_wrong_urls_name_their_fault_and_hide_the_token(self):
         for rest, fault in {
             "?cert=x": "unknown option", "?timeout=soon": "in seconds", "/a.b": "namespace",
+            "?tls=no": "only be off", "?tls=off&ca=ca.pem": "only be off",
             "?ca=missing": "No such file", "?token_file=missing": "No such file",
         }.items():
             self.url = "dsmsg://:secret@127.0.0.1:1" + rest

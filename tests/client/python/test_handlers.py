@@ -44,7 +44,7 @@ class TestHandlers(SharedNodeTest):
         self.run_each(
             lambda: True, lambda: "text", cursor, lambda: {"payload": 4, "recipient": out},
             lambda: (Draft(n, out) for n in (1, 2)), lambda: {3: Draft(3, out)}.values(),
-            lambda: {"recipient": out},
+            lambda: {"rows": out},
         )
         self.assertEqual(self.states(), ["done"] * 7)
         self.assertEqual(sorted(self.payloads(".out")), [1, 2, 3, 4])
@@ -79,14 +79,15 @@ class TestHandlers(SharedNodeTest):
         self.assertEqual(self.states(), ["dead"])
 
     def test_a_worker_has_one_queue(self) -> None:
-        self.assertRaisesRegex(TypeError, "one name", self.client.work, ["mail", "sms"], print)
+        self.assertRaisesRegex(TypeError, "queue must be a str", self.client.work, ["a", "b"], id)
 
     def test_a_wrong_number_is_refused_by_its_name(self) -> None:
         wrong: list[Any] = [None, "30", float("nan")]
         for value in wrong:
             self.assertRaisesRegex(TypeError, "timeout", self.client.send, 1, "q", timeout=value)
             self.assertRaisesRegex(TypeError, "timeout", self.client.request, "GET", "/", {}, value)
-            self.assertRaisesRegex(ValueError, "jobs", self.client.work, "q", print, jobs=value)
+            self.assertRaisesRegex(TypeError, "jobs", self.client.work, "q", print, jobs=value)
+        self.assertRaisesRegex(ValueError, "jobs", self.client.work, "q", print, jobs=0)
         for value in wrong[1:]:  # None is the lease of the queue
             self.assertRaisesRegex(TypeError, "lease", self.client.work, "q", print, lease=value)
 
@@ -175,13 +176,15 @@ class TestHandlers(SharedNodeTest):
             self.client.work(self.name, lambda _: asyncio.sleep(0.01), drain=True)
         self.assertEqual(self.states(), ["done"])
 
-    def test_a_dict_with_unknown_keys_is_sent_with_a_warning_unless_it_is_stored(self) -> None:
+    def test_a_dict_with_unknown_keys_fails_its_job_unless_it_is_stored(self) -> None:
+        self.queue.configure(attempts=1)
         draft = {"payload": 1, "recipient": self.name + ".out"}
         extras = [{"attempts": 3}, {"job": {"colour": "red"}}, {"job": "anna"}, {"seq": 7}]
         with self.assertLogs("dsmsg") as log:
-            self.run_each(lambda: [draft | extra for extra in extras])
-        self.assertEqual(self.payloads(".out"), [1, 1, 1])
-        self.assertRegex(str(log.output), '"attempts" is unknown.*"colour".*"job".*nor sent')
+            self.run_each(*(lambda extra=extra: draft | extra for extra in extras))
+        self.assertEqual((self.states(), self.payloads(".out")), (["dead"] * 3 + ["done"], []))
+        for text in "option 'attempts'", "option 'colour'", "job must be a dict", "nor sent":
+            self.assertIn(text, "".join(log.output))
 
     def test_what_has_no_effect_gets_one_warning(self) -> None:
         follow_up = Draft(1, self.name + ".out", job={"unique": "anna"})

@@ -8,19 +8,26 @@ import ssl
 from collections.abc import Callable
 from pathlib import Path
 
+from ._addresses import for_token, read_nodes
 from ._background import in_thread
 from ._errors import Unavailable, logger
 
+DEFAULT_NODES = "8000,8001,8002"
+
 
 class Access:
-    def __init__(self, nodes: list[str], token: str | Callable[[], str], ca: str | Path):
-        self.nodes = nodes
+    def __init__(self, nodes: str, token: str | Callable[[], str], ca: str | Path):
         self.minimal_routes: tuple[str, ...] = ()  #: ends of the paths whose answers may be short
         self._token = token or os.getenv("DSMSG_TOKEN") or ""
         self._last = self._read_token()  # a wrong token fails here, and not with the first request
         self._is_failing = False
         ca = ca or os.getenv("DSMSG_CA", "")
         self._authority = Path(ca).read_text("ascii", "ignore") if ca else None
+        self.nodes = read_nodes(
+            nodes or os.getenv("DSMSG_NODES") or DEFAULT_NODES,
+            has_ca=bool(ca), has_token=bool(self._token)
+        )
+        self._cluster_id = ""  # of the cluster that answered first, or of its restore
         self._trusts: dict[int, ssl.SSLContext] = {}
         self.trust()  # a wrong file fails here, too
 
@@ -31,6 +38,23 @@ class Access:
             context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN  # `ca` may be an intermediate
             self._trusts[pid] = context
         return self._trusts[pid]
+
+    def secured(self, learned: str) -> str:
+        """The URL at which to contact a node that the cluster has named."""
+        return for_token(learned, self.nodes) if self._token else learned
+
+    def expected_cluster(self) -> str:
+        """A node of any other cluster refuses a request that names this one."""
+        return self._cluster_id or "any"
+
+    def note_cluster(self, expected: str, told: str) -> bool:
+        """Notes the id in the answer to a request that named `expected`. False if another cluster
+        has answered first, so that this answer must not be used."""
+        if told in ("", expected):
+            return True
+        if expected == self.expected_cluster():
+            self._cluster_id = told
+        return told == self._cluster_id
 
     def fixed_token(self) -> str | None:
         """None for a function, which may block and so needs a thread of its own."""

@@ -8,6 +8,7 @@ from functools import wraps
 from itertools import islice
 from typing import Any, Concatenate, Literal, ParamSpec, TypeVar
 
+from ._arguments import checks_arguments
 from ._async_reader import Reader
 from ._background import Operation, in_thread
 from ._client import BaseClient, BatchHandler, Handler
@@ -28,6 +29,7 @@ P = ParamSpec("P")
 Self = TypeVar("Self", bound="AsyncClient")
 
 
+@checks_arguments
 class AsyncClient(BaseClient):
     """The asyncio client. It has the methods of Client, and works in any event loop. The sending
     methods are not `async def`, because they encode the payload as soon as they are called."""
@@ -44,12 +46,12 @@ class AsyncClient(BaseClient):
         key: Id | None = None, delay: Seconds | None = None, at: Moment | None = None,
         headers: Headers | None = None, content_type: str | None = None,
         priority: int | None = None, group: Id | None = None, job: JobOptions | None = None,
-        brief_id: bool | None = None, from_job: bool | None = None
+        brief_id: bool | None = None, from_job: bool | None = None, keep_first: bool | None = None
     ) -> Coroutine[Any, Any, Receipt]:
         draft = Draft(
             payload, recipient, sender, msg_id, ttl, key, delay, at=at, headers=headers,
             content_type=content_type, priority=priority, group=group, job=job, brief_id=brief_id,
-            from_job=from_job
+            from_job=from_job, keep_first=keep_first
         )
         return first(self._session.send([draft], ack, timeout))
 
@@ -159,6 +161,7 @@ def awaited(
     return call
 
 
+@checks_arguments
 class AsyncJobQueue:
     """The methods of JobQueue, for asyncio. Most calls run in a thread."""
 
@@ -209,6 +212,7 @@ class AsyncJobQueue:
     unschedule = awaited(JobQueue.unschedule)
 
 
+@checks_arguments
 class AsyncEndpoint:
     """The methods of Endpoint, for asyncio. Each call runs in a thread."""
 

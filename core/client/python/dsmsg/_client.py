@@ -1,14 +1,13 @@
 # SPDX-License-Identifier: MIT
 """The client for threads. Each method waits for an operation of the background thread."""
 
-import os
 from collections.abc import Callable, Generator, Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Any, Literal, TypeAlias, TypeVar
 
 from ._access import Access
+from ._arguments import checks_arguments
 from ._background import background
-from ._cluster import read_nodes
 from ._endpoints import Endpoint, EndpointStatus, list_endpoints
 from ._graphs import Graph
 from ._json import encoder_with
@@ -26,20 +25,22 @@ BatchHandler: TypeAlias = Callable[[list[Message]], object]
 Self = TypeVar("Self", bound="Client")
 
 
+@checks_arguments
 class BaseClient:
     def __init__(
-        self, nodes: str | Iterable[str] = "", token: str | Callable[[], str] = "",
-        ca: str | Path = "", *, encode: Callable[[Any], Any] | None = None
+        self, nodes: str | Iterable[str] | None = "", token: str | Callable[[], str] | None = "",
+        ca: str | Path | None = "", *, encode: Callable[[Any], Any] | None = None
     ):
         """`nodes`, `token` and `ca` default to DSMSG_NODES, DSMSG_TOKEN and DSMSG_CA. Without any
         nodes, the client uses ports 8000, 8001 and 8002 of this machine. If `token` is a function,
         it is called for each request, so that the token can be rotated. `encode` converts values
-        that JSON cannot represent."""
+        that JSON cannot represent. An address without a scheme means https if there is a CA, or if
+        the token would leave this machine."""
         text = nodes if isinstance(nodes, str) else ",".join(map(str, nodes or ()))
-        urls = read_nodes(text or os.getenv("DSMSG_NODES") or "8000,8001,8002")
-        self._session = Session(Access(urls, token, ca), encoder_with(encode))
+        self._session = Session(Access(text, token or "", ca or ""), encoder_with(encode))
 
 
+@checks_arguments
 class Client(BaseClient):
     """A blocking client. Create one for the whole program; threads can share it."""
 
@@ -55,7 +56,7 @@ class Client(BaseClient):
         key: Id | None = None, delay: Seconds | None = None, at: Moment | None = None,
         headers: Headers | None = None, content_type: str | None = None,
         priority: int | None = None, group: Id | None = None, job: JobOptions | None = None,
-        brief_id: bool | None = None, from_job: bool | None = None
+        brief_id: bool | None = None, from_job: bool | None = None, keep_first: bool | None = None
     ) -> Receipt:
         """Stores one message and returns its receipt. Retries use the same id, so the message is
         stored once. The keyword arguments are the fields of Draft. `ack` says which nodes must have
@@ -63,7 +64,7 @@ class Client(BaseClient):
         draft = Draft(
             payload, recipient, sender, msg_id, ttl, key, delay, at=at, headers=headers,
             content_type=content_type, priority=priority, group=group, job=job, brief_id=brief_id,
-            from_job=from_job
+            from_job=from_job, keep_first=keep_first
         )
         return self.send_many([draft], ack, timeout)[0]
 

@@ -13,6 +13,7 @@ from contextlib import closing, suppress
 from typing import Any, NamedTuple, TypeAlias
 
 from ._access import Access
+from ._addresses import HOST
 from ._background import spawn
 from ._clock import monotonic
 from ._errors import NO_ROOM, Limited, Refused, Unavailable, logger
@@ -134,6 +135,11 @@ class Cluster:
             return Begun(node, exchange) if exchange.connection else None
         return None
 
+    def is_own(self, exchange: Exchange, response: Response) -> bool:
+        """Any thread may call this. False if the answer is from another cluster."""
+        told = response.headers.get("x-dsmsg-cluster-id", "")
+        return self.access.note_cluster(exchange.cluster, told)
+
     async def ask_each(
         self, method: str, path: str, body: bytes, attempts: Attempts, begun: Begun | None = None
     ) -> Any:
@@ -171,6 +177,9 @@ class Cluster:
         token = await self.access.token(attempts.left())
         with closing(exchange or self._new_exchange(node, request, token)) as exchange:
             response = await self._response(node, exchange, len(request[2]), attempts)
+        if not self.is_own(exchange, response):
+            raise Unavailable(f"{node.url}: this node belongs to another cluster than the one that "
+                              "answered first")
         status, answer = response.status, read_answer(response.body)
         if is_accepted(status, answer):
             return answer
@@ -191,7 +200,8 @@ class Cluster:
 
     def _new_exchange(self, node: Node, request: Request, token: str) -> Exchange:
         minimal = request[1].partition("?")[0].endswith(self.access.minimal_routes)
-        return Exchange(node.requests, *request, token, minimal=minimal)
+        cluster = self.access.expected_cluster()
+        return Exchange(node.requests, *request, token, minimal=minimal, cluster=cluster)
 
     async def _response(
         self, node: Node, exchange: Exchange, size: int, attempts: Attempts
@@ -218,7 +228,8 @@ class Cluster:
         return exchange.response
 
     def _prefer(self, url: str) -> None:
-        if re.fullmatch(r"https?://[\w.:[\]-]+", url):
+        if re.fullmatch(f"https?://{HOST}", url):
+            url = self.access.secured(url)
             if all(node.url != url for node in self._nodes):
                 self._nodes.append(Node(url, self.access))
             self._nodes.sort(key=lambda node: node.url != url)
@@ -234,18 +245,3 @@ def is_accepted(status: int, answer: dict[str, Any]) -> bool:
 def pause() -> float:
     """Seconds until the nodes are asked again, with jitter to spread the load of clients."""
     return random.uniform(0.2, 1)
-
-
-def read_nodes(text: str) -> list[str]:
-    """The URLs in "https://a:8000,b:8000,8001": either all have https, or none. A port alone
-    belongs to the host before it."""
-    scheme = "https://" if "https://" in text else "http://"
-    hosts = ["127.0.0.1"]
-    for node in text.split(","):
-        host = node.strip().removeprefix(scheme).rstrip("/")
-        if host.isdigit():
-            host = re.sub(r":\d+$", "", hosts[-1]) + ":" + host
-        if not re.fullmatch(r"[\w.:[\]-]+", host):
-            raise ValueError("write nodes as http://127.0.0.1:8000, without a path or a password")
-        hosts.append(host)
-    return [scheme + host for host in hosts[1:]]

@@ -9,9 +9,10 @@ from typing import Any, Literal
 from urllib.parse import quote
 from uuid import uuid4
 
-from ._queues import State, given, query
+from ._arguments import checks_arguments
+from ._queues import State, given, query, settings_of
 from ._session import Session
-from ._values import Id, Moment, Seconds, plain
+from ._values import Id, Moment, Seconds
 
 
 class EndpointStatus(SimpleNamespace):
@@ -52,6 +53,7 @@ class EndpointAttempt(SimpleNamespace):
     answer: dict[str, Any] | None  #: the response: status, duration, and the start of the body
 
 
+@checks_arguments
 class Endpoint:
     """A webhook endpoint, from Client.endpoint(). Nothing is cached: each call asks the cluster."""
 
@@ -67,6 +69,8 @@ class Endpoint:
         """Creates the endpoint and returns its secret. Raises Refused with the status 409 if the
         endpoint exists with other settings. With `from_first`, the endpoint also gets the messages
         that are already stored."""
+        if "name" in settings:
+            raise TypeError("unknown option 'name'; client.endpoint(name) names the endpoint")
         body = members(settings | {"name": self.name, "url": url, "filters": filters})
         if from_first:
             body["from"] = "first"
@@ -143,6 +147,6 @@ def entries(session: Session, path: str, member: str, which: dict[str, Any]) -> 
 
 
 def members(settings: dict[str, Any]) -> Any:
-    if (filters := settings.get("filters")) is not None:
+    if isinstance(filters := settings.get("filters"), Iterable):
         settings = settings | {"filters": [filters] if isinstance(filters, str) else list(filters)}
-    return plain(settings)
+    return settings_of(settings)

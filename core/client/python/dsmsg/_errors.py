@@ -42,7 +42,7 @@ class Unavailable(Error):
 
 
 class JobFailed(Error):
-    """The awaited job is dead, failed or cancelled. `job` holds that job."""
+    """The awaited job is dead, failed, cancelled or purged. `job` holds that job."""
 
     def __init__(self, job: Any):
         why = f": {job.reason}" if job.reason else ""
@@ -75,6 +75,8 @@ class Postpone(Exception):
 
     def __init__(self, reason: str, after: float | timedelta | datetime, *, group: bool = False):
         super().__init__(reason)
+        if type(group) is not bool:
+            raise TypeError("group must be True or False; it means the job's own group")
         self.after = after
         self.group = group
 

@@ -32,8 +32,9 @@ def parallel(drafts: Stage) -> Graph:
     return Graph(()).then(drafts)
 
 
-def drafts_in(graph: Graph, id_of: Callable[[int], str]) -> list[Draft]:
-    """The drafts in their order, with ids and `after`. `id_of` gets a draft's place, from 1."""
+def drafts_in(graph: Graph, id_of: Callable[[int], str], *, keep_first: bool) -> list[Draft]:
+    """The drafts in their order, with ids and `after`. `id_of` gets a draft's place, from 1.
+    `keep_first` applies to the drafts that get their ids from it."""
     drafts: list[Draft] = []
 
     def add(part: Draft | Graph, before: list[Id]) -> list[Id]:
@@ -48,7 +49,8 @@ def drafts_in(graph: Graph, id_of: Callable[[int], str]) -> list[Draft]:
         job.update(part.job or {})
         if before:
             job["after"] = [*before, *(job.get("after") or ())]
-        drafts.append(replace(part, msg_id=id, job=job or None))
+        keeps = True if keep_first and not part.has_id else part.keep_first
+        drafts.append(replace(part, msg_id=id, job=job or None, keep_first=keeps))
         return [id]
 
     add(graph, [])

@@ -91,15 +91,17 @@ class Exchange:
 
     def __init__(
         self, connections: Connections, method: str, path: str, body: bytes, token: str = "", *,
-        minimal: bool = False
+        minimal: bool = False, cluster: str = ""
     ):
         shown = f"Authorization: Bearer {token}\r\n" if token else ""
         shown += "Prefer: return=minimal\r\n" if minimal else ""
+        shown += f"X-Dsmsg-Expected-Cluster: {cluster}\r\n" if cluster else ""
         head = (
             f"{method} {path} HTTP/1.1\r\nHost: {connections.url.netloc}\r\n{shown}"
             f"Content-Type: application/json\r\nContent-Length: {len(body)}\r\n\r\n"
         )
         self.began = monotonic()
+        self.cluster = cluster  #: the one that the request names
         self.response: Response | None = None
         self.failure = ""
         self.is_torn = False  #: an exception, as of a signal handler, has interrupted a step
@@ -141,6 +143,8 @@ class Exchange:
             await self.go_on(math.inf)
         except (OSError, ValueError) as error:
             self.failure = str(error) or type(error).__name__
+            if isinstance(error, ssl.SSLError) and not isinstance(error, ssl.CertificateError):
+                self.failure += "; if this node has no TLS, name it with http:// among the nodes"
         finally:
             self.close()
 

@@ -1,12 +1,14 @@
 # SPDX-License-Identifier: MIT
 """A message before it is sent, its acknowledgement, and the stored message."""
 
+import math
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 from types import SimpleNamespace
 from typing import Any, Literal, TypeAlias, TypedDict, TypeVar
 
+from ._arguments import check_fields
 from ._links import Link, Links, ReadPage, result_of
 from ._values import Id, Moment, Seconds
 from ._wire import BYTES, Body, body_of, is_content_type
@@ -26,7 +28,7 @@ class JobOptions(TypedDict, total=False):
     attempts: int
     backoff: Sequence[Seconds]
     max_time: Seconds
-    after: Sequence["Id | Receipt"]  #: the jobs that this job waits for, in any queue
+    after: Sequence["Id | Receipt | Message"]  #: the jobs that this job waits for, in any queue
     #: what happens to this job if a predecessor does not succeed; default: "hold"
     after_failure: Literal["hold", "cancel", "run"]
 
@@ -57,6 +59,8 @@ class Draft:
     brief_id: bool | None = field(default=None, kw_only=True)
     #: accepted even by a full cluster, so that a job can finish; by default true in a handler
     from_job: bool | None = field(default=None, kw_only=True)
+    #: if the id belongs to a message with other content, keep that one instead of raising Refused
+    keep_first: bool | None = field(default=None, kw_only=True)
 
     @property
     def has_id(self) -> bool:
@@ -76,6 +80,14 @@ class Draft:
             raise TypeError(f"unknown option {min(unknown)!r} in job; valid options: {known}")
         if self.job and not isinstance(self.job.get("after") or (), (list, tuple)):
             raise TypeError('after must be a list of ids, such as ["resize-1", receipt.msg_id]')
+        check_fields(Draft, vars(self))
+        if self.job:
+            check_fields(JobOptions, self.job, "job option ")
+        if self.priority and abs(self.priority) > 9:
+            raise ValueError("priority must be from -9 to 9")
+        for name, seconds in ("ttl", self.ttl), ("delay", self.delay), ("at", self.at):
+            if isinstance(seconds, float) and math.isinf(seconds):
+                raise ValueError(f"{name} must be finite")
         if isinstance(self.headers, Iterator):  # a draft may be sent more than once
             object.__setattr__(self, "headers", list(self.headers))
         if self.content_type is not None:
@@ -105,7 +117,7 @@ class Receipt(SimpleNamespace):
     msg_id: str
     seq: int  #: the message's sequence number in the log
     duplicate = False  #: the id was known, so this request stored nothing
-    content_differs = False  #: the id belongs to an earlier message with a different payload
+    content_differs = False  #: with keep_first: the id belongs to a message with other content
     already_open = False  #: not stored; seq and msg_id identify the open job with that unique name
     reason = ""  #: why fewer nodes have the message on disk than `ack` asked for
 

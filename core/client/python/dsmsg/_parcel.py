@@ -73,6 +73,8 @@ class Parcel(Operation[list[Receipt]]):
     ):
         self._outbox = outbox
         self._drafts = list(drafts)
+        if not all(isinstance(one, Draft) for one in self._drafts):
+            raise TypeError("drafts must be dsmsg.Draft objects")
         self._ids = [plain(one.msg_id) if one.has_id else new_id() for one in self._drafts]
         self._receipts: list[Receipt] = []
         trace = current_trace()
@@ -205,7 +207,8 @@ class Parcel(Operation[list[Receipt]]):
         if not (begun := self._outbox.cluster.begin("POST", self.path, batch_json(texts))):
             return []
         self.direct = Direct(begun, min(left, Attempts(self.timeout).silence / 2))
-        if not (response := self.direct.run()):
+        response = self.direct.run()
+        if not response or not self._outbox.cluster.is_own(begun.exchange, response):
             return []
         answer = read_answer(response.body)
         results = answer.get("results", ()) if is_accepted(response.status, answer) else ()

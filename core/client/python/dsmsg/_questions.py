@@ -104,7 +104,8 @@ def answering(name: str, handler: Callable[[Message], Any]) -> Callable[[Message
         id, asker, ttl = question.msg_id, question.sender, getattr(question, "ttl", None)
         if asker in ("", "unknown") or id.startswith("re:") or len(id.encode()) > ID_BYTES:
             return lambda _: None
-        return lambda value: Draft(value, asker, name, "re:" + id, ttl)
+        # A question that is handled twice may get another answer.
+        return lambda value: Draft(value, asker, name, "re:" + id, ttl, keep_first=True)
 
     async def finish(draft_of: Callable[[Any], Draft | None], value: Awaitable[Any]) -> Any:
         return draft_of(await value)

@@ -2,12 +2,13 @@
 """Shows and changes a queue: its numbers, settings, jobs and schedules."""
 
 import asyncio
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import timedelta, tzinfo
 from types import SimpleNamespace
-from typing import Any, Literal, TypeAlias
+from typing import Any, Literal, TypeAlias, TypedDict
 from urllib.parse import quote, urlencode
 
+from ._arguments import check_fields, checks_arguments
 from ._background import Call
 from ._clock import monotonic
 from ._errors import JobFailed, Unavailable
@@ -17,12 +18,32 @@ from ._session import Session, poll_among
 from ._values import Id, Moment, Seconds, plain, seconds_in
 from ._wire import message_json, with_member
 
-State: TypeAlias = Literal["ready", "delayed", "blocked", "leased", "dead", "cancelled", "done"]
+State: TypeAlias = Literal[
+    "ready", "delayed", "blocked", "leased", "dead", "cancelled", "purged", "done"
+]
 #: a failed job has the state "done", but can be selected as "failed"
 Selected: TypeAlias = State | Literal["failed"]
 #: a msg_id, a job's reference, a receipt or a job
 Which: TypeAlias = Id | Receipt | Message
 POLL = 4  #: seconds for which one request waits
+
+
+class NumberSettings(TypedDict):
+    """Those of queues, groups and endpoints. A node would take them in quotes, too."""
+
+    attempts: int
+    backoff: Sequence[Seconds]
+    concurrency: int
+    disable_after: Seconds
+    group_concurrency: int
+    group_rate: int
+    group_rate_period: Seconds
+    keep_done: Seconds
+    lease: Seconds
+    max_time: Seconds
+    overlap: Seconds
+    rate: int
+    rate_period: Seconds
 
 
 class QueueNumbers(SimpleNamespace):
@@ -107,6 +128,7 @@ class Schedule(SimpleNamespace):
     message: dict[str, Any]
 
 
+@checks_arguments
 class JobQueue:
     """A queue, from Client.queue(). Nothing is cached: each call asks the cluster."""
 
@@ -120,7 +142,7 @@ class JobQueue:
 
     def configure(self, /, **settings: Any) -> dict[str, Any]:
         """Changes the given settings, and returns all settings."""
-        return dict(self._ask("PUT", body=plain(settings))["settings"])
+        return dict(self._ask("PUT", body=settings_of(settings))["settings"])
 
     def pause(self) -> None:
         """Workers get no further jobs until resume(). Sending still works."""
@@ -132,7 +154,9 @@ class JobQueue:
     def configure_group(self, group: Id, /, **limits: Any) -> None:
         """Changes the given fields of GroupLimits. For this group, they override the queue's
         group_concurrency, group_rate and group_rate_period. None removes an override."""
-        self._ask("POST", "/groups", plain(limits) | {"group": str(group)})
+        if "group" in limits:
+            raise TypeError("unknown option 'group'; the first argument names the group")
+        self._ask("POST", "/groups", settings_of(limits) | {"group": str(group)})
 
     def pause_group(self, group: Id) -> None:
         self.configure_group(group, paused=True)
@@ -185,8 +209,8 @@ class JobQueue:
         return self._links(msg_id, "successors")
 
     def wait(self, msg_id: Which, timeout: Seconds = 30) -> Job:
-        """Returns the job when it is done. Raises JobFailed if the job is dead, failed or
-        cancelled, and Unavailable after the timeout."""
+        """Returns the job when it is done. Raises JobFailed if the job is dead, failed,
+        cancelled or purged, and Unavailable after the timeout."""
         return self._waiting(msg_id, timeout).wait()
 
     def cancel(self, msg_id: Which, *, running: bool = False) -> Job:
@@ -236,7 +260,7 @@ class JobQueue:
 
     def purge(self) -> int:
         """Purges all jobs, and returns how many. A purged job is discarded without running again,
-        and its state then reads "done"."""
+        and its state is "purged"."""
         return int(self._ask("DELETE")["settled"])
 
     def schedule(
@@ -246,7 +270,10 @@ class JobQueue:
     ) -> Schedule:
         """Creates or replaces a schedule. `cron` is a cron expression, or a duration for a fixed
         interval. A queue with a filter needs a `recipient`. `more` accepts the fields of a Draft,
-        except msg_id, delay and at."""
+        except msg_id, keep_first, delay, at, brief_id and from_job."""
+        for option in ("msg_id", "keep_first", "delay", "at", "brief_id", "from_job"):
+            if more.get(option) is not None:
+                raise TypeError(f"the message of a schedule cannot have {option}")
         fields = vars(Draft(payload, self.name, **more)) | {"recipient": recipient}
         ticks = {"every" if isinstance(cron, (int, float, timedelta)) else "cron": cron}
         rule = given(name=name, timezone=timezone, missed=missed, overlap=overlap, **ticks)
@@ -301,7 +328,7 @@ class JobQueue:
                 job = found[0]
                 if job.state == "done" and not job.failed:
                     return job
-                if job.state in ("dead", "cancelled", "done"):
+                if job.state in ("dead", "cancelled", "purged", "done"):
                     raise JobFailed(job)
                 if monotonic() >= end:
                     raise Unavailable(f"job {job.msg_id} is still {job.state}; wait again")
@@ -328,6 +355,13 @@ def list_queues(session: Session, search: str, sort: str) -> Iterator[QueueNumbe
         count += len(page["queues"])
         # Paging by name is stable when queues come and go; paging by offset is not.
         place = {"after": page["queues"][-1]["queue"]} if sort == "name" else {"offset": count}
+
+
+def settings_of(settings: Mapping[str, Any]) -> Any:
+    """In the form of the API. The node refuses any other wrong setting by its name."""
+    numbers = settings.keys() & NumberSettings.__annotations__.keys()
+    check_fields(NumberSettings, {name: settings[name] for name in numbers})
+    return plain(settings)
 
 
 def given(**members: Any) -> dict[str, Any]:

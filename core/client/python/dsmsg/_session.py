@@ -70,8 +70,9 @@ class Session:
         return Parcel(self.open_state().outbox, drafts, ack, seconds, self.encoder)
 
     def send_graph(self, graph: Graph | Iterable[Draft], ack: str, timeout: Seconds) -> Parcel:
-        drafts = drafts_in(graph, lambda _: new_id()) if isinstance(graph, Graph) else graph
-        parcel = self.send(drafts, ack, timeout)
+        if isinstance(graph, Graph):
+            graph = drafts_in(graph, lambda _: new_id(), keep_first=False)
+        parcel = self.send(graph, ack, timeout)
         parcel.is_graph = True
         return parcel
 

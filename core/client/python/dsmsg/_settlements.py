@@ -5,7 +5,7 @@ import inspect
 import math
 import signal
 import time
-from collections.abc import Callable, Collection, Coroutine, Generator, Mapping, Sequence
+from collections.abc import Callable, Coroutine, Generator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import fields, replace
 from datetime import datetime, timedelta
@@ -16,7 +16,7 @@ from typing import Any, NamedTuple
 from ._errors import Dead, Postpone, Retry, logger
 from ._graphs import Graph, drafts_in
 from ._json import Encoder
-from ._messages import Draft, Failure, JobOptions, Message, Result
+from ._messages import Draft, Failure, Message, Result
 from ._outbox import NEEDS_GRAPHS
 from ._parcel import BATCH_COUNT
 from ._values import plain
@@ -113,32 +113,28 @@ def check_awaited(results: Sequence[Any]) -> None:
 def of_returned(job: Job, returned: Any, encoder: Encoder) -> Settlement:
     if returned is None:
         return DONE
-    drafts: list[tuple[Draft, Any]] = []  # each with its id
+    drafts: list[Draft] = []
     value, action = "", DONE.result
     for number, one in enumerate(values_in(returned), 1):
         if isinstance(one, FAILURES):
             return of_raised(job, one)
         if is_draft(one):
-            draft = one if isinstance(one, Draft) else draft_of(job, one)
-            drafts.append((draft, id_of(draft, job.cause, number)))
+            draft = one if isinstance(one, Draft) else draft_of(one)
+            drafts.append(with_id(draft, job.cause, number))
         elif isinstance(one, Graph):
-            drafts += [(draft, draft.msg_id) for draft in drafts_in(one, ids_of(job.cause, number))]
+            drafts += drafts_in(one, ids_of(job.cause, number), keep_first=True)
         elif isinstance(one, Result):
             value = value_json("result", one.value, RESULT_BYTES, encoder)
             if isinstance(one, Failure):
                 action = {"do": "fail", "reason": sendable(one.reason)}
         else:
             warn_if_dropped(job, one)
-    send = [
-        message_json(vars(draft) | {"msg_id": id}, encoder, job.trace).encode()
-        for draft, id in drafts
-    ]
-    if any(draft.has_predecessors for draft, _ in drafts):
+    send = [message_json(vars(draft), encoder, job.trace).encode() for draft in drafts]
+    if any(draft.has_predecessors for draft in drafts):
         if not job.knows_graphs:
             raise RuntimeError(NEEDS_GRAPHS)
         if len(send) > BATCH_COUNT or sum(map(len, send)) > SEND_BYTES:
-            early = [replace(draft, msg_id=id) for draft, id in drafts[:-1]]
-            return Settlement(action, send[-1:], value, early)
+            return Settlement(action, send[-1:], value, drafts[:-1])
     return Settlement(action, send, value)
 
 
@@ -200,6 +196,8 @@ def of_raised(job: Job, error: BaseException) -> Settlement:
                 "Retry expects a reason, and then seconds, a timedelta or a datetime; "
                 "the backoff is used instead"
             )
+        if after == PAUSE_MAX:
+            job.warn_once("a job waits for 365 days at most, so it is due then")
         return Settlement(action | {"reason": reason_of(error, str), "after": after})
     with suppress(Exception):  # the log prints the exception, whose methods may fail
         logger.error("job %s failed in attempt %d", job.msg_id, job.attempt, exc_info=error)
@@ -237,38 +235,34 @@ def values_in(returned: Any) -> list[Any]:
 
 
 def is_draft(value: Any) -> bool:
-    """A dict with a payload and a recipient is a draft, too, unless it is a stored message."""
+    """A dict with a payload or a recipient is meant as a draft, unless it is a stored message."""
     if isinstance(value, dict):
-        return "payload" in value and bool(value.get("recipient")) and not value.get("seq")
+        return ("payload" in value or "recipient" in value) and not value.get("seq")
     return isinstance(value, Draft)
 
 
-def draft_of(job: Job, returned: dict[str, Any]) -> Draft:
-    def known_in(given: Mapping[str, Any], known: Collection[str]) -> dict[str, Any]:
-        for name in given.keys() - known:
-            advice = f"valid options: {', '.join(known)}"
-            job.warn_once(f'the option "{name}" is unknown, and has no effect; {advice}')
-        return {name: value for name, value in given.items() if name in known}
-
-    draft = known_in(returned, DRAFT_FIELDS)
-    if isinstance(options := draft.pop("job", None), Mapping):
-        draft["job"] = known_in(options, JobOptions.__annotations__)
-    elif options is not None:
-        job.warn_once('"job" has no effect unless it is a dict of options')
-    return Draft(**draft)
+def draft_of(returned: dict[str, Any]) -> Draft:
+    if unknown := [name for name in returned if name not in DRAFT_FIELDS]:
+        raise TypeError(f"unknown option {unknown[0]!r}; valid options: {', '.join(DRAFT_FIELDS)}")
+    if "payload" not in returned:
+        raise TypeError("a message needs a payload")
+    given: dict[str, Any] = {"recipient": "", **returned}
+    return Draft(**given)
 
 
-def id_of(draft: Draft, cause: str, number: int) -> Any:
+def with_id(draft: Draft, cause: str, number: int) -> Draft:
     """Gives a handler's draft an id that is derived from `cause`, the id of the job. Every attempt
-    and every client derives the same id, so the draft is stored once."""
+    and every client derives the same id, so the first draft is stored, whatever the others have."""
+    if draft.has_id:
+        return draft
     id = f"out{number if number > 1 else ''}:{draft.recipient}:{cause}"
     if len(id.encode()) > 256:
         id = "out:" + sha256(id.encode()).hexdigest()
-    return draft.msg_id if draft.has_id else id
+    return replace(draft, msg_id=id, keep_first=True)
 
 
 def ids_of(cause: str, number: int) -> Callable[[int], str]:
-    """As id_of(), for the places in a graph. They are short, so that 100 000 fit into `after`."""
+    """As with_id(), for the places in a graph. They are short, so that 100 000 fit into `after`."""
     digest = sha256(cause.encode()).hexdigest()[:24]
     return lambda place: f"out{number if number > 1 else ''}:{place}:{digest}"
 

@@ -34,6 +34,8 @@ def message_json(
         name: one if name in ("payload", "headers") else plain(one)
         for name, one in fields.items() if one is not None or name == "payload"
     }
+    if fields.get("keep_first") is False:
+        del fields["keep_first"]
     for name in ("unique", "ref") if "job" in fields else ():
         if isinstance(fields["job"].get(name), int):
             fields["job"][name] = str(fields["job"][name])

@@ -43,12 +43,9 @@ class Plan:
     drain: bool = False
 
     def __post_init__(self) -> None:
-        queue: object = self.queue
-        if not isinstance(queue, (str, bytes)):
-            raise TypeError(f"the queue must be one name, not {queue!r}; start a worker for each")
         self.lease_seconds()
         for count in (self.jobs, 1 if self.size is None else self.size):
-            if not isinstance(count, int) or count < 1:
+            if count < 1:
                 raise ValueError("jobs and size must be whole numbers, 1 or more")
 
     def lease_seconds(self) -> float | None:
@@ -320,6 +317,8 @@ class Worker:
 
     def _log_losses(self, batch: list[tuple[Job, Settlement]], answer: Any) -> None:
         for (job, settlement), result in zip(batch, answer["results"]):
+            if why := result.get("conflict"):
+                logger.error("job %s failed in attempt %d: %s", job.msg_id, job.attempt, why)
             if result["status"] == "lost" and settlement not in (RETURN, job.stopped):
                 why = result["reason"]
                 logger.warning("the result of job %s does not count: %s", job.msg_id, why)

@@ -71,6 +71,7 @@ class Envelope:
         return Draft(
             payload, queue, msg_id=f"{self.id}.{number}", ttl=ttl, at=due, brief_id=True,
             priority=max(priority, -HIGHEST_PRIORITY) or None, job=self.labels(),
+            keep_first=True,  # Celery serializes a task anew when it repeats the sending
         )
 
     def labels(self) -> Any:

@@ -79,7 +79,7 @@ class Router:
         if exchange and not (is_for_queues and queues):
             topic = self._site.topic("exchanges", exchange, key.partition(".")[0])
             ttl = min(envelope.expiration() or math.inf, BROADCAST_TTL)
-            drafts.append(Draft(payload, topic, msg_id=envelope.id, ttl=ttl))
+            drafts.append(Draft(payload, topic, msg_id=envelope.id, ttl=ttl, keep_first=True))
         return drafts
 
     def prepare(self, queue: str) -> dict[str, Any]:

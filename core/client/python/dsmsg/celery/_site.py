@@ -24,10 +24,11 @@ from urllib.parse import quote
 from celery._state import get_current_worker_task
 from celery.exceptions import ImproperlyConfigured
 
+from .._access import DEFAULT_NODES
 from .._background import Call
 from .._client import Client
 from .._clock import monotonic
-from .._cluster import Cluster, read_nodes
+from .._cluster import Cluster
 from .._errors import Refused, logger
 from .._messages import Draft, Message, Receipt
 from .._origin import is_in_job
@@ -54,9 +55,9 @@ class Site:
         self._warned_at = -math.inf
         self._timeout = float(url.timeout or TIMEOUT)
         try:
-            nodes = read_nodes(url.hosts or os.getenv("DSMSG_NODES") or "8000,8001,8002")
-            if url.uses_tls:
-                nodes = [node.replace("http://", "https://") for node in nodes]
+            nodes = url.hosts or os.getenv("DSMSG_NODES") or DEFAULT_NODES
+            if url.scheme and "https://" not in nodes:
+                nodes = url.scheme + nodes.replace("http://", "")
             token: Any = Path(url.token_file).read_text if url.token_file else url.token
             self.client = Client(nodes, token, url.ca)
         except (OSError, ValueError) as error:

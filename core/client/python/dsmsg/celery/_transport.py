@@ -150,7 +150,7 @@ def take_url(connection: Any) -> Url:
     url = Url.read(text if "://" in text else "dsmsg://")
     if ssl := connection.ssl:
         ca = ssl.get("ca_certs") or ssl.get("ssl_ca_certs") if isinstance(ssl, dict) else None
-        url = replace(url, uses_tls=True, ca=url.ca or str(ca or ""))
+        url = replace(url, scheme="https://", ca=url.ca or str(ca or ""))
     url = replace(url, token=url.token or connection.password or "")
     connection.hostname, connection.password = url.written(), url.token or None
     connection.alt, connection.cycle = [], None

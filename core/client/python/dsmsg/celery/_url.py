@@ -20,7 +20,7 @@ ONE_URL = (
 class Url:
     hosts: str  #: separated by commas; empty for DSMSG_NODES
     namespace: str
-    uses_tls: bool
+    scheme: str  #: "https://", "http://", or empty if the URL leaves that to the client
     token: str
     ca: str = ""
     token_file: str = ""
@@ -38,7 +38,9 @@ class Url:
         user = f":{quote(token, safe='*')}@" if token and self.token else ""
         options = {name: value for name in OPTIONS if (value := getattr(self, name))}
         query = urlencode(options, safe="/", quote_via=quote)
-        scheme = "dsmsgs" if self.uses_tls else "dsmsg"
+        if self.scheme == "http://":
+            query += ("&" if query else "") + "tls=off"
+        scheme = "dsmsgs" if self.scheme == "https://" else "dsmsg"
         return f"{scheme}://{user}{self.hosts}/{self.namespace}" + (query and "?" + query)
 
 
@@ -47,15 +49,21 @@ def read_one(text: str) -> Url:
     if not (found := re.fullmatch(ONE_URL, text)):
         raise ImproperlyConfigured(f"the URL cannot be parsed; write it as {FORM}")
     options = dict(parse_qsl((found["query"] or "").replace("+", "%2B"), keep_blank_values=True))
+    scheme = "https://" if found["tls"] or options.get("ca") else ""
+    if "tls" in options:
+        if options.pop("tls") != "off" or scheme:
+            raise ImproperlyConfigured("tls in the URL can only be off, without dsmsgs and ca")
+        scheme = "http://"
     if options.keys() - OPTIONS:
-        raise ImproperlyConfigured(f"the URL has an unknown option; valid: {', '.join(OPTIONS)}")
+        known = ", ".join((*OPTIONS, "tls"))
+        raise ImproperlyConfigured(f"the URL has an unknown option; valid: {known}")
     if not is_duration(options.get("timeout", "1")):
         raise ImproperlyConfigured("the timeout in the URL must be in seconds, such as 10")
     namespace = unquote(found["path"]) or "celery"
     if not re.fullmatch(r"[\w-]{1,40}", namespace, re.ASCII):
         raise ImproperlyConfigured("the URL's namespace must be 1 to 40 letters, digits, _ or -")
     token = unquote((found["user"] or "").rpartition(":")[2])
-    return Url(found["hosts"], namespace, bool(found["tls"] or options.get("ca")), token, **options)
+    return Url(found["hosts"], namespace, scheme, token, **options)
 
 
 def is_duration(text: str) -> bool:

@@ -113,7 +113,7 @@ def note_state(result: TaskResult, job: Job) -> None:
     if job.state == "leased":
         note_attempt(result, job.worker or "", moment(job.since or job.ts), job.attempts)
         return update(result, status=TaskResultStatus.RUNNING)
-    if job.state not in ("done", "dead", "cancelled"):
+    if job.state not in ("done", "dead", "cancelled", "purged"):
         return
     ended = job.died or (job.history[-1]["ended"] if job.history else job.ts)
     finished_at = max(moment(ended), result.last_attempted_at or result.enqueued_at)
