@@ -2,6 +2,7 @@
 //
 // Asks the nodes of a cluster until one of them answers. Every request can be repeated: messages have ids, and all other
 // requests are idempotent.
+import {readNodes} from "./addresses.js";
 import { noRoom, Refused, Unavailable } from "./errors.js";
 import { fromJson, toJson } from "./json.js";
 import { now, pause } from "./time.js";
@@ -68,15 +69,18 @@ export class Cluster {
     #hung = new Set();
     #options;
     #transport;
-    #hasRounded = false;
+    /** The id of the cluster that answered first, or of its restore. Other clusters refuse the requests. */
+    #clusterId = "";
     #reported = new Set();
     #lastToken = "";
     #isTokenFailing = false;
 
     /** @param {string | readonly string[] | undefined} nodes @param {import("./index.js").ClientOptions} options */
     constructor(nodes, options) {
-        this.#nodes = readNodes(String(nodes || "") || setting("DSMSG_NODES") || "8000,8001,8002");
-        this.#options = options;
+        const {token = setting("DSMSG_TOKEN"), ca = setting("DSMSG_CA")} = options;
+        const addresses = String(nodes || "") || setting("DSMSG_NODES") || "8000,8001,8002";
+        this.#nodes = readNodes(addresses, {hasCa : Boolean(ca), hasToken : Boolean(token)});
+        this.#options = {...options, token, ca};
         this.encode = options.encode;
     }
 
@@ -139,14 +143,18 @@ export class Cluster {
     }
 
     async #attempt(node, path, { method, json, end }, asking) {
-        const { ca = setting("DSMSG_CA") } = this.#options;
-        const transport = await (this.#transport ??= openTransport(ca));
+        const transport = await (this.#transport ??= openTransport(this.#options.ca));
         const token = await this.#token(end, asking.cancel);
         const body = typeof json === "function" ? json() : json;
         /** @type {Record<string, string>} */
         const headers = {};
         if (body) headers["Content-Type"] = "application/json";
         if (token) headers.Authorization = `Bearer ${token}`;
+        const expected = this.#clusterId;
+        // A page is told the id unasked. Its header would cost a preflight, which a node before release 2.0
+        // refuses.
+        if (expected || globalThis.process?.versions?.node)
+            headers["X-Dsmsg-Expected-Cluster"] = expected || "any";
         const ms = Math.min(answerMs + (body?.length ?? 0) / charactersPerMs, end - now());
         const limits = { ms, hangMs: this.#hangMs(node, asking), quietMs: asking.quietMs ?? 0, cancel: asking.cancel };
         const began = now();
@@ -163,9 +171,13 @@ export class Cluster {
             if (!asking.cancel?.aborted || now() - began > limits.hangMs)
                 this.#nodes = [...this.#nodes.filter((other) => other !== node), node];
             const { message, code } = error.cause ?? error; // fetch() itself says only that it failed
-            throw new Unavailable(`${error.node ?? node}: ${message || code}`);
+            const advice = /^(EPROTO|ERR_SSL_)/.test(code)
+                               ? "; if this node has no TLS, write its address with http://"
+                               : "";
+            throw new Unavailable(`${error.node ?? node}: ${String(message || code).trim()}${advice}`);
         }
         this.#hung.delete(node);
+        this.#noteCluster(node, expected, response.clusterId);
         const isRotated = response.status === 401 && token !== (await this.#token(end, asking.cancel));
         checkAnswer(node, response, answer, { isRotated, wantsResults: asking.wantsResults });
         // The node that has answered comes first from now on.
@@ -175,24 +187,28 @@ export class Cluster {
         return answer;
     }
 
+    /** Throws if another cluster has answered while this request was in flight. */
+    #noteCluster(node, expected, told)
+    {
+        if (!told || told === expected)
+            return;
+        if (expected === this.#clusterId)
+            this.#clusterId = told;
+        if (told !== this.#clusterId)
+            throw new Unavailable(
+                `${node}: this node belongs to another cluster than the one that answered first`);
+    }
+
     /** The timeout doubles whenever the node seemed to hang, so that a request eventually gets through a slow link. */
     #hangMs(node, { timeout = 30, urgency = timeout, trouble }) {
         if (this.#nodes.length === 1) return Infinity;
         return Math.min(hangMsMax, (urgency * 1000) / 3) * 2 ** (trouble.hangs.get(node) ?? 0);
     }
 
-    #parse(text) {
-        if (!text.startsWith("{")) return undefined;
-        if (this.#options.bigints) return fromJson(text);
-        return fromJson(text, () => {
-            if (this.#hasRounded || this.#options.bigints === false || !text.includes('"payload"')) return;
-            this.#hasRounded = true;
-            this.report("a large integer in a payload was rounded; create the client with { bigints: true } to read it");
-        });
-    }
+    #parse(text) { return text.startsWith("{") ? fromJson(text, this.#options) : undefined; }
 
     async #token(end, cancel) {
-        const { token: given = setting("DSMSG_TOKEN") } = this.#options;
+        const given = this.#options.token;
         if (typeof given !== "function") return readToken(given);
         return tokenFrom(() => this.#currentToken(given), end, cancel);
     }
@@ -247,17 +263,4 @@ function checkAnswer(node, { status, retryAfter }, answer, { isRotated, wantsRes
 /** An environment variable; undefined in browsers. */
 function setting(name) {
     return globalThis.process?.env?.[name];
-}
-
-/** The URLs in "https://a:8000,b:8000,8001": either all have https, or none. A port alone belongs to the host before it. */
-function readNodes(text) {
-    const scheme = text.includes("https://") ? "https://" : "http://";
-    let host = "127.0.0.1";
-    return text.split(",").map((node) => {
-        const named = node.trim().replace(scheme, "").replace(/\/$/, "");
-        host = /^\d+$/.test(named) ? `${host.replace(/:\d+$/, "")}:${named}` : named;
-        if (!/^[\w.:[\]-]+$/.test(host))
-            throw new TypeError("write nodes as http://127.0.0.1:8000, without a path or a password");
-        return scheme + host;
-    });
 }

@@ -1,22 +1,73 @@
 // SPDX-License-Identifier: MIT
 //
 // Checks a message and encodes it at once, so that the program may change its objects while the message waits.
-import { checkOptions } from "./errors.js";
-import { fromJson, kindOf } from "./json.js";
+import {fromJsonExactly, kindOf} from "./json.js";
+import {
+    anything,
+    checkOptions,
+    flag,
+    id,
+    listOf,
+    moment,
+    oneOf,
+    orNull,
+    rule,
+    seconds,
+    text,
+    whole
+} from "./options.js";
 import { isInJob } from "./origin.js";
 import { traceHeaders, withTrace } from "./tracing.js";
 import { bodyOf, checkBytes, messageJson, plainHeaders } from "./wire.js";
 
-export const draftFields = `payload recipient sender msg_id id_space ttl key delay at priority group headers
-    content_type ts clock job brief_id from_job`.split(/\s+/);
+const recipient = rule("a string that is not empty", (value) => typeof value === "string" && value !== "");
+const predecessor = rule("an id or a receipt", (value) => id.accepts(value?.msg_id ?? value));
+const jobRules = orNull({
+    name : text,
+    ref : id,
+    summary : text,
+    unique : id,
+    replace : flag,
+    attempts : whole,
+    backoff : listOf(seconds),
+    max_time : seconds,
+    after : listOf(predecessor, 'a list of ids, such as ["resize-1", receipt.msg_id]'),
+    after_failure : oneOf("hold", "cancel", "run"),
+});
 
-/** A draft that was copied from a stored message has these fields, too. The nodes ignore them. */
-const storedFields = `seq cluster_id original_ts corrected_ts receive_ts correction_metadata delivery_seq late clamped
-    term index lease attempt attempts expires expires_in died dead_reason state reason due worker since
-    time_left cancelling failed history progress result awaits predecessors more_predecessors successors
-    more_successors group_limit`.split(/\s+/);
-const knownFields = new Set(draftFields);
-const jobFields = ["name", "ref", "summary", "unique", "replace", "attempts", "backoff", "max_time", "after", "after_failure"];
+/** The options that the message of a schedule can have, too. */
+export const contentRules = orNull({
+    sender : text,
+    ttl : seconds,
+    key : id,
+    group : id,
+    content_type : text,
+    job : anything,
+    priority :
+        rule("a whole number from -9 to 9", (value) => Number.isInteger(value) && Math.abs(value) <= 9),
+    headers : rule("an object, a Map, or a list of pairs", (value) => typeof value === "object"),
+});
+
+/** The options of a message, besides its payload and its recipient. */
+export const messageRules = {
+    ...contentRules,
+    ...orNull({
+        msg_id : id,
+        id_space : text,
+        keep_first : flag,
+        delay : seconds,
+        at : moment,
+        ts : moment,
+        brief_id : flag,
+        from_job : flag,
+        clock : rule("an object with offset and error", (value) => kindOf(value) === "Object"),
+    }),
+};
+const draftRules = {
+    payload : anything,
+    recipient,
+    ...messageRules
+};
 
 /** A Date, or a Temporal value, as seconds. Any other value stays as it is. */
 export function secondsOf(value) {
@@ -32,27 +83,56 @@ export function withSeconds(options) {
 }
 
 /** Brings the fields of a draft, except its payload, into the form of the API. It changes `draft`. */
-export function normalize(draft, cluster) {
+export function normalize(draft)
+{
+    for (const name of Object.keys(draft))
+        if (draft[name] === null && name !== "payload")
+            delete draft[name];
+    if (draft.keep_first === false)
+        delete draft.keep_first;
     if (draft.headers) draft.headers = plainHeaders(draft.headers);
     for (const name of ["at", "delay", "ttl", "ts"])
         if (typeof draft[name] === "object") draft[name] = secondsOf(draft[name]);
-    if (draft.job === undefined || draft.job === null) return;
-    if (kindOf(draft.job) !== "Object") return cluster.reportOnce('"job" has no effect unless it is an object of options');
-    checkOptions(draft.job, jobFields, cluster);
+    if (draft.job === undefined)
+        return;
     draft.job = withSeconds(draft.job);
     for (const name of ["unique", "ref"]) if (name in draft.job) draft.job[name] = textOf(draft.job[name]);
-    if (draft.job.after === undefined || draft.job.after === null) return;
-    if (!Array.isArray(draft.job.after)) throw new TypeError('after must be a list of ids, such as ["resize-1", receipt.msg_id]');
+    if (draft.job.after === undefined || draft.job.after === null)
+        return;
     draft.job.after = draft.job.after.map((one) => textOf(one?.msg_id ?? one));
 }
 
-export function textOf(id) {
-    return typeof id === "number" || typeof id === "bigint" ? String(id) : id;
+export function textOf(value)
+{
+    return typeof value === "number" || typeof value === "bigint" ? String(value) : value;
 }
 
-/** A draft needs a recipient, or a misspelt "recipient" would make it a broadcast. @param {any} value */
+/** Whether a value is meant as a message, even if it is incomplete. @param {any} value */
 export function isDraft(value) {
-    return value?.payload !== undefined && Boolean(value.recipient);
+    return kindOf(value) === "Object" && ("payload" in value || "recipient" in value);
+}
+
+export function hasId({msg_id})
+{
+    return (msg_id ?? "") !== "";
+}
+
+/** Throws for a draft that could not be sent as it is written. @param {any} given */
+export function checkDraft(given)
+{
+    if (given?.seq)
+        throw new TypeError("this message is already stored; send its payload in a new message");
+    if (kindOf(given) === "Object")
+        checkOptions({...given, recipient : given.recipient || undefined}, draftRules);
+    if (given?.payload === undefined || typeof given.payload === "function" || !given.recipient)
+        throw new TypeError('a message needs a payload and a recipient; use "all" to broadcast');
+    checkJob(given.job);
+}
+
+export function checkJob(job)
+{
+    if (job !== undefined && job !== null)
+        checkOptions(job, jobRules, "job");
 }
 
 export class Encoded {
@@ -63,20 +143,15 @@ export class Encoded {
 
     /** @param {any} given @param {import("./cluster.js").Cluster} cluster */
     constructor(given, cluster, trace = traceHeaders()) {
-        if (!isDraft(given) || typeof given.payload === "function")
-            throw new TypeError('a message needs a payload and a recipient; use "all" to broadcast');
-        if (given.seq) throw new TypeError("this message is already stored; send its payload in a new message");
-        for (const name of Object.keys(given)) {
-            if (!knownFields.has(name) && !("receive_ts" in given && storedFields.includes(name)))
-                checkOptions({ [name]: given[name] }, draftFields, cluster);
-        }
+        checkDraft(given);
         checkBytes(given);
         const { msg_id, ...draft } = given;
-        normalize(draft, cluster);
-        if (typeof (msg_id ?? "") !== "string" && typeof msg_id !== "bigint" && !Number.isFinite(msg_id))
-            throw new TypeError("msg_id must be a string or a number");
-        /** If the program gave none, the client sets it before the message is sent. */
-        this.msg_id = typeof msg_id === "bigint" ? String(msg_id) : msg_id;
+        normalize(draft);
+        /**
+         * If the program gave none, the client sets it before the message is sent. A node would draw another
+         * for each retry.
+         */
+        this.msg_id = !hasId(given) ? undefined : typeof msg_id === "bigint" ? String(msg_id) : msg_id;
         this.key = draft.key;
         this.hasPredecessors = draft.job?.after?.length > 0;
         this.#draft = draft;
@@ -93,7 +168,7 @@ export class Encoded {
     toDraft() {
         const draft = { ...this.#draft, ...(this.sender && { sender: this.sender }), msg_id: this.msg_id };
         if (typeof draft.payload !== "object") return draft;
-        const sent = fromJson(this.#json);
+        const sent = fromJsonExactly(this.#json);
         return { ...draft, payload: draft.content_type ? bodyOf(sent).data : sent.payload };
     }
 }

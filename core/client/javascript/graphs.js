@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 //
 // Jobs that wait for others: the short form of a graph, and the lists of a job's predecessors and successors.
-import { isDraft } from "./drafts.js";
+import {checkDraft, hasId} from "./drafts.js";
 
 export const needsGraphs = "jobs that wait for others need release 1.2 on every node; upgrade the cluster";
 
@@ -17,8 +17,11 @@ class Graph {
     andThen(drafts, ...more) {
         if (more.length > 0) throw new TypeError("a stage is one argument; put its messages into a list");
         const stage = drafts?.[Symbol.iterator] ? [...drafts] : [drafts];
-        if (!stage.every((one) => isGraph(one) || isDraft(one)))
+        if (!stage.every((one) => typeof one === "object" && one !== null && !Array.isArray(one)))
             throw new TypeError("a stage must be a message with a payload and a recipient, a graph, or a list of them");
+        for (const one of stage)
+            if (!isGraph(one))
+                checkDraft(one);
         return new Graph([...this[stagesKey], stage]);
     }
 }
@@ -31,7 +34,11 @@ export function isGraph(value) {
     return value?.[stagesKey] !== undefined;
 }
 
-/** The drafts in their order, with ids and `after`. @param {(place: number) => string} idOf places count from 1 */
+/**
+ * The drafts in their order, with ids and `after`.
+ * @param {(place: number) => {msg_id: string, keep_first?: boolean}} idOf for a draft without an id; places
+ *     count from 1
+ */
 export function draftsIn(graph, idOf) {
     const drafts = [];
     /** Gives the ids of the part's last jobs. */
@@ -44,10 +51,10 @@ export function draftsIn(graph, idOf) {
             }
             return last;
         }
-        const msg_id = (part.msg_id ?? "") === "" ? idOf(drafts.length + 1) : part.msg_id;
+        const naming = hasId(part) ? {msg_id : part.msg_id} : idOf(drafts.length + 1);
         const job = before.length > 0 ? { ...part.job, after: before.concat(part.job?.after ?? []) } : part.job;
-        drafts.push({ ...part, msg_id, job });
-        return [msg_id];
+        drafts.push({...part, ...naming, job});
+        return [ naming.msg_id ];
     }
     add(graph, []);
     return drafts;

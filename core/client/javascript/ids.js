@@ -1,28 +1,15 @@
 // SPDX-License-Identifier: MIT
 //
 // Generates ids. The cluster deduplicates by id, so a message gets one before it is sent, and keeps it in retries.
-/* global btoa */
+/* global btoa, crypto */
 const poolBytes = 1024; // a call of getRandomValues() costs more than its bytes
 let pool = "";
 let used = 0;
-let webCrypto, loading;
-
-/** Must be awaited before ids are made. Node 18 has Web Crypto only in a module, not as a global. */
-export function loadCrypto() {
-    return (loading ??= (async () => {
-        webCrypto = globalThis.crypto ?? (await import("./node.js")).webcrypto;
-    })());
-}
-
-/** Whether ids can be made without awaiting loadCrypto(). In Node 18 that is false at first. */
-export function hasCrypto() {
-    return (webCrypto ??= globalThis.crypto) !== undefined;
-}
 
 /** 128 random bits. Pages that are served over plain http have no randomUUID(). */
 export function newId() {
     if (used === pool.length) {
-        pool = hex(webCrypto.getRandomValues(new Uint8Array(poolBytes)));
+        pool = hex(crypto.getRandomValues(new Uint8Array(poolBytes)));
         used = 0;
     }
     return pool.slice(used, (used += 32));
@@ -30,7 +17,7 @@ export function newId() {
 
 /** A secret of Standard Webhooks. */
 export function newSecret() {
-    return `whsec_${btoa(String.fromCharCode(...webCrypto.getRandomValues(new Uint8Array(32))))}`;
+    return `whsec_${btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(32))))}`;
 }
 
 /** An id that also tells id spaces apart: "@SPACE/ID", or the msg_id in the common space. */
@@ -48,7 +35,7 @@ export async function successorId(cause, recipient, number) {
 /** As successorId(), for the places in a graph. The ids are short, so that 100 000 fit into `after`. */
 export async function graphIds(cause, number) {
     const digest = (await sha256(cause)).slice(0, 24);
-    return (place) => `out${number > 1 ? number : ""}:${place}:${digest}`;
+    return (place) => ({msg_id : `out${number > 1 ? number : ""}:${place}:${digest}`, keep_first : true});
 }
 
 /** @param {string} text */
@@ -58,7 +45,7 @@ export function byteLength(text) {
 
 /** @param {string} text */
 export async function sha256(text) {
-    return hex(new Uint8Array(await webCrypto.subtle.digest("SHA-256", new TextEncoder().encode(text))));
+    return hex(new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(text))));
 }
 
 /** @param {Uint8Array} bytes */

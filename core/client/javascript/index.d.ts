@@ -70,11 +70,16 @@ export interface Draft<T = unknown> {
     recipient: string;
     sender?: string;
     /** The deduplication id: each id is stored once. Default: random. */
-    msg_id?: string;
+    msg_id?: string|number|bigint;
+    /**
+     * If the id belongs to a message with other content, keep that one instead of throwing Refused with the
+     * code "conflict".
+     */
+    keep_first?: boolean;
     /** Seconds until the message is removed. */
     ttl?: number;
     /** Workers get jobs with the same key one at a time, in order. */
-    key?: string;
+    key?: string|number|bigint;
     /** Seconds until the job is due. */
     delay?: number;
     /** When the job is due: a date, or a Unix timestamp in seconds. */
@@ -82,7 +87,7 @@ export interface Draft<T = unknown> {
     /** From -9 to 9, by default 0. Workers get higher priorities first. */
     priority?: number;
     /** Within one priority, a queue serves its groups round-robin. */
-    group?: string;
+    group?: string|number|bigint;
     headers?: DraftHeaders;
     /** The payload is stored as bytes with this content type. A string is stored as UTF-8. */
     content_type?: string;
@@ -109,7 +114,7 @@ export interface Receipt {
     seq: number;
     /** The id was known, so this request stored nothing. */
     duplicate?: boolean;
-    /** The id belongs to an earlier message with a different payload. */
+    /** With `keep_first`: the id belongs to an earlier message with other content. */
     content_differs?: boolean;
     /** Nothing was stored: `seq` and `msg_id` identify the open job with the same unique name. */
     already_open?: boolean;
@@ -186,19 +191,24 @@ export interface WorkOptions {
 export interface ClientOptions {
     /** A function is called for each request, so that the token can be rotated. */
     token?: string | (() => string | Promise<string>);
-    /** A file with the CA certificate of https nodes, in Node only. */
+    /**
+     * A file with the CA certificate of the nodes, in Node only. With it, an address without a scheme means
+     * https.
+     */
     ca?: string;
     /** Receives the client's warnings. Default: the console. */
     onProblem?: (sentence: string) => void;
     /** Called for each Date, and each value that JSON cannot represent. Returns the value to send instead, or undefined. */
     encode?: (value: unknown) => unknown;
-    /** Integers beyond Number.MAX_SAFE_INTEGER are read as BigInts instead of being rounded. */
+    /**
+     * Integers beyond Number.MAX_SAFE_INTEGER are read as BigInts. With false, they are rounded to Numbers.
+     */
     bigints?: boolean;
 }
 
 /** A job with its state in the queue. Times are Unix timestamps in seconds. */
 export interface Job extends Omit<Message, "cluster_id" | "attempt" | "signal"> {
-    state: "ready" | "delayed" | "blocked" | "leased" | "dead" | "cancelled" | "done";
+    state: "ready"|"delayed"|"blocked"|"leased"|"dead"|"cancelled"|"purged"|"done";
     attempts: number;
     /** Why the last attempt failed. */
     reason: string | null;
@@ -367,7 +377,10 @@ export interface JobQueue {
     predecessors(which: WhichJob): AsyncGenerator<Predecessor, void, void>;
     /** The jobs that wait for this job, except in queues that the token may not see. */
     successors(which: WhichJob): AsyncGenerator<Successor, void, void>;
-    /** Returns the job when it is done. Throws JobFailed if it is dead, failed or cancelled, and Unavailable after `timeout`. */
+    /**
+     * Returns the job when it is done. Throws JobFailed if it ends in any other way, and Unavailable after
+     * `timeout`.
+     */
     wait(which: WhichJob, options?: Pick<SendOptions, "timeout" | "signal">): Promise<Job>;
     /** Cancels a job. Throws Refused with the status 409 if the job is done, or if it is leased and `running` is not set. */
     cancel(which: WhichJob, options?: { running?: boolean }): Promise<Job>;
@@ -388,16 +401,16 @@ export interface JobQueue {
     revive(reason?: string, options?: { name?: string }): Promise<number>;
     /** Purges the dead jobs, and returns how many. The arguments select as in revive(). */
     purgeDead(reason?: string, options?: { name?: string }): Promise<number>;
-    /** Purges all jobs, and returns how many. A purged job does not run again, and its state then reads "done". */
+    /** Purges all jobs, and returns how many. A purged job does not run again, and its state is "purged". */
     purge(): Promise<number>;
     /** Creates or replaces a schedule. `cron` is a cron expression, or an interval in seconds. */
     schedule(
         name: string,
-        cron: string | number,
+        cron: string|number,
         payload?: unknown,
-        options?: Partial<Pick<Schedule, "timezone" | "missed" | "overlap"> & Pick<Draft, "recipient">> &
-            Omit<Draft, "payload" | "recipient" | "msg_id" | "delay" | "at">,
-    ): Promise<Schedule>;
+        options?: Partial<Pick<Schedule, "timezone"|"missed"|"overlap">&Pick<Draft, "recipient">>&
+        Omit<Draft, "payload"|"recipient"|"msg_id"|"keep_first"|"delay"|"at"|"brief_id"|"from_job">,
+        ): Promise<Schedule>;
     schedules(): Promise<Schedule[]>;
     /** Removes a schedule, and returns whether it existed. Jobs that it has sent remain. */
     unschedule(name: string): Promise<boolean>;
@@ -573,7 +586,7 @@ export class Refused extends Failure {}
 /** The request timed out without a definite response. It may or may not have taken effect. */
 export class Unavailable extends Failure {}
 
-/** The awaited job is dead, failed or cancelled. */
+/** The awaited job is dead, failed, cancelled or purged. */
 export class JobFailed extends Failure {
     job: Job;
 }

@@ -2,27 +2,72 @@
 //
 // A client of dsmsg, a fault-tolerant message broker, with the names of its HTTP API. index.d.ts describes
 // it.
-import { Cluster } from "./cluster.js";
-import { Encoded, secondsOf } from "./drafts.js";
-import { Endpoint, listEndpoints } from "./endpoints.js";
-import { checkOptions, Dead, JobFailed, Postpone, Refused, Result, Retry, Unavailable } from "./errors.js";
-import { draftsIn, isGraph, parallel } from "./graphs.js";
-import { hasCrypto, loadCrypto, newId, uniqueId } from "./ids.js";
-import { kindOf } from "./json.js";
-import { asJob } from "./origin.js";
-import { Outbox } from "./outbox.js";
-import { answering, ask } from "./questions.js";
-import { JobQueue, listQueues } from "./queues.js";
-import { inbox, subscribe } from "./readers.js";
-import { checkTimeout, startTimer, stopTimer } from "./time.js";
-import { batchSuccess, byName, checkHandler, success } from "./settlements.js";
-import { traced } from "./tracing.js";
-import { bodyOf } from "./wire.js";
-import { Worker } from "./worker.js";
+import {Cluster} from "./cluster.js";
+import {Encoded, messageRules, secondsOf} from "./drafts.js";
+import {Endpoint, listEndpoints} from "./endpoints.js";
+import {Dead, JobFailed, Postpone, Refused, Result, Retry, Unavailable} from "./errors.js";
+import {draftsIn, isGraph, parallel} from "./graphs.js";
+import {newId, uniqueId} from "./ids.js";
+import {kindOf} from "./json.js";
+import {
+    anything,
+    callback,
+    check,
+    checkOptions,
+    flag,
+    oneOf,
+    orNull,
+    rule,
+    seconds,
+    signal,
+    text,
+    timeout
+} from "./options.js";
+import {asJob} from "./origin.js";
+import {Outbox} from "./outbox.js";
+import {answering, ask} from "./questions.js";
+import {JobQueue, listQueues} from "./queues.js";
+import {inbox, subscribe} from "./readers.js";
+import {batchSuccess, byName, checkHandler, success} from "./settlements.js";
+import {startTimer, stopTimer} from "./time.js";
+import {traced} from "./tracing.js";
+import {bodyOf} from "./wire.js";
+import {Worker} from "./worker.js";
 
-export { bodyOf, Dead, JobFailed, parallel, Postpone, Refused, Result, Retry, Unavailable, uniqueId };
+export {bodyOf, Dead, JobFailed, parallel, Postpone, Refused, Result, Retry, Unavailable, uniqueId};
 
 const questionTtlSeconds = 86_400;
+
+const isAddress = (value) => typeof value === "string" || kindOf(value) === "URL";
+const nodesRule = rule("a string, or a list of strings",
+                       (value) => (Array.isArray(value) ? value : [ value ?? "" ]).every(isAddress));
+const clientRules = {
+    ...orNull({
+        token : rule("a string or a function", (value) => text.accepts(value) || callback.accepts(value)),
+        ca : rule("the name of a file", isAddress),
+    }),
+    onProblem : callback,
+    encode : callback,
+    bigints : flag,
+};
+const sendRules = {
+    ack : oneOf("leader", "quorum", "all"),
+    timeout,
+    signal
+};
+const sendOneRules = {
+    ...messageRules,
+    ...sendRules
+};
+const workRules = {
+    jobs : rule("a whole number, 1 or more", (value) => Number.isInteger(value) && value >= 1),
+    ...orNull({lease : seconds}),
+    worker : text,
+    signal,
+    drain : flag,
+};
+const sizeRule =
+    rule("a whole number from 1 to 1000", (value) => Number.isInteger(value) && value >= 1 && value <= 1000);
 
 /** @implements {import("./index.js").Client} */
 export class Client {
@@ -35,12 +80,16 @@ export class Client {
     #busy = new Set();
 
     constructor(nodes, options = {}) {
+        check("nodes", nodes, nodesRule);
+        checkOptions(options, clientRules);
         this.#cluster = new Cluster(nodes, options);
-        checkOptions(options, ["token", "ca", "onProblem", "encode", "bigints"], this.#cluster);
         this.#outbox = new Outbox(this.#cluster);
     }
 
-    async send(payload, recipient, { ack, timeout, signal, ...more } = {}) {
+    async send(payload, recipient, options = {})
+    {
+        checkOptions(options, sendOneRules);
+        const {ack, timeout, signal, ...more} = /** @type {any} */ (options);
         return (await this.sendMany([{ payload, recipient, ...more }], { ack, timeout, signal }))[0];
     }
 
@@ -63,7 +112,7 @@ export class Client {
     async work(queue, handlers, options = {}) {
         const handler = byName(handlers);
         checkHandler(handler);
-        checkOptions(options, ["jobs", "lease", "worker", "signal", "drain"], this.#cluster);
+        checkOptions(options, workRules);
         const handle = async ([message], [job]) => {
             const returned = await handler(message);
             return [returned === undefined ? { do: "done" } : await success(this.#cluster, this.#outbox, job, returned)];
@@ -71,21 +120,22 @@ export class Client {
         return this.#track(this.#work(queue, traced(queue, false, handle), { ...options, size: 1 }));
     }
 
-    async workBatches(queue, handler, { size = 100, ...options } = {}) {
+    async workBatches(queue, handler, options = {})
+    {
         checkHandler(handler);
-        checkOptions(options, ["size", "jobs", "lease", "worker", "signal", "drain"], this.#cluster);
-        if (!Number.isInteger(size) || size < 1 || size > 1000)
-            throw new TypeError("size must be a whole number from 1 to 1000");
+        checkOptions(options, {size : sizeRule, ...workRules});
         const handle = async (messages, jobs) => batchSuccess(this.#cluster, this.#outbox, jobs, await handler(messages));
-        return this.#track(this.#work(queue, traced(queue, true, handle), { ...options, size }));
+        return this.#track(
+            this.#work(queue, traced(queue, true, handle), {...options, size : options.size ?? 100}));
     }
 
-    async ask(payload, recipient, { ack, timeout, signal, ttl = questionTtlSeconds, ...more } = {}) {
+    async ask(payload, recipient, options = {})
+    {
         this.#checkOpen();
-        checkTimeout(timeout);
+        checkOptions(options, sendOneRules);
+        const {ack, timeout, signal, ttl = questionTtlSeconds, ...more} = /** @type {any} */ (options);
         if (more.sender) throw new TypeError("a question cannot have a sender, because that field holds the reply address");
-        const question = new Encoded({ payload, recipient, ttl, ...more }, this.#cluster);
-        await loadCrypto();
+        const question = new Encoded({payload, recipient, ttl, ...more}, this.#cluster);
         return ask(this.#cluster, this.#outbox, question, this.#closed.signal, { ack, timeout, signal });
     }
 
@@ -95,7 +145,7 @@ export class Client {
     }
 
     queue(name, options = {}) {
-        checkOptions(options, ["id_space"], this.#cluster);
+        checkOptions(options, {id_space : text});
         return new JobQueue(this.#cluster, name, options.id_space, this.#closed.signal);
     }
 
@@ -111,18 +161,21 @@ export class Client {
         return listEndpoints(this.#cluster, options);
     }
 
-    async request(method, path, { body, timeout, signal, ...unknown } = {}) {
-        checkOptions(unknown, ["body", "timeout", "signal"], this.#cluster);
-        checkTimeout(timeout);
-        return this.#cluster.request(method, path, { body, timeout, signal });
+    async request(method, path, options = {})
+    {
+        check("method", method, text);
+        check("path", path, text);
+        checkOptions(options, {body : anything, timeout, signal});
+        return this.#cluster.request(method, path, options);
     }
 
     async stop(options) {
         // Used as a listener, stop() gets an event or the name of a signal instead of options.
-        if (kindOf(options) === "Object") checkOptions(options, ["timeout"], this.#cluster);
-        const timeout = options?.timeout;
-        checkTimeout(timeout);
-        const timer = timeout === undefined ? undefined : startTimer(() => this.#deadline.abort(), timeout * 1000);
+        if (kindOf(options) === "Object")
+            checkOptions(options, {timeout});
+        const limit = options?.timeout;
+        const timer =
+            limit === undefined ? undefined : startTimer(() => this.#deadline.abort(), limit * 1000);
         this.#stopped.abort();
         while (this.#busy.size > 0) await Promise.allSettled(this.#busy);
         stopTimer(timer);
@@ -132,28 +185,24 @@ export class Client {
         this.#outbox.hurry();
         await this.stop(options); // handlers may send until they end
         this.#closed.abort();
-        await loadCrypto(); // sends that wait for it reach the outbox first
         await this.#outbox.drain();
         await this.#cluster.close();
     }
 
     async #send(given, options, kind) {
         this.#checkOpen();
-        checkOptions(options, ["ack", "timeout", "signal"], this.#cluster);
-        checkTimeout(options.timeout);
+        checkOptions(options, sendRules);
+        if (!isGraph(given) && !Array.isArray(given))
+            throw new TypeError("the messages must be a list, or a graph");
         const sending = { ack: options.ack, timeout: options.timeout, signal: options.signal, isGraph: kind.isGraph };
-        const encode = () => (isGraph(given) ? draftsIn(given, newId) : given).map((draft) => new Encoded(draft, this.#cluster));
-        const encoded = isGraph(given) && !hasCrypto() ? undefined : encode(); // the text of a graph has its ids
-        await loadCrypto();
-        const messages = encoded ?? encode();
+        const drafts = isGraph(given) ? draftsIn(given, () => ({msg_id : newId()})) : given;
+        const messages = Array.from(drafts, (draft) => new Encoded(draft, this.#cluster));
         for (const message of messages) message.msg_id ??= newId();
         return messages.length > 0 ? this.#outbox.send(messages, sending) : [];
     }
 
     async #work(queue, handle, { jobs = 1, size, lease, worker = "", signal, drain = false }) {
-        if (!(jobs >= 1 && jobs < Infinity)) throw new TypeError("jobs must be a number, 1 or more");
-        await loadCrypto();
-        const options = { jobs: Math.floor(jobs), size, lease: secondsOf(lease) ?? undefined, worker, drain };
+        const options = {jobs, size, lease : secondsOf(lease) ?? undefined, worker, drain};
         const inJob = await asJob(handle);
         await new Worker(this.#cluster, queue, inJob, options).run([signal, this.#stopped.signal], this.#deadline.signal);
     }

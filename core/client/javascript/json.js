@@ -19,7 +19,7 @@ export function toJson(value, encode) {
         if (digits && Number(digits) === given) return digits;
         const value = replaced(given, name);
         if (typeof value === "bigint") return String(value);
-        if (typeof value !== "object" || value === null || JSON["isRawJSON"]?.(value))
+        if (typeof value !== "object" || value === null || JSON["isRawJSON"](value))
             return JSON.stringify(value) ?? "null";
         if (parents.includes(given)) throw new TypeError(`"${name}" is a circular reference, which JSON cannot represent`);
         parents.push(given);
@@ -69,36 +69,34 @@ function isSayable(value) {
     return kind !== "Error" && kind !== "Promise" && !ArrayBuffer.isView(value) && Object.keys(value).length > 0;
 }
 
-/** The text with each integer that a Number cannot hold replaced by what `replace` gives. */
-function replaceLarge(text, replace) {
-    if (!/[:,[\s]-?\d{16}/.test(text)) return text;
-    let isInString = false;
-    return text.replace(/\\.|"|-?\d[\d.eE+-]{15,}/g, (token) => {
-        if (token === '"') isInString = !isInString;
-        return !isInString && /^-?\d+$/.test(token) && !Number.isSafeInteger(Number(token)) ? replace(token) : token;
+/**
+ * Gives integers that a Number cannot hold as BigInts. Without `bigints` they are Numbers, whose digits
+ * toJson() still knows.
+ * @param {string} text a JSON object
+ */
+export function fromJson(text, {bigints = true} = {})
+{
+    if (!/[:,[\s]-?\d{16}/.test(text))
+        return JSON.parse(text); // several times faster without a reviver
+    return JSON.parse(text, function(name, value, {source = ""} = {}) {
+        if (typeof value !== "number" || Number.isSafeInteger(value) || !/^-?\d+$/.test(source))
+            return value;
+        if (bigints)
+            return BigInt(source);
+        rounded.set(this, (rounded.get(this) ?? new Map()).set(name, source));
+        return value;
     });
 }
 
 /**
- * Gives large integers as BigInts. With `onRounded` they are Numbers, whose digits toJson() still knows.
- * @param {string} text a JSON object @param {() => void} [onRounded]
+ * As fromJson(), but toJson() writes every number as it stands in `text`, such as 1.50. @param {string} text
  */
-export function fromJson(text, onRounded) {
-    const mark = `integer ${Math.random()} `;
-    const marked = replaceLarge(text, (digits) => `"${mark}${digits}"`);
-    const root = JSON.parse(marked);
-    // A reviver is recursive, and would overflow the stack in a deeply nested payload.
-    for (const open = marked === text ? [] : [root]; open.length > 0; ) {
-        const parent = open.pop();
-        for (const [name, value] of Object.entries(parent)) {
-            if (typeof value === "object" && value !== null) open.push(value);
-            if (typeof value !== "string" || !value.startsWith(mark)) continue;
-            const digits = value.slice(mark.length);
-            parent[name] = onRounded ? Number(digits) : BigInt(digits);
-            if (!onRounded) continue;
-            rounded.set(parent, (rounded.get(parent) ?? new Map()).set(name, digits));
-            onRounded();
-        }
-    }
-    return root;
+export function fromJsonExactly(text)
+{
+    return JSON.parse(text, (_, value, {source = ""} = {}) => {
+        if (typeof value !== "number" ||
+            (source === String(value) && Math.abs(value) <= Number.MAX_SAFE_INTEGER))
+            return value;
+        return /^-?[1-9]\d*$/.test(source) ? BigInt(source) : JSON["rawJSON"](source);
+    });
 }

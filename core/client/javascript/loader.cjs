@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 //
-// require("dsmsg") for the versions of Node that cannot require ES modules: those before 20.19 and 22.12. The client
+// require("dsmsg") where ES modules cannot be required, as in Jest. The client
 // exists once, as ES modules that browsers load, too. This file rewrites their imports and exports while it loads them.
 // So these modules use only `import { a, b as c } from`, `import()`, `export { a }`, and `export` before a declaration.
 "use strict";

@@ -3,19 +3,18 @@
 // The parts that need Node. Browsers never load this file. Node's own fetch() is several times slower than node:http,
 // cannot close its connections, and trusts only the authorities that Node was started with.
 import { AsyncLocalStorage } from "node:async_hooks";
-import { Buffer } from "node:buffer";
-import { webcrypto } from "node:crypto";
+import {Buffer} from "node:buffer";
 import { readFile } from "node:fs/promises";
 import { Agent, request } from "node:http";
 import { Agent as SecureAgent } from "node:https";
 
-export { AsyncLocalStorage, webcrypto };
+export {AsyncLocalStorage};
 
 const redirectsMax = 5;
 
 /** @param {string} [ca] a file @returns {Promise<import("./transport.js").Transport>} */
 export async function openConnections(ca) {
-    // With allowPartialTrustChain, `ca` may be an intermediate authority. Node before 20.18 ignores the option.
+    // With allowPartialTrustChain, `ca` may be an intermediate authority.
     const trust = ca && { ca: await readFile(ca), allowPartialTrustChain: true };
     const plain = new Agent({ keepAlive: true });
     const secure = new SecureAgent({ ...trust, keepAlive: true });
@@ -46,13 +45,14 @@ function exchange(url, { method, headers, body, signal }, agent) {
     return new Promise((resolve, reject) => {
         const bytes = body === undefined ? undefined : Buffer.from(body);
         const all = bytes ? { ...headers, "Content-Length": bytes.length } : headers;
-        const asked = request(url, { method, headers: all, signal, agent }, (answer) => {
-            const { location, "retry-after": retryAfter } = answer.headers;
+        const asked = request(url, {method, headers : all, signal, agent}, (answer) => {
+            const {location, "retry-after" : retryAfter, "x-dsmsg-cluster-id" : clusterId} = answer.headers;
             let text = "";
             answer.setEncoding("utf8");
             answer.on("data", (part) => (text += part));
             answer.on("error", reject);
-            answer.on("end", () => resolve({ status: answer.statusCode, location, retryAfter, text }));
+            answer.on("end",
+                      () => resolve({status : answer.statusCode, location, retryAfter, clusterId, text}));
         });
         asked.on("error", reject);
         asked.end(bytes);

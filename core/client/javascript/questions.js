@@ -84,6 +84,15 @@ export function answering(name, handler) {
         if (!sender || sender === "unknown" || msg_id.startsWith("re:") || byteLength(msg_id) > questionIdBytesMax)
             return undefined;
         const content_type = isBytes(payload) ? "application/octet-stream" : undefined;
-        return { payload, content_type, recipient: sender, sender: name, msg_id: `re:${msg_id}`, ttl: ttl ?? undefined };
+        // A question that is handled twice may get another answer.
+        return {
+            payload,
+            content_type,
+            recipient : sender,
+            sender : name,
+            msg_id : `re:${msg_id}`,
+            keep_first : true,
+            ttl
+        };
     };
 }

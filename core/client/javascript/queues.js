@@ -2,13 +2,54 @@
 //
 // Shows and changes a queue: its numbers, settings, jobs and schedules.
 import { Serialized } from "./cluster.js";
-import { draftFields, normalize, secondsOf, textOf, withSeconds } from "./drafts.js";
-import { checkNames, checkOptions, JobFailed, nameInUrl, Unavailable } from "./errors.js";
+import {checkJob, contentRules, normalize, secondsOf, textOf, withSeconds} from "./drafts.js";
+import {JobFailed, nameInUrl, Unavailable} from "./errors.js";
 import { linksOf } from "./graphs.js";
-import { checkTimeout, now, onAbort, pause } from "./time.js";
+import {
+    check,
+    checkOptions,
+    checkSettings,
+    flag,
+    id,
+    moment,
+    oneOf,
+    rule,
+    seconds,
+    signal,
+    text,
+    timeout,
+    whole
+} from "./options.js";
+import {now, onAbort, pause} from "./time.js";
 import { checkBytes, messageJson, withMember } from "./wire.js";
 
 const pollSeconds = 4;
+const waitRules = {
+    timeout,
+    signal
+};
+const labelRules = {
+    name : text,
+    ref : id
+};
+const selectionRules = {
+    ...labelRules,
+    state : text,
+    reason : text
+};
+const scheduleRules = {
+    ...contentRules,
+    recipient : text,
+    timezone : text,
+    missed : oneOf("once", "skip"),
+    overlap : oneOf("allow", "skip")
+};
+const ticksRule = rule("a cron expression, or a number of seconds",
+                       (value) => text.accepts(value) || seconds.accepts(value));
+
+/** A job or an event is named by an id, or by anything with a seq. */
+export const whichRule =
+    rule("an id, or an object with a seq", (value) => id.accepts(value) || whole.accepts(value?.seq));
 
 /** @typedef {import("./index.js").JobQueue} Described */
 
@@ -31,6 +72,7 @@ export class JobQueue {
     }
 
     async configure(settings) {
+        checkSettings(settings);
         return (await this.#ask("PUT", "", withSeconds(settings))).settings;
     }
 
@@ -43,6 +85,8 @@ export class JobQueue {
     }
 
     async configureGroup(group, limits) {
+        check("group", group, id);
+        checkSettings(limits, [ "group" ]);
         await this.#ask("POST", "/groups", { ...withSeconds(limits), group: textOf(group) });
     }
 
@@ -71,8 +115,11 @@ export class JobQueue {
     }
 
     /** @param {any} state @param {any} options */
-    async *jobs(state, { reason = "", name, ref, ...unknown } = {}) {
-        checkNames(unknown, ["reason", "name", "ref"]);
+    async * jobs(state, options = {})
+    {
+        check("state", state ?? "", text);
+        checkOptions(options, {reason : text, ...labelRules});
+        const {reason = "", name, ref} = options;
         let page;
         do {
             const asked = { state: state ?? undefined, ...labels({ name, ref }), reason, after: page?.next_after, limit: 200 };
@@ -94,9 +141,10 @@ export class JobQueue {
     }
 
     /** @param {any} which @param {any} options */
-    async wait(which, { timeout = 30, signal, ...unknown } = {}) {
-        checkNames(unknown, ["timeout", "signal"]);
-        checkTimeout(timeout);
+    async wait(which, options = {})
+    {
+        checkOptions(options, waitRules);
+        const {timeout = 30, signal} = options;
         const path = `/queue/${nameInUrl(this.name)}/job?${this.#query(which)}`;
         for (const end = now() + timeout * 1000; ; ) {
             const asked = now();
@@ -110,15 +158,17 @@ export class JobQueue {
             if (!answer) throw new Unavailable("the client is closed");
             const { job } = answer;
             if (job.state === "done" && !job.failed) return job;
-            if (["dead", "cancelled", "done"].includes(job.state)) throw new JobFailed(job);
+            if ([ "dead", "cancelled", "purged", "done" ].includes(job.state))
+                throw new JobFailed(job);
             if (now() >= end) throw new Unavailable(`job ${job.msg_id} is still ${job.state}; wait again`);
             await pause(asked + 200 - now(), signal); // a node may answer early
         }
     }
 
-    async cancel(which, { running = false, ...unknown } = {}) {
-        checkOptions(unknown, ["running"], this.#cluster);
-        return this.#change(which, { do: "cancel", running: running || undefined });
+    async cancel(which, options = {})
+    {
+        checkOptions(options, {running : flag});
+        return this.#change(which, {do : "cancel", running : options.running || undefined});
     }
 
     runNow(which) {
@@ -129,39 +179,53 @@ export class JobQueue {
         return this.#change(which, { do: "rerun" });
     }
 
-    reschedule(which, when) {
-        return this.#change(which, { ...withSeconds(when ?? {}), do: "reschedule" });
+    async reschedule(which, when = {})
+    {
+        checkOptions(when, {delay : seconds, at : moment});
+        return this.#change(which, {...withSeconds(when), do : "reschedule"});
     }
 
-    async cancelAll(which) {
+    async cancelAll(which = {})
+    {
+        checkOptions(which, selectionRules);
         return (await this.#ask("POST", "/jobs", { ...which, ...labels(which), do: "cancel" })).changed;
     }
 
-    async rerunAll(which) {
+    async rerunAll(which = {})
+    {
+        checkOptions(which, selectionRules);
         return (await this.#ask("POST", "/jobs", { ...which, ...labels(which), do: "rerun" })).changed;
     }
 
     /** @param {any} reason @param {any} options */
-    async revive(reason, { name, ...unknown } = {}) {
-        checkNames(unknown, ["name"]);
-        return (await this.#ask("POST", "/revive", { reason: checked(reason), ...labels({ name }) })).revived;
+    async revive(reason, options = {})
+    {
+        checkOptions(options, {name : text});
+        return (await this.#ask("POST", "/revive", {reason : checked(reason), ...labels(options)})).revived;
     }
 
     /** @param {any} reason @param {any} options */
-    async purgeDead(reason, { name, ...unknown } = {}) {
-        checkNames(unknown, ["name"]);
-        return (await this.#ask("DELETE", query({ only: "dead", reason: checked(reason), ...labels({ name }) }))).settled;
+    async purgeDead(reason, options = {})
+    {
+        checkOptions(options, {name : text});
+        return (await this.#ask("DELETE",
+                                query({only : "dead", reason : checked(reason), ...labels(options)})))
+            .settled;
     }
 
     async purge() {
         return (await this.#ask("DELETE")).settled;
     }
 
-    async schedule(name, cron, payload, options) {
-        const { timezone, missed, overlap, ...more } = options ?? {};
-        checkNames(more, [...draftFields, "timezone", "missed", "overlap"]);
+    async schedule(name, cron, payload, options = {})
+    {
+        check("name", name, text);
+        check("cron", cron, ticksRule);
+        checkOptions(options, scheduleRules);
+        const {timezone, missed, overlap, ...more} = /** @type {any} */ (options);
+        checkJob(more.job);
         const draft = { ...more, payload };
-        normalize(draft, this.#cluster);
+        normalize(draft);
         checkBytes(draft);
         const message = messageJson(draft, this.#cluster.encode);
         const ticks = typeof cron === "string" ? { cron } : { every: secondsOf(cron) };
@@ -174,13 +238,16 @@ export class JobQueue {
     }
 
     async unschedule(name) {
+        check("name", name, text);
         return (await this.#ask("DELETE", `/schedules${query({ name })}`)).removed > 0;
     }
 
     /** `which`: an id, or anything with a seq, such as a receipt. */
     #naming(which) {
-        if (typeof which === "object") return { seq: which?.seq };
-        return { id: which === undefined ? which : String(which), id_space: this.#idSpace };
+        check("the job", which, whichRule);
+        if (typeof which === "object")
+            return {seq : which.seq};
+        return {id : String(which), id_space : this.#idSpace};
     }
 
     /** query() would leave out the empty name of the common space. */
@@ -202,8 +269,10 @@ export class JobQueue {
     }
 }
 
-export async function* listQueues(cluster, { search = "", sort = "name", ...unknown }) {
-    checkNames(unknown, ["search", "sort"]);
+export async function* listQueues(cluster, options)
+{
+    checkOptions(options, {search : text, sort : text});
+    const {search = "", sort = "name"} = options;
     let place = {};
     for (let count = 0; ; ) {
         const { queues, more } = await cluster.request("GET", `/queues${query({ search, sort, ...place })}`);

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: MIT
 //
 // Subscriptions and inboxes: long polls that go on at another node when theirs dies.
-import { checkOptions, nameInUrl } from "./errors.js";
+import {nameInUrl} from "./errors.js";
+import {check, checkOptions, signal, text, whole} from "./options.js";
 import { onAbort, withGrace } from "./time.js";
 
 const waitSeconds = 5; // how long one long poll waits for new messages
@@ -14,7 +15,8 @@ const paging = `wait=${waitSeconds}&limit=200`;
  * @param {string[]} notices the members of a page that are reported
  */
 export async function* subscribe(cluster, stopped, name, options, notices = ["renumbered", "gap", "beyond_end"]) {
-    checkOptions(options, ["after", "cluster_id", "filter", "signal"], cluster);
+    check("the name", name, text);
+    checkOptions(options, {after : whole, cluster_id : text, filter : text, signal});
     let { after = 0, cluster_id = "" } = options;
     const only = (name && `&recipient=${nameInUrl(name)}`)
         + (options.filter ? `&filter=${encodeURIComponent(options.filter)}` : "");
@@ -42,7 +44,7 @@ export async function* subscribe(cluster, stopped, name, options, notices = ["re
  * @param {(acknowledging: Promise<void>) => void} track makes the client wait for this when it stops
  */
 export async function* inbox(cluster, stopped, name, options, track) {
-    checkOptions(options, ["signal"], cluster);
+    checkOptions(options, {signal});
     const path = `/inbox/${nameInUrl(name)}`;
     const end = new AbortController();
     const forget = onAbort([stopped, options.signal], () => end.abort());

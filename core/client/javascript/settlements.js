@@ -2,7 +2,7 @@
 //
 // Turns what a handler returns or throws into the result of its job. No value makes this fail, and the nodes accept
 // every reason and pause that it gives.
-import { Encoded, isDraft, secondsOf } from "./drafts.js";
+import {Encoded, hasId, isDraft, secondsOf} from "./drafts.js";
 import { Dead, Postpone, Result, Retry } from "./errors.js";
 import { draftsIn, isGraph, needsGraphs } from "./graphs.js";
 import { byteLength, graphIds, successorId, uniqueId } from "./ids.js";
@@ -63,11 +63,12 @@ export async function success(cluster, outbox, job, returned) {
             if (value?.seq === job.seq && value.recipient === job.recipient) continue; // the job itself
             if (isSettlement(value)) return failure(cluster, job, value);
             const add = (draft) => found.push({ index, to: draft.recipient, message: new Encoded(draft, cluster, job.trace) });
-            if (isDraft(value)) add(value);
+            // Another attempt may return other content under the same derived id.
+            if (isDraft(value))
+                add(hasId(value) ? value : {...value, keep_first : true});
             else if (isGraph(value)) draftsIn(value, await graphIds(cause, index + 1)).forEach(add);
-            else if (value instanceof Result) result = valueJson("result", value.value, resultBytesMax, cluster.encode);
-            else if (value?.payload !== undefined || value?.recipient !== undefined)
-                cluster.report(`job ${job.msg_id} is done, but nothing was sent: return a payload with a recipient`);
+            else if (value instanceof Result)
+                result = valueJson("result", value.value, resultBytesMax, cluster.encode);
             else warnIfDropped(cluster, job, value);
         }
         for (const { index, to, message } of found) message.msg_id ??= await successorId(cause, to, index + 1);
@@ -131,6 +132,8 @@ export function failure(cluster, job, error) {
             else if (error.group)
                 cluster.reportOnce(`queue ${job.queue}: only the job was postponed; groups need release 1.2 on every node`);
         }
+        if (settlement["after"] === pauseSecondsMax)
+            cluster.reportOnce(`queue ${job.queue}: a job waits for 365 days at most, so it is due then`);
         settlement.reason = sendable(isSettlement(error) ? String(error.message) : traceOf(error));
     } catch {
         // An object without a prototype has no text, and a getter may throw.

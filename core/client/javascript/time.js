@@ -27,12 +27,6 @@ export function stopTimer(timer) {
 /** How long a client that stops still waits for an answer. An election takes less. */
 export const graceMs = 4000;
 
-/** A timer would fire at once for a delay that is no number. A numeric string is accepted. @param {any} timeout */
-export function checkTimeout(timeout) {
-    if (timeout !== undefined && Number.isNaN(Number(timeout ?? NaN)))
-        throw new TypeError("timeout must be a number of seconds; Infinity waits forever");
-}
-
 /** @param {() => void} action @param {number} ms may be Infinity */
 export function startTimer(action, ms) {
     return setTimeout(action, Math.min(Math.max(ms, 0), timerMsMax));

@@ -6,7 +6,7 @@ import { onAbort, pause, startTimer, stopTimer } from "./time.js";
 
 /**
  * @typedef {{method: string, headers: Record<string, string>, body?: string, signal?: AbortSignal}} Init
- * @typedef {{status: number, retryAfter?: string | null, text: string}} Answer
+ * @typedef {{status: number, retryAfter?: string | null, clusterId?: string | null, text: string}} Answer
  * @typedef {(url: string, init: Init, onRedirect?: (node: string) => void) => Promise<Answer>} Ask
  * @typedef {{ask: Ask, close(): void}} Transport
  */
@@ -34,7 +34,8 @@ async function askByFetch(url, init, onRedirect) {
     const response = await fetch(url, init);
     if (response.redirected) onRedirect?.(new URL(response.url).origin);
     const retryAfter = response.status === 429 ? response.headers.get("retry-after") : null;
-    return { status: response.status, retryAfter, text: await response.text() };
+    const clusterId = response.headers.get("x-dsmsg-cluster-id");
+    return {status : response.status, retryAfter, clusterId, text : await response.text()};
 }
 
 /**

@@ -239,8 +239,10 @@ export class Worker {
                 this.#cluster.report(`job ${job.msg_id} may run again: no node confirmed its result`);
             return [];
         }
-        const kept = batch.filter(({ job, settlement }, index) => {
-            const { status, reason } = answer.results[index];
+        const kept = batch.filter(({job, settlement}, index) => {
+            const {status, reason, conflict} = answer.results[index];
+            if (conflict)
+                this.#cluster.report(`job ${job.msg_id} failed in attempt ${job.attempt}: ${conflict}`);
             if (status === "lost" && !settlement.isStopped)
                 this.#cluster.report(`the result of job ${job.msg_id} does not count: ${reason}`);
             return status !== "lost";

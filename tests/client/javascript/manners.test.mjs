@@ -46,7 +46,7 @@ test("a value that JSON cannot say is refused, or encoded by the hook", async ()
     await assert.rejects(client.send(1, "odd", { msgId: "1" }), /unknown option "msgId"; valid options: .*msg_id/);
     for (const name of ["messageId", "dealy", "prioritty", "tt1", "grup"])
         await assert.rejects(client.send(1, "odd", { [name]: 1 }), TypeError);
-    assert.ok((await client.send(1, "own fields", { customer: 12, to: "bob" })).seq);
+    await assert.rejects(client.send(1, "odd", { jobId: "a" }), /unknown option "jobId"; use msg_id/);
     await assert.rejects(client.work("odd", assert.fail, { job: 2 }), /unknown option "job"/);
     await client.send({ date: new Date(0), absent: undefined, method() {} }, "odd");
     await newClient({ encode: (value) => (value instanceof Set ? [...value] : +value) }).send(
@@ -64,16 +64,24 @@ test("a timeout that is no number is an error of the call", async () => {
     }
 });
 
-test("large integers are read as BigInts on request, and are passed on exactly in any case", async () => {
+test("large integers are read as BigInts unless that is turned off, and are passed on exactly in any case", async () => {
     const payload = { id: 2n ** 64n + 1n, list: [-(2n ** 53n) - 1n, 2 ** 53 - 1, 0.12345678901234566] };
     payload.text = '\\": 12345678901234567890';
     await client.send(payload, "big");
-    const [message] = await stored("big");
+    const [message] = await stored("big", newClient({ bigints: false }));
     assert.equal(message.payload.id, 2 ** 64);
-    assert.match(problems.join(), /bigints: true/);
     assert.match(new TextDecoder().decode(bodyOf(message).data), /18446744073709551617/);
     await client.send(message.payload, "big");
-    assert.deepEqual(await payloads("big", newClient({ bigints: true })), [payload, payload]);
+    assert.deepEqual(await payloads("big"), [payload, payload]);
+});
+
+test("the drafts of an error keep the spelling of their numbers", async () => {
+    const payload = [JSON.rawJSON("1.50"), 2n ** 53n + 1n, 1e20, 0.5];
+    const { drafts } = await client.send(payload, "spelt", { ttl: -1 }).then(assert.fail, (error) => error);
+    const { seq } = await client.send(drafts[0].payload, "spelt");
+    const headers = { Authorization: `Bearer ${token}` };
+    const body = await fetch(`${cluster.urls[await cluster.leader()]}/messages/${seq}/body`, { headers });
+    assert.equal(await body.text(), "[1.50,9007199254740993,100000000000000000000,0.5]");
 });
 
 test("an abort, a refusal or another ack affects neither the neighbours of a send nor their order", async () => {
@@ -246,8 +254,7 @@ test("what has no effect gets a warning", async () => {
         assert.match(problems.join(), warning);
     }
     for (const end of ["stop", "close"]) {
-        problems.length = 0;
-        for (const options of ["SIGTERM", { force: true }]) await newClient()[end](options);
-        assert.deepEqual(problems, ['the option "force" is unknown, and has no effect; valid options: timeout']);
+        await newClient()[end]("SIGTERM");
+        await assert.rejects(newClient()[end]({ force: true }), /unknown option "force"; valid options: timeout/);
     }
 });

@@ -60,7 +60,7 @@ test("after a redirect the client asks the leader, and leaves it if it hangs", a
 test("the client says what is wrong with a draft or an option", async () => {
     const client = new Client(cluster.urls.join());
     await client.send(1, "bob");
-    await assert.rejects(client.sendMany([{ payload: "x", recepient: "bob" }]), /needs a payload and a recipient/);
+    await assert.rejects(client.sendMany([{ payload: "x", recepient: "bob" }]), /unknown option "recepient"/);
     await assert.rejects(client.send(undefined, "bob"), /needs a payload and a recipient/);
     const [stored] = (await client.request("GET", "/inbox/bob?wait=30")).messages;
     await assert.rejects(client.sendMany([{ ...stored, recipient: "eve" }]), /is already stored/);

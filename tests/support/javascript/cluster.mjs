@@ -85,7 +85,7 @@ export class Cluster {
         this.#nodes[index].process.once("exit", (code, signal) => {
             if (signal !== "SIGKILL") this.#crashes.push(`n${index} ended by itself with ${signal ?? code}`);
         });
-        this.#nodes[index].process.unref(); // Node 18 calls after() when nothing else is running
+        this.#nodes[index].process.unref(); // the nodes must not keep a failed test's process alive
     }
 
     file(name) {
