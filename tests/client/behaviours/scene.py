@@ -26,7 +26,7 @@ import urllib.request
 from pathlib import Path
 from typing import Any
 
-from cluster import PROGRAMS, all_messages, await_that
+from cluster import PROGRAMS, Cluster, all_messages, await_that
 from dsmsg import Client, Draft, Job
 from relay import Relay
 
@@ -58,6 +58,13 @@ class Scene(unittest.TestCase):
     def new_relay(self) -> Relay:
         port = int(self._leader.rpartition(":")[2])
         return self.exits.enter_context(contextlib.closing(Relay(port)))
+
+    def add_other_cluster(self) -> tuple[Client, Relay]:
+        """Puts a node of another cluster among the driver's addresses, behind a relay."""
+        cluster = self.exits.enter_context(Cluster(size=1))
+        relay = Relay(cluster.nodes[cluster.leader()].port)
+        self.nodes.append(self.exits.enter_context(contextlib.closing(relay)).url)
+        return self.exits.enter_context(Client(cluster.addresses)), relay
 
     def start(self, mode: str, *arguments: Any) -> None:
         command = [*PROGRAM_OF[self.kind], mode, self.name, *map(str, arguments)]

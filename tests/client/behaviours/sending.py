@@ -86,6 +86,29 @@ def hung_node_costs_once(scene: Scene) -> None:
     scene.assertEqual(hung.requests('POST /send.*"payload": ?"[bc]"'), [])
 
 
+def no_send_goes_to_another_cluster(scene: Scene) -> None:
+    other, _ = scene.add_other_cluster()
+    refusal = {"status": "error", "reason": "no leader", "outcome": "rejected"}
+    scene.relay.intercept = lambda data: b'"second"' in data and answer(503, json.dumps(refusal))
+    scene.assertEqual(scene.send("first", "second", timeout=5), ["stored", "unavailable"])
+    scene.assertEqual(other.request("GET", "/messages")["messages"], [])
+
+
+def no_job_comes_from_another_cluster(scene: Scene) -> None:
+    other, relay = scene.add_other_cluster()
+    foreign = other.send("a", scene.name)
+    scene.add("a")
+    scene.work()
+    scene.until_settled(1)
+    scene.relay.go_down()
+    scene.until(lambda: len(relay.requests("/take ")) >= 2)
+    scene.relay.recover()
+    scene.add("b")
+    scene.until_settled(2)
+    job = other.queue(scene.name).job(foreign)
+    scene.assertEqual((job.state, job.attempts), ("ready", 0))
+
+
 def end_on_time(scene: Scene) -> None:
     scene.relay.hang()
     scene.assertEqual(scene.send(ALL_TOGETHER, timeout=1), ["unavailable"] * len(WORDS))

@@ -49,7 +49,7 @@ class TestContent(Rows):
         self.client.send_many([Draft(1, "bob", headers=headers) for headers in most])
         self.assertEqual([message.headers for message in self.read("bob", 2)], most)
         too_much = [{"a": [""] * 257}, most[0] | {"a": ""}, {"a": "é" * 32768}]
-        malformed = [{"": "x"}, {"a": {"b": "c"}}, self.either(tuple, list)(["ab", "cd"]), "ab"]
+        malformed = [{"": "x"}, {"a": {"b": "c"}}, self.either(tuple, list)(["ab", "cd"])]
         malformed += self.either([], [{"a": "\ud800"}])
         valid = Draft(1, "eve")  # a batch without a valid message is a 400 as a whole
         for status, code, forms in (413, "too_large", too_much), (400, "invalid", malformed):
@@ -57,8 +57,8 @@ class TestContent(Rows):
                 drafts = [valid, Draft(1, "bob", headers=headers)]
                 error = self.assert_refused(status, self.client.send_many, drafts)
                 self.assertRegex(f"{error.code}: {error}", f"^{code}: .*header")
-                kept = ["a", "b"] if self.is_javascript and headers == "ab" else headers
-                self.assertEqual(error.drafts[0].headers, kept)
+                self.assertEqual(error.drafts[0].headers, headers)
+        self.assertRaisesRegex(TypeError, "headers must", self.client.send, 1, "bob", headers="ab")
         self.assertEqual(len(self.stored("bob")), 2)
 
     def row_headers_count_for_the_size_of_a_request(self):
@@ -105,7 +105,8 @@ class TestContent(Rows):
             {"content_type": "note", "text": "x"},
         ]
         for payload in payloads:
-            body = json.dumps({"payload": payload}, ensure_ascii=False, separators=(",", ":"))
+            message = {"payload": payload, "recipient": "all"}
+            body = json.dumps(message, ensure_ascii=False, separators=(",", ":"))
             if self.is_javascript:
                 self.client.send(payload, "all")
             else:  # send() would write spaces, and body() writes none
@@ -151,7 +152,7 @@ class TestContent(Rows):
         self.assertEqual([m.payload for m in self.read("bob", 3)], [unknown, unknown, text])
 
     def test_json_without_headers_keeps_its_spelling(self):
-        """Another spelling would make a repeated message `content_differs`."""
+        """Another spelling would make a repeated message a conflict."""
         stored = {"results": [{"status": "ok"}]}
         with patch("dsmsg._cluster.Cluster.ask_each", return_value=stored) as sent:
             Client().send_many([Draft({"a": "\f"}, "bob", "me", "id", 1, "k", 2, headers={})])

@@ -101,7 +101,7 @@ class TestQueues(Rows):
         self.assertEqual(found, [f"1 {ODD}", f"2 {ODD}"])
         error = self.either((Refused, "reason is empty"), (TypeError, "non-empty"))
         self.assertRaisesRegex(*error, self.queue.purge_dead, "")
-        self.assertRaises(error[0], self.queue.revive, {"reason": ODD})
+        self.assertRaises(TypeError, self.queue.revive, {"reason": ODD})
         self.assertEqual((self.queue.purge_dead(ODD), self.queue.revive("timeout")), (2, 1))
         self.assertEqual((self.queue.revive(), self.queue.purge_dead()), (2, 0))
         self.assertEqual(self.queue.numbers().ready, 3)
@@ -126,7 +126,8 @@ class TestQueues(Rows):
         made = self.queue.schedule("a", "@daily", text, content_type=kind)
         self.assertEqual(made.message["payload"]["text"], "x")
         self.assert_refused(400, self.queue.schedule, "a", "daily")
-        self.assert_refused(400, self.queue.schedule, "a", "@daily", 1, msg_id="one for all ticks")
+        with self.assertRaisesRegex(TypeError, "msg_id"):
+            self.queue.schedule("a", "@daily", 1, msg_id="one for all ticks")
 
     def row_a_schedule_takes_utc_in_any_case(self) -> None:
         self.assertEqual(self.queue.schedule("n", "0 0 * * 5L", 1, timezone="utc").timezone, "UTC")

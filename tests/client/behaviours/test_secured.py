@@ -8,13 +8,15 @@ import ssl
 import subprocess
 import tempfile
 import warnings
+from contextlib import closing
 from pathlib import Path
 from unittest import mock
 
-from cluster import Cluster
+from cluster import PROGRAMS, Cluster
 from dsmsg import Draft, Refused, Unavailable
 from own_cluster import TOKEN, SecuredCluster
-from processes import make_certificate
+from processes import make_certificate, run
+from relay import Relay
 from rows import Rows
 
 
@@ -45,6 +47,14 @@ class TestSecured(Rows):
         seqs = []
         client.work("bob", lambda job: seqs.append(job.seq), drain=True)
         self.assertEqual((seqs, client.queue("bob").numbers().ready), ([1, 2, 3], 0))
+
+    def row_an_authority_implies_tls(self):
+        relay = self.enterContext(closing(Relay(self.cluster.nodes[self.cluster.leader()].port)))
+        bare = f"127.0.0.1:{relay.port}"
+        self.assertEqual(self.connect(bare, token=TOKEN, ca=self.authority).send(1, "bob").seq, 1)
+        run(PROGRAMS / "dsmsg", "send", "--to", "bob", "2", "--node", bare, "--ca", self.authority,
+            "--token-file", self.folder / "admin.token")
+        self.assertEqual(relay.requests("HTTP/1.1"), [])
 
     def row_a_redirect_is_followed_over_tls(self):
         cluster = self.enterContext(SecuredCluster(self.folder / "b", "--on-follower", "redirect"))

@@ -77,6 +77,17 @@ class TestSending(Rows):
         self.assertEqual([m["payload"] for m in self.stored("bob")], [1])
         self.assertRaises(Refused, self.client.send_many, [bad])
 
+    def row_a_known_id_with_other_content_is_a_conflict(self):
+        relay = self.enterContext(closing(Relay(self.cluster.nodes[self.cluster.leader()].port)))
+        client = self.connect(relay.url)
+        first = client.send("first", "bob", msg_id="m", keep_first=False)
+        for draft in Draft("other", "bob", msg_id="m"), Draft("first", "eve", msg_id="m"):
+            refused = self.assert_refused(409, client.send_many, [Draft(1, "anna"), draft])
+            self.assertEqual((refused.code, len(refused.drafts)), ("conflict", 1))
+        self.assertEqual((len(relay.requests("POST /send")), relay.requests("keep_first")), (3, []))
+        kept = client.send("other", "bob", msg_id="m", keep_first=True)
+        self.assertEqual((kept.seq, kept.content_differs), (first.seq, True))
+
 
 class TestFullRoom(Rows):
     options = (*Rows.options, "--room", "2M")

@@ -62,6 +62,9 @@ TABLE: list[tuple[str, Check, dict[str, str]]] = [
     ("worker_outlasts_an_outage", working.outlasts_an_outage, {}),
     ("handler_learns_of_a_lost_lease", working.learns_of_a_lost_lease, {}),
     ("late_result_is_logged", working.logs_a_late_result, {}),
+    # Another cluster among the addresses.
+    ("no_send_goes_to_another_cluster", sending.no_send_goes_to_another_cluster, NO_CALLS),
+    ("no_job_comes_from_another_cluster", sending.no_job_comes_from_another_cluster, {}),
     # Speed with the default settings.
     ("worker_takes_extends_and_settles_in_batches", working.works_in_batches, {}),
     ("sends_travel_together", sending.travel_together, NO_CALLS),

@@ -59,6 +59,34 @@ class TestWork(Rows):
             self.assertIn(reason, dead.dead_reason)
         self.assertRaises(Refused, self.client.work, "q" * 300, self.fail)
 
+    def row_a_follow_up_that_cannot_be_stored_fails_only_its_job(self):
+        queue = self.client.queue("jobs")
+        queue.configure(attempts=1)
+        self.client.send("first", "out", msg_id="taken")
+        returned = {
+            "taken": Draft("other", "out", msg_id="taken"),
+            "recipient": {"payload": 1},
+            "a recipient": {"payload": 1, "recipient": ""},
+            "needs a recipient|payload and a recipient": {"payload": 1, "recipient": None},
+            "body": {"body": 1, "recipient": "out"},
+            "jobId": {"payload": 1, "recipient": "out", "job": {"jobId": 1}},
+            "priority": {"payload": 1, "recipient": "out", "priority": "9"},
+        }
+        self.client.send_many([Draft(reason, "jobs") for reason in (*returned, "fine")])
+        self.work_on(len(returned) + 1, lambda job: returned.get(job.payload, Draft(2, "out")))
+        reasons = {dead.payload: dead.reason for dead in queue.jobs("dead")}
+        for pattern, reason in reasons.items():
+            self.assertRegex(reason, pattern)
+        self.assertCountEqual(reasons, returned)
+        self.assertEqual([one["payload"] for one in self.stored("out")], ["first", 2])
+
+    def row_the_output_of_an_earlier_attempt_stays(self):
+        self.client.send("earlier", "out", msg_id="out:out:job")
+        self.client.send(1, "jobs", msg_id="job")
+        self.work_on(1, lambda job: Draft("later", "out"))
+        self.assertEqual(self.client.queue("jobs").job("job").state, "done")
+        self.assertEqual([one["payload"] for one in self.stored("out")], ["earlier"])
+
     def row_lease_is_extended_while_the_handler_runs(self):
         def handler(job):  # another worker gets nothing meanwhile
             taken.append(self.messages("POST", "/queue/jobs/take", body={"wait": 3}))

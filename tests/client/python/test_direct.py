@@ -143,7 +143,7 @@ class TestDirect(SharedNodeTest):
 
     def test_a_refusal_is_not_asked_for_twice(self):
         with self.assertRaises(Refused) as caught:
-            self.client.send_many([Draft("good", self.name), Draft("bad", self.name, ttl="soon")])
+            self.client.send_many([Draft("good", self.name), Draft("bad", self.name, ttl=-1)])
         self.assertEqual([draft.payload for draft in caught.exception.drafts], ["bad"])
         self.assertEqual((self.requests("bad"), self.payloads()), (1, ["good"]))
 
