@@ -82,8 +82,7 @@ bool readCounted(const JsonObject& object, JobsAnswer::Counted& counted)
     using State = QueueOutcome::State;
     counted.lease = textOf(object["lease"]);
     counted.lost = textOf(object["status"]) == QLatin1String("lost");
-    // With `conflict`, the node has failed the attempt: the id of a follow-up message belongs to another one.
-    counted.outcome.reason = textOf(object[object["conflict"].missing() ? "reason" : "conflict"]);
+    counted.outcome.reason = textOf(object["reason"]);
     const QString state = textOf(object["state"]);
     counted.outcome.state = counted.lost                          ? State::Lost
                             : state == QLatin1String("waiting")   ? State::Waiting

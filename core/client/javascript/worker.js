@@ -240,9 +240,7 @@ export class Worker {
             return [];
         }
         const kept = batch.filter(({job, settlement}, index) => {
-            const {status, reason, conflict} = answer.results[index];
-            if (conflict)
-                this.#cluster.report(`job ${job.msg_id} failed in attempt ${job.attempt}: ${conflict}`);
+            const {status, reason} = answer.results[index];
             if (status === "lost" && !settlement.isStopped)
                 this.#cluster.report(`the result of job ${job.msg_id} does not count: ${reason}`);
             return status !== "lost";

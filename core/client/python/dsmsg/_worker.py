@@ -317,8 +317,6 @@ class Worker:
 
     def _log_losses(self, batch: list[tuple[Job, Settlement]], answer: Any) -> None:
         for (job, settlement), result in zip(batch, answer["results"]):
-            if why := result.get("conflict"):
-                logger.error("job %s failed in attempt %d: %s", job.msg_id, job.attempt, why)
             if result["status"] == "lost" and settlement not in (RETURN, job.stopped):
                 why = result["reason"]
                 logger.warning("the result of job %s does not count: %s", job.msg_id, why)
