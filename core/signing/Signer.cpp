@@ -108,6 +108,12 @@ void putSignatures(const Kind& kind, std::span<const std::string> secrets, UnixT
     renewSeconds(kind, keyOf(kind, secrets.front()), url, request);
 }
 
+/// Whether the kind would send `secret` as it is, although its mark says that it is a signing key.
+bool wouldRevealKey(const Kind& kind, std::string_view secret)
+{
+    return kind.proof == Proof::Plain && secret.starts_with(kindNamed("standard")->keyMark);
+}
+
 /// Signs as the twin too, for the same id. A secret that is sent as it is counts only with the twin's mark.
 void putTwin(const Kind& kind, std::span<const std::string> secrets, UnixTime now, Outgoing& request)
 {
@@ -127,6 +133,11 @@ Result<void> sign(std::string_view kind, std::span<const std::string> secrets, U
     if (std::string flaw = flawOfSigner(kind, secrets.empty() ? "" : secrets.front()); !flaw.empty())
         return Error{Error::Kind::Invalid, std::move(flaw)};
     const Kind& row = *kindNamed(kind);
+    if (!secrets.empty() && wouldRevealKey(row, secrets.front())) {
+        putId(row, request);
+        putTwin(row, secrets, now, request);
+        return {};
+    }
     if (!row.hasPublicKey()) {
         putSignatures(row, secrets, now, request);
         putTwin(row, secrets, now, request);
@@ -147,6 +158,12 @@ std::string flawOfSigner(std::string_view kind, std::string_view secret)
     if (row->signature.empty())
         return "a signature of " + std::string(kind) +
                " has no fixed header, and does not expire; sign as standard, and pass the source's header on";
+    if (wouldRevealKey(*row, secret) && row->twin.empty())
+        return "with the signature " + std::string(kind) +
+               ", the secret itself is sent, so it must not be a signing key (whsec_); give the secret token "
+               "that the handler checks (--secret-file)";
+    if (wouldRevealKey(*row, secret))
+        return flawOfSecret(*kindNamed(row->twin), secret);
     return row->hasPublicKey() ? std::string() : flawOfSecret(*row, secret);
 }
 

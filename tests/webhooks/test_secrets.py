@@ -73,11 +73,13 @@ class SecretsTest(HookTest):
                 said = self.root.dsmsg(*words, stdin=secret, code=0).stderr
                 self.assertEqual(said.count("24 random bytes"), count, said)
 
-    def test_a_signing_token_that_would_travel_as_it_is_gets_a_warning(self) -> None:
+    def test_a_signing_key_that_would_travel_as_it_is_is_refused(self) -> None:
         asked = {"name": "lab", "url": "https://a.example", "filters": ["none"], "secret": SECRET}
-        made = self.root.ok("POST", "/endpoints", asked | {"sign": "gitlab"})
-        self.assertIn("sign as standard", made["warning"])
-        self.assertNotIn("warning", self.root.ok("PUT", "/endpoints/lab", {"sign": "standard"}))
+        self.assertNotIn("warning", self.root.ok("POST", "/endpoints", asked | {"sign": "gitlab"}))
+        plain = {"sign": "telegram"}
+        self.assertIn("not be a signing key", self.root.ask("PUT", "/endpoints/lab", plain).reason)
+        self.root.ok("PUT", "/endpoints/lab", plain | {"secret": "a-token-of-the-handler"})
+        self.assert_status(self.root.ask("POST", "/endpoints/lab/rotate", {}), 400)
 
     def test_a_bridge_warns_of_a_short_secret(self) -> None:
         receiver = Receiver(self)

@@ -5,6 +5,7 @@
 #include <QRegularExpression>
 
 #include "app/program/WebhookSecrets.h"
+#include "core/signing/Kind.h"
 #include "core/signing/Signer.h"
 
 namespace dsmsg::bridge {
@@ -39,8 +40,10 @@ Result<void> readReceiver(const BridgeSettings& settings, WebhookOptions& option
             "url must be an address such as \"https://example.com/events\", with spaces as %20");
     receiver.passedHeaders = listedIn(settings.option("headers"));
     receiver.sign = settings.option("sign").toLower().toStdString();
-    // The file may be missing, so a secret of the form that --create writes stands for it.
-    std::string flaw = signing::flawOfSigner(receiver.sign, "whsec_" + std::string(32, 'A'));
+    // The file may be missing, so a secret of a form that the kind accepts stands for it.
+    const signing::Kind* const kind = signing::kindNamed(receiver.sign);
+    std::string flaw = signing::flawOfSigner(
+        receiver.sign, std::string(kind != nullptr ? kind->keyMark : "") + std::string(32, 'A'));
     return flaw.empty() ? Result<void>() : wrongSetting(std::move(flaw));
 }
 

@@ -86,10 +86,8 @@ void setEndpoint(const Request& request, const Caller& caller, queues::ChangeQue
         if (showsSecret)
             json.field("secret", endpoint.secret);
         const signing::Kind* const kind = signing::kindNamed(endpoint.sign);
-        std::string_view warning = kind != nullptr ? signing::weaknessOfSecret(*kind, endpoint.secret) : "";
-        if (endpoint.sign == "gitlab" && endpoint.secret.starts_with("whsec_"))
-            warning =
-                "gitlab sends the secret itself, as X-Gitlab-Token; if the handler checks only the signing token, sign as standard";
+        const std::string_view warning =
+            kind != nullptr ? signing::weaknessOfSecret(*kind, endpoint.secret) : "";
         if (!warning.empty())
             json.field("warning", warning);
         return json.finish();
