@@ -50,6 +50,30 @@ class ApplyTest(unittest.TestCase):
         self.assertEqual(other.dsmsg("export").stdout, exported)
         self.assertEqual(other.changes(EVERYTHING), [])
 
+    def test_an_address_that_may_be_a_secret_is_exported_as_a_file(self):
+        site = Site(self)
+        site.apply(ROOT)
+        urls = {"path": "https://a.example/T1/hush", "query": "https://a.example?token=hush",
+                "bare": "https://a.example/"}
+        for name, url in urls.items():
+            site.get("/endpoints", {"name": name, "url": url, "filters": ["a"]})
+        exported = site.dsmsg("export").stdout  # Site fails if any output has "hush"
+        self.assertEqual(tomllib.loads(exported)["endpoint"]["bare"]["url"], urls["bare"])
+        self.assertEqual(site.changes(exported), [])
+        site.write("endpoint-path.url", urls["path"] + "\n")
+        site.write("endpoint-query.url", "https://b.example/hush")
+        self.assertEqual(titles(site.changes(exported, "--dry-run")), ["change endpoint query"])
+        site.apply(exported)
+        self.assertEqual(site.get("/endpoints/query")["url"], "https://b.example/hush")
+
+    def test_a_hook_is_exclusive_unless_the_file_says_otherwise(self):
+        site = Site(self)
+        hook = ROOT + '[hook.pay]\nfrom = "github"\nsecret = { file = "secrets/pay" }\n'
+        for line, expected in (("", True), ("exclusive = false", False), ("", True)):
+            site.apply(hook + line)
+            self.assertIs(site.get("/cluster/hooks")["hooks"][0]["exclusive"], expected)
+            self.assertEqual("exclusive" in site.dsmsg("export").stdout, not expected)
+
     def test_all_mistakes_are_named_with_their_lines_and_nothing_changes(self):
         site = Site(self)
         site.apply(ROOT)

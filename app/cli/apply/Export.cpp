@@ -21,9 +21,9 @@ CommandLine commandLine()
     static constexpr CommandLine::Page page{
         "export", "[OPTIONS]",
         "Prints the settings that your token may change, as a file for dsmsg apply. It leaves out defaults, pauses, and\n"
-        "tokens that expire. Each secret is written as a file name; that file is needed only if the target cluster lacks\n"
-        "the secret. Without the right administer the file is incomplete, and an empty export is refused. To copy\n"
-        "messages, see dsmsg messages and dsmsg backup.\n\n"
+        "tokens that expire. Each secret is written as a file name, and so is an endpoint's URL with a path, a query or a\n"
+        "password. That file is needed only if the target cluster lacks the secret. Without the right administer the\n"
+        "file is incomplete, and an empty export is refused. To copy messages, see dsmsg messages and dsmsg backup.\n\n"
         "Exit codes: 0 done; 1 refused; 2 wrong usage; 3 no answer in time.",
         "  dsmsg export\n"
         "  dsmsg export --out cluster.toml"};
@@ -61,7 +61,7 @@ QStringList linesOf(const Thing& thing, const Target& target)
         if (*type == u"secrets") {
             for (const QString& name : elementsOf(thing["header_names"]))
                 lines.append(secretLine(thing, filled("%1.%2", key, asKey(unquoted(name)))));
-        } else if (*type == u"secret" || (key == u"url" && hasLogin(json))) {
+        } else if (*type == u"secret" || isSecretUrl(*thing.kind, key, json)) {
             if (key != u"verify_token" || (source != nullptr && source->getCheck() != nullptr))
                 lines.append(secretLine(thing, key));
         } else if (key != u"paused" && json != defaults.at(key)) {

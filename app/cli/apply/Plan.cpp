@@ -314,7 +314,7 @@ private:
         for (Settings* values : {&step.before, &step.after}) {
             for (auto at = values->begin(); at != values->end(); ++at) {
                 if (types.at(at.key()).startsWith(u"secret") || step.thing.hidden.contains(at.key()) ||
-                    hasLogin(*at))
+                    isSecretUrl(kind, at.key(), *at))
                     at->clear();
             }
         }

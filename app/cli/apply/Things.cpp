@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include <QRegularExpression>
+#include <QUrl>
 
 #include "app/cli/output/Texts.h"
 #include "core/base/Json.h"
@@ -209,6 +210,15 @@ bool hasLogin(const QString& json)
     static const QRegularExpression login(u"\\A\"\\s*https?://[^/?#]*@"_s,
                                           QRegularExpression::CaseInsensitiveOption);
     return json.contains(login);
+}
+
+bool isSecretUrl(const Kind& kind, const QString& key, const QString& json)
+{
+    if (key != u"url")
+        return false;
+    const QUrl url(unquoted(json));
+    return hasLogin(json) || url.hasQuery() || url.hasFragment() ||
+           (kind.is("endpoint") && url.path().size() > 1);
 }
 
 } // namespace dsmsg::cli::applyParts

@@ -101,5 +101,7 @@ QString objectOf(const Settings& settings);
 QString inToml(const QString& json, const QString& type);
 /// Whether the JSON is a URL with a user or a password.
 bool hasLogin(const QString& json);
+/// Whether that setting is a URL with a part that may be a secret: a login, a query, or an endpoint's path.
+bool isSecretUrl(const Kind& kind, const QString& key, const QString& json);
 
 } // namespace dsmsg::cli::applyParts
