@@ -140,6 +140,7 @@ struct Token
     std::string passwordHash{}; ///< of a user (front/access/PasswordHash.h)
     /// Of a user. With "mqtt", a right that names no first level covers only the traffic of MQTT: it reads no
     /// other message, and what it publishes is no job or event. "all", or empty for undecided: no such limit.
+    /// Of a hook that is not exclusive: "all" if somebody has chosen that, or empty for undecided.
     std::string reach{};
     /// What %c stands for, in a connection's own copy of the token. It is not stored.
     std::string clientId{};

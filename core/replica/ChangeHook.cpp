@@ -18,6 +18,8 @@ messaging::Token changedHook(messaging::Token token, const ChangeHook& change, U
     const std::string before = hook.secret;
     hook = change.settings.appliedTo(hook);
     token.grants.front().names = change.to.value_or(token.grants.front().names);
+    if (change.settings.gives(change.settings.values.isExclusive))
+        token.reach = hook.isExclusive ? "" : "all";
     if (hook.secret != before) {
         hook.previous = before;
         hook.previousEnds = now + change.overlap.value_or(usualHookOverlap);

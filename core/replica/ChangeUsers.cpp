@@ -40,6 +40,9 @@ Result<messaging::Token> changedUser(const messaging::TokenPtr& known, const Cha
         change.terms.appliedTo(known ? *known : messaging::Token{change.name, {}, {}, {}, now, {}});
     if (user.login.empty())
         user.login = "password";
+    // A stored user without a reach keeps what it reaches, but its first leading wildcard gets the default.
+    if (user.reach.empty() && (!known || (user.mayReachTooFar() && !known->mayReachTooFar())))
+        user.reach = "mqtt";
     if (!known || user.passwordHash != known->passwordHash || user.login != known->login)
         user.secretHash = salt + user.name;
     if (const std::string_view flaw = flawOfUser(user); !flaw.empty())

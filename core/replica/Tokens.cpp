@@ -132,6 +132,11 @@ void Tokens::handle(const ChangeUsers& change, AnswerTo<ChangeUsers> answer)
     const auto resolved = change.resolved(*access_, engine_.wall());
     if (!resolved)
         return answer(resolved.error());
+    for (const messaging::Order& order : *resolved) { // a default may need more than the request does
+        const auto& user = std::get<messaging::SetToken>(order).token;
+        if (const auto why = user ? whyNotYet(messaging::needOf(*user), engine_) : std::nullopt)
+            return answer(*why);
+    }
     // An entry without a change proves that this node still leads, and so has compared with the right users.
     const auto at = leadership_.propose(*resolved);
     if (!at)

@@ -38,6 +38,7 @@ every = 3600
 from = "standard"
 secret = {{ file = "secrets/pay" }}
 to = "orders"
+exclusive = false
 [hook.chat]
 from = "meta"
 secret = {{ file = "secrets/pay" }}

@@ -74,8 +74,9 @@ class UsersTest(MqttTest):
 
     def test_the_rights_to_all_topics_with_a_dollar(self):
         wide = {"name": "wide", "password": "1", "allow": ["send:$*", "read:$*", "deny:$aws/key"]}
-        self.assertEqual(self.root.ask("POST", "/mqtt/users", {"users": [wide]}).status, 400)
-        self.change(wide | {"reach": "mqtt"})
+        boundless = {"users": [wide | {"reach": "all"}]}
+        self.assertEqual(self.root.ask("POST", "/mqtt/users", boundless).status, 400)
+        self.change(wide)
         device = self.device(1, user="wide", token="1")
         plain = self.device(2, **self.user("plain", "publish:#", "subscribe:#"))
         self.assertEqual(plain.subscribe("$aws/#", "#", options=0x21), [0x87, 1])

@@ -37,7 +37,8 @@ class RefusalTest(RoomTest):
 
     def test_the_source_of_a_hook_gets_507(self) -> None:
         self.root.ok("POST", "/cluster/hooks",
-                     {"name": "git", "from": "github", "to": "hog", "secret": "s"})
+                     {"name": "git", "from": "github", "to": "hog", "secret": "s",
+                      "exclusive": False})
         signature = hmac.new(b"s", b"{}", "sha256").hexdigest()
         answer = self.root.once("POST", "/hooks/git", {},
                                 headers={"X-Hub-Signature-256": f"sha256={signature}"})

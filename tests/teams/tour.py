@@ -107,7 +107,8 @@ def _samples(to: Target) -> dict[str, list[Any]]:
         "DELETE /cluster/retention": [f"recipient={to.name}"],
         "POST /tokens": [{"name": to.name, "allow": ["administer"]}],
         "PUT /tokens/{name}": [{"expires_in": DAY}],
-        "POST /cluster/hooks": [{"name": to.name, "from": "github", "secret": "..."}],
+        "POST /cluster/hooks": [
+            {"name": to.name, "from": "github", "secret": "...", "exclusive": False}],
         "PUT /cluster/hooks/{name}": [{"overlap": 0}],
         "POST /faults": [{"kind": "delay", "value": 1, "for_s": 1}],
         "POST /request_vote": [

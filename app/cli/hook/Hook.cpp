@@ -44,7 +44,7 @@ CommandLine commandLine()
             .toUtf8();
     static const CommandLine::Page page{
         "hook", "ACTION [OPTIONS]", text.constData(),
-        "  dsmsg hook create payments --from standard --secret-file payments.secret --exclusive\n"
+        "  dsmsg hook create payments --from standard --secret-file payments.secret\n"
         "  dsmsg hook create tickets --from hmac --header X-Signature --id-from body:id --secret-file desk.secret\n"
         "  dsmsg hook rotate payments --secret-file new.secret\n"
         "  dsmsg hook list",
@@ -55,8 +55,8 @@ CommandLine commandLine()
         {"secret-file", "FILE",
          "the secret that the source signs with, or its public key; -: standard input"},
         {"to", "NAME", "the recipient of its messages (the name of the hook)"},
-        {"exclusive", "", "only hooks may send to that recipient, so all its jobs are signed"},
-        {"not-exclusive", "", "set: let others send to that recipient again"},
+        {"exclusive", "", "only hooks may send to that recipient, so all its jobs are signed (the default)"},
+        {"not-exclusive", "", "let others send to that recipient, too"},
         {"id-from", "PLACE", "where to find the event id, for deduplication (depends on KIND)"},
         {"key-from", "PLACE", "where to find the key; a queue keeps events with the same key in order"},
         {"header", "NAME", "hmac: the header with the signature"},
@@ -95,6 +95,10 @@ std::optional<QJsonObject> settingsIn(const CommandLine& line)
     for (const char* option : {"from", "hash"}) {
         if (line.isSet(option))
             body[QLatin1String(option)] = line.choice(option, "");
+    }
+    if (line.isSet("exclusive") && line.isSet("not-exclusive")) {
+        line.wrongUsage(QStringLiteral("give --exclusive or --not-exclusive, but not both"));
+        return std::nullopt;
     }
     if (line.isSet("exclusive") || line.isSet("not-exclusive"))
         body[u"exclusive"] = line.isSet("exclusive");

@@ -82,6 +82,9 @@ void printHooks(const QJsonArray& hooks, const QStringList& counted)
                                  .arg(text(u"name"), what, text(QString(what + QStringLiteral("_from"))),
                                       count(field)));
         }
+        if (!hook[u"exclusive"].toBool())
+            notes.append(
+                QStringLiteral("%1 is not exclusive: others may send to %2").arg(text(u"name"), text(u"to")));
         if (hook[u"overlap_ends"].isDouble())
             notes.append(QStringLiteral("%1 accepts its previous secret until %2")
                              .arg(text(u"name"), localTime(hook[u"overlap_ends"].toDouble())));

@@ -16,6 +16,8 @@ Action listUsers, listClients, listClosed, listSessions, listRetained;
 Action setUser, removeUsers, closeClient, deleteSession, clearRetained;
 /// Adds the rights, login, reach and limits that are given. False: one is wrong, and it has complained.
 bool addUserOptions(const CommandLine& line, QJsonObject& user);
+/// Says what a given right that begins with a wildcard does not cover, unless the reach is given, too.
+void remarkOnReach(const CommandLine& line);
 // Provision.cpp
 Action provisionUsers;
 // Import.cpp

@@ -10,6 +10,7 @@
 #include "app/cli/output/Console.h"
 #include "app/cli/token/TokenOptions.h"
 #include "app/cli/words/Names.h"
+#include "core/messaging/Token.h"
 
 namespace dsmsg::cli::mqttParts {
 
@@ -67,6 +68,20 @@ bool addUserOptions(const CommandLine& line, QJsonObject& user)
     return addTokenLimits(line, 0, user);
 }
 
+void remarkOnReach(const CommandLine& line)
+{
+    if (line.isSet("reach") || line.isSet("json"))
+        return;
+    for (const auto& right : rightsGiven(line)) {
+        const auto grant = messaging::readGrant(right.toString().toStdString());
+        if (grant && grant->hasFilter() && grant->act != messaging::Act::Deny && !grant->namesFirstLevel())
+            return complain(printable(phrase(
+                "by default, %1 covers only MQTT traffic: no message that a program sends, no queue without a "
+                "filter, and no endpoint. For those, name the first level, as in home/#, or add --reach all",
+                right.toString())));
+    }
+}
+
 void setUser(const CommandLine& line, const QStringList& words, Remote& remote)
 {
     QJsonObject user;
@@ -84,6 +99,8 @@ void setUser(const CommandLine& line, const QStringList& words, Remote& remote)
             ExitCode::Usage);
     put(user, "name", words.first());
     confirmDone(line, remote, remote.post(usersRoute, {user}), "the user '%1' is saved", words.first());
+    if (remote.ok())
+        remarkOnReach(line);
 }
 
 void removeUsers(const CommandLine& line, const QStringList& words, Remote& remote)

@@ -41,7 +41,7 @@ constexpr CommandLine::Option optionRows[] = {
     {"login", "HOW", "user, provision: password, certificate (whose common name is NAME), either or both",
      "password certificate either both"},
     {"reach", "HOW",
-     "user, provision: what a right that begins with a wildcard covers: mqtt (no jobs or events), or all",
+     "user, provision: what a right that begins with a wildcard covers: mqtt (the default; no jobs or events), or all",
      "mqtt all"},
     {"rate", "N", "user, provision: at most N messages per second, on each node; 0: no limit"},
     {"connections", "N", "user, provision: at most N connections, on each node"},
@@ -88,7 +88,7 @@ CommandLine commandLine()
         "  import [FILE]           import the users and rights of a mosquitto.conf, and retained messages\n\n"
         "Rights: publish:FILTER, subscribe:FILTER, and deny:FILTER, which overrides both. In a filter, %u is the user\n"
         "name and %c the client id. The user '' stands for anonymous clients, and '*' for every certificate that has no\n"
-        "user. With --reach mqtt, send:$* and read:$* cover all topics that begin with $.\n\n"
+        "user. With the reach mqtt, send:$* and read:$* cover all topics that begin with $.\n\n"
         "import prints the settings for the nodes' configuration files on stdout, and what will differ from Mosquitto on\n"
         "stderr. A repeated import overwrites the imported users, and deletes none without --delete-other-users. It keeps\n"
         "the retained messages that clients have published to the cluster.\n\n"

@@ -75,6 +75,8 @@ void provisionUsers(const CommandLine& line, const QStringList& words, Remote& r
     if (const QString flaw = remote.ok() ? fleet.save() : QString(); !flaw.isEmpty())
         remote.fail(phrase("%1. The users are changed, and the last line of a name has its password", flaw));
     if (remote.ok())
+        remarkOnReach(line);
+    if (remote.ok())
         print(line.isSet("json")
                   ? compact(objectWith({{"changed", changed}, {"generated", generated.size()}}))
                   : phrase("users created or changed: %1; new passwords in %2: %3", QString::number(changed),

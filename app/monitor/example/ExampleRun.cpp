@@ -68,7 +68,8 @@ void ExampleRun::planSetup()
         json(R"({"name":"%1","from":"stripe","to":"%2","secret":"%3"})", hook, payments, hookSecret_);
     steps_.push_back({Route("createHook").request({}, {}, newHook), true});
     steps_.push_back(
-        {Route("changeHook").request(hook, {}, json(R"({"secret":"%1","overlap":0})", hookSecret_))});
+        {Route("changeHook")
+             .request(hook, {}, json(R"({"secret":"%1","overlap":0,"exclusive":true})", hookSecret_))});
 
     const QString url = receiver_.url().toString();
     steps_.push_back(

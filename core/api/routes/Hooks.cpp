@@ -119,6 +119,8 @@ void createHook(const Request& request, const Caller& caller)
         return caller.refuse(*refusal);
     if (const auto refusal = checkPlainName(change.name))
         return caller.refuse(*refusal);
+    if (!change.settings.gives(change.settings.values.isExclusive))
+        change.settings.set(&messaging::Hook::isExclusive, true);
     change.credential = front::secretHashOf(newSecret());
     orderHook(request, caller, std::move(change));
 }

@@ -69,13 +69,14 @@ Response settingsResponse(std::optional<std::uint64_t> spareQueues)
     using namespace messaging;
     const QueueRule ofEndpoint = usualEndpointRule({});
     const Schedule schedule{{}, "UTC"};
+    const Hook hook{.from = {}, .secret = {}, .isExclusive = true};
     const std::array<SettingsPart, 9> parts{{
         {"queue", defaultsIn(QueueRule::table)},
         {"group", defaultsIn(Group::table)},
         {"schedule", schedule,
          R"("message.recipient":"text","message.payload":"json","message.sender":"text","message.key":"text",)"
          R"("message.priority":"number","message.group":"text","message.headers":"json","message.ttl":"duration")"},
-        {"hook", defaultsIn(Hook::table), R"("from":"text","to":"text")"},
+        {"hook", hook, R"("from":"text","to":"text")"},
         {"endpoint", defaultsIn(Endpoint::table), R"("headers":"secrets")"},
         {"endpoint", {requests::endpointRule, &ofEndpoint}},
         {"rule", defaultsIn(RetentionRule::table), R"("filter":"text?")"},

@@ -172,7 +172,7 @@ constexpr Field hook[]{
     {8, "key_from", member<&Hook::keyFrom>, hookText, Both, V1_0, "header:NAME or body:PATH"},
     {9, "url", member<&Hook::url>, hookText, Both, V1_0, "the public address of the hook, for a source that signs it"},
     {10, "verify_token", member<&Hook::verifyToken>, text(512), Give, V1_1, "for a source that checks the address with a GET"},
-    {11, "exclusive", member<&Hook::isExclusive>, plain, Both, V1_2, "only hooks may send to its recipient"},
+    {11, "exclusive", member<&Hook::isExclusive>, plain, Both, V1_2, "only hooks may send to its recipient; default for a new hook: true"},
 };
 
 constexpr Field schedule[]{

@@ -23,6 +23,7 @@ Panel {
     readonly property bool taken: root.user === null && root.wanted === null && root.userIn(lookup.answer) !== null
     readonly property bool gone: root.user !== null && lookup.ok && root.userIn(lookup.answer) === null
     readonly property var logins: ["password", "certificate", "either", "both"]
+    readonly property var reaches: ["mqtt", "all"]
     readonly property bool hasPassword: name.text !== "" && login.currentIndex !== 1
     /// "keep", "generate" or "choose"
     readonly property string password: root.hasPassword ? ["generate", "choose", "keep"][how.currentIndex] ?? "keep" : "keep"
@@ -32,8 +33,8 @@ Panel {
             changes.allow = rights.mergedInto(root.userIn(lookup.answer)?.allow ?? [], root.user?.allow ?? []);
         if (name.text !== "" && root.logins[login.currentIndex] !== (root.user?.login ?? "password"))
             changes.login = root.logins[login.currentIndex];
-        if ((reach.currentIndex === 1) !== (root.user?.reach === "mqtt"))
-            changes.reach = reach.currentIndex === 1 ? "mqtt" : "all";
+        if (reach.currentIndex < root.reaches.length && root.reaches[reach.currentIndex] !== (root.user ? root.user.reach : "mqtt"))
+            changes.reach = root.reaches[reach.currentIndex];
         if (root.password === "generate")
             changes.generate_password = true;
         // The curl line does not show the password.
@@ -76,7 +77,7 @@ Panel {
         rights.show(wanted.right === undefined || allow.includes(wanted.right) ? allow : allow.concat(wanted.right));
         terms.show(root.user);
         login.currentIndex = Math.max(0, root.logins.indexOf(root.user?.login));
-        reach.currentIndex = root.user?.reach === "mqtt" ? 1 : 0;
+        reach.currentIndex = !root.user ? 0 : root.user.reach ? root.reaches.indexOf(root.user.reach) : root.reaches.length;
         how.currentIndex = wanted.password ? 1 : root.user ? 2 : 0;
         root.wanted = null;
         (root.password === "choose" ? chosen : name).focusInput();
@@ -220,7 +221,7 @@ Panel {
                 id: reach
 
                 label: qsTr("A leading wildcard reaches")
-                model: [qsTr("all messages"), qsTr("only MQTT")]
+                model: root.user && !root.user.reach ? [qsTr("only MQTT"), qsTr("all messages"), qsTr("not decided")] : [qsTr("only MQTT"), qsTr("all messages")]
             }
             Choice {
                 id: how

@@ -24,6 +24,7 @@ RequestForm {
             key_from: keyFrom.text.trim(),
             header: root.traits.namesHeader ? header.text.trim() : "",
             url: root.traits.signsUrl ? url.text.trim() : "",
+            exclusive: exclusive.checked,
             name: name.text.trim(),
             from: root.source
         };
@@ -31,7 +32,9 @@ RequestForm {
             values.hash = hash.currentText;
         if (endOverlap.checked)
             values.overlap = 0;
-        return root.changesOf(values, {});
+        return root.changesOf(values, {
+            exclusive: true
+        });
     }
     complete: root.creates ? name.text.trim() !== "" && root.secrets.secret !== "" : Object.keys(root.body).length + Object.keys(root.secrets).length > 0
     route: root.creates ? "createHook" : "changeHook"
@@ -135,6 +138,13 @@ RequestForm {
             label: qsTr("Event key")
             text: root.subject?.key_from ?? ""
         }
+    }
+    CheckRow {
+        id: exclusive
+
+        Layout.fillWidth: true
+        checked: root.subject?.exclusive ?? true
+        text: qsTr("Only hooks may send to the recipient")
     }
     CheckRow {
         id: endOverlap

@@ -71,6 +71,7 @@ private Q_SLOTS:
         QCOMPARE(page_->flaws(u"hook-secret"_s), QStringList());
         secret_ = page_->takeSecret(u"I have saved it"_s);
         QVERIFY(secret_.size() >= 32);
+        QVERIFY(hook().value(u"exclusive").toBool());
         QVERIFY(page_->shows(page_->nodes().url(page_->nodes().leader()) + u"/hooks/payments"_s));
         QVERIFY(page_->shows(u"No event yet"_s) && !page_->screen().shows(secret_));
     }

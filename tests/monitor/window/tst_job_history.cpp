@@ -138,7 +138,7 @@ private Q_SLOTS:
     void anIdIsFoundInEverySpace()
     {
         page_->ask("POST", u"/cluster/hooks"_s,
-                   u"{'name':'github','from':'github','secret':'a-long-enough-secret'}"_s);
+                   u"{'name':'github','from':'github','secret':'a-long-enough-secret','exclusive':false}"_s);
         page_->send(u"github"_s, 1, u"'msg_id':'72d/3 #+%41','id_space':'hook:github',"_s);
         const QString id = u"72d/3 #+%41"_s;
         page_->open(u"{'queue':'github'}"_s);

@@ -129,6 +129,7 @@ private Q_SLOTS:
         QVERIFY(page_->fill(u"User name"_s, u"<b>valve"_s) && page_->click(u"to publish to the topics"_s) &&
                 save());
         QVERIFY(page_->shows(u"It is shown only once"_s) && page_->shows(u"publish:#"_s));
+        QCOMPARE(user(u"<b>valve"_s).value(u"reach").toString(), u"mqtt"_s);
         page_->keepLooks(u"users"_s);
         const QString password = page_->screen().control(u"Password"_s)->property("text").toString();
         QVERIFY(await(

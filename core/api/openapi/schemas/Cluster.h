@@ -34,7 +34,7 @@ UserChange = exactly{name: text "empty: anonymous clients; *: each certificate w
     password?: text "at most 100 in a request", password_hash?: text "from a Mosquitto password file",
     generate_password?: bool "generate a random password, which makes logins much faster",
     keep_password?: bool "with password_hash: 409 if the user has a different password",
-    login?: Login, reach?: Reach "mqtt: a right that begins with a wildcard covers only what is published over MQTT",
+    login?: Login, reach?: Reach "mqtt: a right that begins with a wildcard covers only what is published over MQTT; the default for a new user",
     ...GivenTerms?, remove?: bool}
 HookRequest = exactly{...HookCreationOptions, ...GivenHook}
 HookChange = exactly{...HookChangeOptions, ...GivenHook?}
