@@ -107,6 +107,9 @@ void IncomingLink::onPart(const Part& part, Instant now)
         return; // an injected fault dropped an earlier part; Raft resends the whole frame
     if (partial_.size() + part.bytes.size() > frameBytesMax)
         return refuse("it sent a frame above the maximum message size");
+    // Doubling would copy a large frame again just when it is decoded. Untouched capacity costs no memory.
+    if (partial_.size() + part.bytes.size() > std::size_t{4} << 20)
+        partial_.reserve(frameBytesMax);
     partial_ += part.bytes;
     if (!part.last)
         return;

@@ -10,6 +10,7 @@ namespace dsmsg::node {
 namespace {
 
 constexpr Milliseconds jsonReplyTime{1000};
+constexpr std::size_t slowCopyBytes = std::size_t{4} << 20; ///< takes about 5 ms in fresh memory
 
 net::Self selfOf(const NodeOptions& options, const raft::Identity& identity)
 {
@@ -89,8 +90,18 @@ net::PeerHub::Callbacks RaftDriver::callbacks()
                 replica_.marked(from, {mark.index, mark.hash});
             },
             [this](ServerId from, const net::OpaqueFrame& frame) {
-                if (frame.kind == peerMessageFrame)
-                    replica_.passed(from, frame.bytes);
+                if (frame.kind != peerMessageFrame)
+                    return;
+                // A forwarded message is copied three times before it is in the log. If it is large, a
+                // heartbeat that becomes due meanwhile must go between the copies.
+                const auto sendDueHeartbeat = [&] {
+                    if (frame.bytes.size() > slowCopyBytes && replica_.leadership().leads() &&
+                        !replica_.stopped())
+                        replica_.timePassed();
+                };
+                sendDueHeartbeat();
+                replica_.passed(from, frame.bytes);
+                sendDueHeartbeat();
             },
             [this](ServerId peer) { replica_.timeAsked(peer); },
             [this](ServerId peer, const net::TimeExchange& told) {
