@@ -68,9 +68,9 @@ public:
 
     static QString ofPayload(const QByteArray& payload)
     {
-        if (payload.size() > DraftMaker::payloadBytesMax &&
-            storedBytes(payload) > DraftMaker::payloadBytesMax)
-            return tr("the payload is larger than 1 MiB");
+        constexpr qsizetype usualBytesMax = 32 << 20; // the default of --max-payload-bytes
+        if (payload.size() > usualBytesMax && storedBytes(payload) > usualBytesMax)
+            return tr("the payload is larger than 32 MiB");
         JsonValue value;
         if (payload.size() > 2 * qsizetype(payloadDepthMax) &&
             !JsonScanner(client::viewOf(payload), payloadDepthMax).value(value))

@@ -48,8 +48,9 @@ public:
 
     static MessageProblem largePayload(qsizetype bytes)
     {
-        return {Part::Payload,
-                tr("The payload has %1 bytes; nodes accept %2.").arg(bytes).arg(DraftMaker::payloadBytesMax)};
+        return {Part::Payload, tr("The payload has %1 bytes; a typed one may have %2.")
+                                   .arg(bytes)
+                                   .arg(DraftMaker::payloadBytesMax)};
     }
 
     static MessageProblem badTs()

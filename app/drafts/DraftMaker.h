@@ -47,7 +47,8 @@ struct MessageProblem
 class DraftMaker
 {
 public:
-    static constexpr qsizetype payloadBytesMax = 1 << 20; ///< what nodes take unless they are set otherwise
+    static constexpr qsizetype payloadBytesMax =
+        1 << 20; ///< of a typed text or a template; a file may have more
     static constexpr qsizetype nameBytesMax = 256;
 
     /// Or what is wrong with every message that would come of it.

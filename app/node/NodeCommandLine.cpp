@@ -233,6 +233,9 @@ Result<void> complete(NodeSettings& settings)
     // The node still starts: earlier versions accepted this limit, and most such nodes never see a message so
     // large. The limit on bodies bounds the payload too.
     http::HttpLimits& limits = settings.server.http;
+    limits.bodyBytesMax = settings.bodyBytesGiven != 0
+                              ? settings.bodyBytesGiven
+                              : http::bodyBytesFor(std::min(limits.payloadBytesMax, net::payloadBytesMax));
     if (std::min(limits.payloadBytesMax, limits.bodyBytesMax) > net::payloadBytesMax)
         settings.payloadBytesAsked = limits.payloadBytesMax;
     limits.payloadBytesMax = std::min(limits.payloadBytesMax, net::payloadBytesMax);

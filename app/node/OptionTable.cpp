@@ -153,10 +153,10 @@ void addLimits(std::vector<OptionSpec>& all)
                              void (*assign)(NodeSettings&, std::uint64_t)) {
         all.push_back({name, "N", defaultText, meaning, whole(1, gigabyte, assign)});
     };
-    size("max-payload-bytes", "1048576", "largest payload of a message, up to 64 MiB",
+    size("max-payload-bytes", "33554432", "largest payload of a message, up to 64 MiB",
          [](NodeSettings& s, std::uint64_t v) { s.server.http.payloadBytesMax = v; });
-    size("max-body-bytes", "8388608", "largest body of a request",
-         [](NodeSettings& s, std::uint64_t v) { s.server.http.bodyBytesMax = v; });
+    size("max-body-bytes", "1.5 times the largest payload, at least 8 MiB", "largest body of a request",
+         [](NodeSettings& s, std::uint64_t v) { s.bodyBytesGiven = v; });
     size("max-header-bytes", "16384", "largest request line and headers of a request",
          [](NodeSettings& s, std::uint64_t v) { s.server.http.headerBytesMax = v; });
     size("max-connections", "from the limit on open files", "maximum open connections",

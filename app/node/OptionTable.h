@@ -30,6 +30,7 @@ struct NodeSettings
     bool onlyChecked = false; ///< set by --check-config, which is stricter about certificates than a start
     int refusedExitCode = 1;
     std::size_t payloadBytesAsked = 0; ///< as given, when it is more than nodes can send each other
+    std::size_t bodyBytesGiven = 0;    ///< 0: the limit follows that of payloads
     std::vector<std::string> doubts;   ///< warnings about accepted settings, a sentence each
 };
 

@@ -138,6 +138,10 @@ void Api::dispatch(const Request& request, Caller caller)
     if (const auto refusal = operation.isPublic() ? std::nullopt : checkCluster(request, caller))
         return caller.answer(operation.right == front::Right::Send ? rejectedResponse(*refusal)
                                                                    : refusalResponse(*refusal));
+    // The leader works on a command's every byte, but only copies a payload.
+    if (operation.effect != front::Effect::Flows && request.body.size() > http::commandBytesMax)
+        return caller.refuse({413, "the body is larger than " + std::to_string(http::commandBytesMax) +
+                                       " bytes, which only messages may be; split the request"});
     if (caller.client.isAudited(operation))
         beginAudit(*route, request, caller.client);
     if (const auto refusal = checkParameters(*route, request, limits_))

@@ -63,6 +63,9 @@ Result<bool> PageReader::readStep(OneQuery& query, std::string& body, JsonWriter
     auto page = read(reader_, query);
     if (!page)
         return page.error();
+    if (payloadBytes(page->messages) > front::smallBufferBytesMax &&
+        answers_.budget().used() >= front::largeBuffersBytesMax)
+        return Error{Error::Kind::Busy, "this node is sending too many large messages; retry later"};
     // The first step also writes, so that an answer with one large message waits for no long answer.
     if (count_ == 0 || payloadBytes(page->messages) < 2 * LongAnswers::bytesPerStep)
         return writeStep(query, *page, body, json);

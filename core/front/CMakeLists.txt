@@ -9,7 +9,7 @@ dsmsg_layer(front HEADERS dsmsg_precompiled_gateway
           access/Unreadable.h
           feed/Feed.cpp feed/Feed.h feed/FeedNotices.cpp feed/FeedNotices.h feed/FeedRing.cpp feed/FeedRing.h feed/LongPolls.cpp feed/LongPolls.h
           shares/Accounts.cpp shares/Accounts.h shares/FairAdmission.cpp shares/FairAdmission.h
-          shares/FairWindow.h shares/WindowEstimate.h
+          shares/BufferBudget.h shares/FairWindow.h shares/WindowEstimate.h
           shares/Tally.h
           sessions/BriefSession.cpp sessions/Relay.cpp sessions/Relay.h sessions/Session.cpp sessions/Session.h sessions/Sessions.cpp sessions/Sessions.h
   APART access/PasswordHash.cpp access/Tickets.cpp # dsmsg links them, and nothing else of this layer

@@ -10,9 +10,14 @@
 
 namespace dsmsg::front {
 
+/// Every connection may buffer this much. A larger message or request counts against largeBuffersBytesMax.
+inline constexpr std::size_t smallBufferBytesMax = std::size_t{2} << 20;
+/// What the large buffers of one protocol and direction may hold together.
+inline constexpr std::size_t largeBuffersBytesMax = std::size_t{256} << 20;
+
 struct Limits
 {
-    std::size_t payloadBytesMax = 1u << 20;            ///< of one message
+    std::size_t payloadBytesMax = 32u << 20;           ///< of one message; webhooks have up to 25 MB
     std::size_t nameBytesMax = 256;                    ///< msg_id, sender, recipient
     std::size_t pendingSubmissionsMax = 65536;         ///< unanswered messages of all connections
     std::size_t pendingSubmissionBytesMax = 64u << 20; ///< the payloads of those messages together

@@ -8,10 +8,14 @@
 
 #include "core/base/HeaderText.h"
 #include "core/base/PlainText.h"
+#include "core/http/HttpLimits.h"
 
 namespace dsmsg::http {
 
 namespace {
+
+/// A few kilobytes, which need no token or signature, must not cost as much as the largest message.
+constexpr std::size_t inflationMax = 100;
 
 /// Owns a zlib stream.
 struct Inflater
@@ -40,6 +44,9 @@ std::optional<Refusal> inflateBody(std::string_view packed, std::size_t bytesMax
         if (out.size() > bytesMax)
             return Refusal{413, "the body is larger than " + std::to_string(bytesMax) +
                                     " bytes when decompressed"};
+        if (out.size() > commandBytesMax && out.size() / inflationMax > packed.size())
+            return Refusal{413, "the body grows more than " + std::to_string(inflationMax) +
+                                    " times when decompressed; send it without compression"};
         // One gzip file may follow another.
         if (state == Z_STREAM_END && stream.avail_in > 0)
             state = inflateReset(&stream);

@@ -31,6 +31,7 @@ HttpConnection::HttpConnection(std::uint64_t id, std::unique_ptr<net::ClientSock
     , clock_(clock)
     , party_{0, qHash(origin_.address)}
     , framer_(limits)
+    , bodyShare_(owner.bodyBudget())
     , lastActivity_(now)
 {
 }
@@ -114,6 +115,9 @@ void HttpConnection::process()
     while (!input_.empty() && takesRequests()) {
         switch (framer_.advance(input_)) {
         case RequestFramer::Step::NeedMore:
+            // Only bytes that have arrived count, so a client cannot hold the budget by announcing a length.
+            if (framer_.readingBody() && !bodyShare_.resize(framer_.body(input_).size()))
+                return refuse({503, "this node is reading too many large requests; retry later"});
             noteHeadProgress();
             continueIfExpected();
             return;
@@ -170,7 +174,14 @@ void HttpConnection::carryOut()
     exchanges_.back().party = party_;
     exchanges_.back().isDispensable = framer_.head().starts_with("GET ");
     owner_.requested(*this, number, framer_.head(), body);
+    endRequest();
+}
+
+/// Frees the body of the current request.
+void HttpConnection::endRequest()
+{
     framer_.next(input_);
+    bodyShare_.release();
 }
 
 /// A request that has begun must end its head, then its body, in time.
@@ -207,6 +218,7 @@ void HttpConnection::refuse(const Refusal& refusal)
     refused_ = true;
     requestSince_.reset();
     answer(number, refusalResponse(refusal));
+    endRequest();
     dropInput();
 }
 
@@ -262,7 +274,7 @@ void HttpConnection::expire(Now now)
     if (awaitsTurn_ && now - *awaitsTurn_ > limits_.turnTimeMax) {
         awaitsTurn_.reset();
         const std::uint64_t number = takeRequest();
-        framer_.next(input_);
+        endRequest();
         answer(number, owner_.overloaded());
         return resumeLater();
     }

@@ -14,6 +14,7 @@
 #include <optional>
 #include <string>
 
+#include "core/front/shares/BufferBudget.h"
 #include "core/front/shares/FairAdmission.h"
 #include "core/http/HttpLimits.h"
 #include "core/http/InputBuffer.h"
@@ -40,6 +41,8 @@ public:
     /// The client is gone; the connection is to be deleted, but not within the call.
     virtual void closed(HttpConnection& connection) = 0;
     virtual front::FairAdmission& admission() = 0;
+    /// For the bodies that are being read, or wait for admission.
+    virtual front::BufferBudget& bodyBudget() = 0;
     /// The account of the last request with this RequestFramer::credential(); 0: none is known.
     virtual std::uint64_t accountOf(std::size_t credential) const = 0;
     /// The answer to a request that has waited too long for its admission.
@@ -148,6 +151,7 @@ private:
     bool beginTurn();
     std::uint64_t takeRequest();
     void carryOut();
+    void endRequest();
     void dropExchanges();
     void noteHeadProgress();
     std::uint64_t open(Framing framing);
@@ -182,6 +186,7 @@ private:
     Instant arrived_;
     InputBuffer input_;
     RequestFramer framer_;
+    front::BufferBudget::Share bodyShare_;
     std::deque<Exchange> exchanges_;
     std::string body_;                       ///< of a long answer that is being written
     std::size_t written_ = 0;                ///< of body_

@@ -131,7 +131,7 @@ void HttpConnection::refuseAll(const Response& refusal)
 {
     if (std::exchange(awaitsTurn_, std::nullopt)) {
         takeRequest();
-        framer_.next(input_);
+        endRequest();
     }
     refuseIf(refusal, [](const Exchange&) { return true; });
 }

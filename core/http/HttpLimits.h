@@ -4,6 +4,7 @@
 // client can make grow has a line here.
 #pragma once
 
+#include <algorithm>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
@@ -12,11 +13,20 @@
 
 namespace dsmsg::http {
 
+/// The largest body of a request that carries no messages.
+inline constexpr std::size_t commandBytesMax = std::size_t{8} << 20;
+
+/// The limit on bodies that admits the largest payload in base64, with its headers.
+constexpr std::size_t bodyBytesFor(std::size_t payloadBytes)
+{
+    return std::max(commandBytesMax, payloadBytes + payloadBytes / 2);
+}
+
 struct HttpLimits : front::Limits
 {
     std::size_t headerBytesMax = 16 * 1024; ///< request line and header fields together; beyond: 431
     std::size_t headerFieldsMax = 100;      ///< number of header fields; beyond: 431
-    std::size_t bodyBytesMax = 8u << 20;    ///< beyond: 413, before the body is read
+    std::size_t bodyBytesMax = bodyBytesFor(payloadBytesMax); ///< beyond: 413, before the body is read
     std::size_t queryPairsMax = 32;         ///< parameters of one query; beyond: 400
     std::size_t pipelinedMax = 64;          ///< requests of one connection in flight; beyond: not read yet
     std::size_t writeBufferBytesMax = 1u

@@ -93,6 +93,7 @@ private:
     void format(std::string& out, const Response& response, const Framing& framing) override;
     void closed(HttpConnection& connection) override;
     front::FairAdmission& admission() override { return front_.admission(); }
+    front::BufferBudget& bodyBudget() override { return bodyBudget_; }
     std::uint64_t accountOf(std::size_t credential) const override;
     Response overloaded() const override { return application_.overloaded(); }
     void upgradeToMqtt(const HttpConnection& connection, ReplyTo to, Request request);
@@ -111,6 +112,7 @@ private:
     const OriginPolicy origins_;
     QtRouter router_;
     net::SocketThreads& sockets_;
+    front::BufferBudget bodyBudget_;
     std::unordered_map<front::ConnectionId, HttpConnection*> connections_; ///< children of this object
     /// Account numbers by the hash of a valid credential, because a request is admitted before it is parsed.
     std::unordered_map<std::size_t, std::uint64_t> accounts_;

@@ -52,14 +52,22 @@ void Broker::turnedAway(const std::string& address, std::string_view sent, const
     note(client, "refused", why, isFault);
 }
 
-void Broker::note(const ClientInfo& client, std::string_view kind, std::string_view reason, bool isFault)
+void Broker::note(const ClientInfo& client, std::string_view kind, std::string_view reason, bool isFault,
+                  std::string_view topic)
 {
     constexpr std::size_t reasonBytesMax = 2048; // room for the longest topic
     // Some programs give their token as the user name.
-    incidents_.add({client.hasAssignedId ? "" : client.clientId, kind,
-                    client.user.starts_with("dsmsg_") ? "dsmsg_..." : client.user, client.address,
-                    std::string(utf8Prefix(reason, reasonBytesMax)), front_.clock().wall(),
-                    front_.clock().now(), isFault ? 1U : 0U});
+    incidents_.add({client.hasAssignedId ? "" : client.clientId,
+                    kind,
+                    client.user.starts_with("dsmsg_") ? "dsmsg_..." : client.user,
+                    client.address,
+                    std::string(utf8Prefix(reason, reasonBytesMax)),
+                    front_.clock().wall(),
+                    front_.clock().now(),
+                    isFault ? 1U : 0U,
+                    1,
+                    {},
+                    std::string(topic)});
 }
 
 void Broker::skip(const ClientInfo& client, const std::string& kind, const std::string& predicate)
@@ -165,7 +173,7 @@ void Broker::sweep()
 const ItemPtr& Broker::prepared(const messaging::StoredMessage& message)
 {
     if (std::exchange(preparedNumber_, 0) != 0 || !prepared_ || prepared_->seq != message.seq) {
-        prepared_ = std::make_shared<const Item>(message);
+        prepared_ = largeItems_.of(message);
         offeredBytes_ += prepared_->bytes();
     }
     return prepared_;

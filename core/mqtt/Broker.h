@@ -10,10 +10,12 @@
 
 #include "core/base/LogThrottle.h"
 #include "core/front/Front.h"
+#include "core/front/shares/BufferBudget.h"
 #include "core/http/ResponseStream.h"
 #include "core/mqtt/Framing.h"
 #include "core/mqtt/Incidents.h"
 #include "core/mqtt/Item.h"
+#include "core/mqtt/LargeItems.h"
 #include "core/mqtt/Settings.h"
 
 namespace dsmsg::mqtt {
@@ -90,7 +92,8 @@ private:
     void awaitTail(Connection& connection);
     Seq tail() const { return front_.sessions().tail(); }
     /// Remembers an incident for the operator.
-    void note(const ClientInfo& client, std::string_view kind, std::string_view reason, bool isFault = true);
+    void note(const ClientInfo& client, std::string_view kind, std::string_view reason, bool isFault = true,
+              std::string_view topic = {});
     /// Notes and logs that the client does not get a message. `predicate` has the client as its subject.
     void skip(const ClientInfo& client, const std::string& kind, const std::string& predicate);
     /// Logs a warning, throttled for each `kind`.
@@ -109,6 +112,9 @@ private:
     front::Front& front_;
     const Settings settings_;
     const Instant started_ = front_.clock().now();
+    front::BufferBudget inputBudget_;  ///< for the packets that are being read
+    front::BufferBudget outputBudget_; ///< for the packets that clients have not read
+    LargeItems largeItems_;
     std::unordered_map<front::ConnectionId, ConnectionPtr> connections_;
     ItemPtr prepared_;                 ///< the message that was prepared last
     std::uint64_t preparedNumber_ = 0; ///< its number if it is unstored; else 0

@@ -11,6 +11,8 @@ namespace dsmsg::mqtt {
 namespace {
 
 constexpr std::chrono::seconds connectTimeMax{10};
+/// How long a large packet may hold its share of the buffers without a further byte.
+constexpr std::chrono::seconds packetSilenceMax{30};
 constexpr std::size_t besidePayload = std::size_t{128} * 1024; ///< room for a packet's topic and properties
 constexpr std::size_t connectBytesMax = 2 * besidePayload;
 /// The limit for replies that a client has not read; deliveries do not count.
@@ -24,6 +26,8 @@ Connection::Connection(Broker& broker, front::Connection carrier, Carrier kind,
     , carrier_(std::move(carrier))
     , foreignOrigin_(isUtf8(foreignOrigin) ? foreignOrigin : "")
     , framing_(kind)
+    , inputShare_(broker.inputBudget_)
+    , output_(broker.outputBudget_)
     , heard_(broker.front_.clock().now())
     , deliverer_(broker, client_, output_)
 {
@@ -54,7 +58,7 @@ void Connection::noteEnd()
 void Connection::report(std::string_view what, const Refusal& refusal)
 {
     const std::string text = std::string(what) + " is refused: " + refusal.why;
-    broker_.note(client_, "dropped", text);
+    broker_.note(client_, refusal.isUnfit ? Incident::rejected : "dropped", text);
     broker_.warn(std::string(what) + std::to_string(int(refusal.reason)), client_.name() + ": " + text + ".");
 }
 
@@ -91,6 +95,7 @@ void Connection::drained()
 void Connection::ended()
 {
     output_.writer = nullptr;
+    output_.releaseIfRead();
     wasBlockedAtEnd_ = isBlocked_;
     inputEnded_ = true;
     if (session_ && !session_->client().isStillValid())
@@ -132,6 +137,11 @@ void Connection::readPackets()
         const auto* packet = std::get_if<Packet>(&decoded.content);
         if (isHeldUp_ = packet != nullptr && session_ && mustWait(*packet); isHeldUp_)
             break;
+        // The whole packet is reserved, because halves of many packets could wait for each other for ever.
+        if (!inputShare_.resize(decoded.awaitedBytes) && !inputEnded_) {
+            isPausing_ = true;
+            break;
+        }
         if (packet != nullptr)
             std::visit([this](const auto& one) { handle(one); }, *packet);
         consume(decoded.bytes);
@@ -178,6 +188,8 @@ void Connection::sweep(Instant now)
         heard_ = now;
     if (client_.keepAlive > 0 && now - heard_ > Milliseconds(1500) * client_.keepAlive)
         return close(Reason::KeepAliveTimeout, "it has been silent for one and a half times its keep-alive");
+    if (inputShare_.bytes() > 0 && now - heard_ > packetSilenceMax)
+        return close(Reason::Unspecified, "it has been silent for 30 s in the middle of a large packet");
     deliverer_.save(steps_, true);
     if (deliverer_.refreshSystemTopics(now))
         broker_.serveSoon(*this);
@@ -248,6 +260,7 @@ void Connection::leave(messaging::steps::Disconnect how)
         session_->close(isShutDown_ ? std::nullopt : std::optional(how));
     state_ = State::Closed;
     deliverer_.end();
+    inputShare_.release();
     broker_.connections_.erase(id());
     write();
     if (output_.writer != nullptr)
@@ -261,7 +274,7 @@ Connection::Refusal Connection::refusalOf(const front::Failure& failure)
         return {Reason::BadPassword,
                 failure.text + " (an MQTT client logs in as a user, or with a token as its password)"};
     case front::Code::Forbidden:
-        return {Reason::NotAuthorized, failure.text, true};
+        return {Reason::NotAuthorized, failure.text};
     case front::Code::OverLimit:
     case front::Code::LimitReached:
     case front::Code::DiskFull:

@@ -39,6 +39,7 @@ public:
     void opened(const messaging::FoundSession& session, Duration keep) override;
     void offered(const messaging::StoredMessage& message) override;
     void offered(const front::UnstoredMessage& message) override;
+    void withheld(std::string_view topic, std::string_view share) override;
     void superseded() override;
     void lost(const std::string& why) override;
 
@@ -79,7 +80,7 @@ private:
     {
         Reason reason = Reason::Unspecified;
         std::string why;
-        bool isFinal = false; ///< the same packet would be refused again
+        bool isUnfit = false; ///< the message is too large or invalid, so a repeat is refused, too
     };
     using Confirmation = front::Confirmation;
     /// The parts of CONNECT that are kept while the login is checked.
@@ -144,12 +145,14 @@ private:
     bool inputEnded_ = false;
     bool wasBlockedAtEnd_ = false; ///< the socket has ended while the client did not read
     bool hasMissedUnstored_ = false;
+    bool hasNotedReach_ = false;
     bool isDraining_ = false; ///< further input is dropped
     bool isShutDown_ = false;
-    bool isPausing_ = false; ///< rate limit or failed lookup; until the next sweep
+    bool isPausing_ = false; ///< rate limit, failed lookup or no buffer; until the next sweep
     bool isHeldUp_ = false;  ///< its next packet must wait
     bool isBlocked_ = false; ///< it waits for the client to read
     http::InputBuffer input_;
+    front::BufferBudget::Share inputShare_; ///< for the whole packet that is being read
     std::size_t bytesToSkip_ = 0; ///< of a packet that is too large
     Output output_;
     State state_ = State::Fresh;

@@ -23,6 +23,21 @@ void Connection::offered(const front::UnstoredMessage& message)
         broker_.serveSoon(*this);
 }
 
+/// The filter # matches every job and event, so what it misses is no fault, and is noted only once.
+void Connection::withheld(std::string_view topic, std::string_view share)
+{
+    const bool isNamed = share.empty() ? deliverer_.lanes().of(topic).hasNarrowFilterFor(topic)
+                                       : share.substr(share.find('/', messaging::sharePrefix.size())) != "/#";
+    if (!isNamed && std::exchange(hasNotedReach_, true))
+        return;
+    const std::string text = "it does not get a program's message to \"" + std::string(topic) +
+                             "\", because the user \"" + client_.user + "\" has the reach mqtt";
+    if (!isNamed)
+        return broker_.note(client_, Incident::skipped, text, false);
+    broker_.note(client_, Incident::withheld, text, true, topic);
+    broker_.warn("withheld", client_.name() + ": " + text + ". Give it a right that names the first level.");
+}
+
 void Connection::reportLosses(const std::vector<std::string>& topics)
 {
     const auto topic = std::ranges::find_if(
@@ -115,6 +130,8 @@ Inflow::Need Connection::serve(bool mayRead)
         }
     }
     const std::uint64_t overflow = deliverer_.overflow();
+    output_.releaseIfRead();
+    output_.lacksBuffer = false;
     const bool takesMore = delivers && deliverer_.deliver();
     if (deliverer_.overflow() > overflow)
         reportOverflow(deliverer_.overflow() - overflow);
@@ -123,6 +140,8 @@ Inflow::Need Connection::serve(bool mayRead)
     takeJobs(takesMore ? deliverer_.outbox().room() : 0);
     isBlocked_ = false;
     write();
+    output_.releaseIfRead();
+    isPausing_ = isPausing_ || output_.lacksBuffer;
     isBlocked_ = output_.writer != nullptr && !output_.isWritable();
     if (wasFull && output_.isWritable())
         broker_.serveSoon(*this);

@@ -36,6 +36,7 @@ bool Connection::isUnstored(const Publish& packet) const
 }
 
 /// An unstored message must not overtake the steps before it. A token beyond its rate is read more slowly.
+/// A large message stays in the input, whose size is bounded, while steps pile up.
 bool Connection::mustWait(const Packet& packet)
 {
     const auto* publish = std::get_if<Publish>(&packet);
@@ -43,8 +44,10 @@ bool Connection::mustWait(const Packet& packet)
         broker_.awaitTail(*this);
         return true;
     }
+    const bool isLarge = publish != nullptr && publish->payload.size() > front::smallBufferBytesMax;
     isPausing_ =
-        (publish != nullptr || std::holds_alternative<Subscribe>(packet)) && session_->client().pace();
+        (isLarge && session_->isCongested()) ||
+        ((publish != nullptr || std::holds_alternative<Subscribe>(packet)) && session_->client().pace());
     return isPausing_;
 }
 
@@ -98,8 +101,9 @@ void Connection::handle(const Publish& packet)
     });
 }
 
-/// Acknowledges or refuses a PUBLISH. Only version 5 can signal a refusal, at QoS 1 or 2. An older client
-/// repeats what is not acknowledged, so it is closed only if a repetition can succeed.
+/// Acknowledges or refuses a PUBLISH. Only version 5 can signal a refusal, at QoS 1 or 2. An older client is
+/// closed without an acknowledgement, unless its message is forbidden: Mosquitto drops those, and devices
+/// rely on it.
 void Connection::answerPublish(std::uint8_t qos, std::uint16_t packetId,
                                const std::optional<Refusal>& refusal)
 {
@@ -107,9 +111,11 @@ void Connection::answerPublish(std::uint8_t qos, std::uint16_t packetId,
     const Type type = qos == 1 ? Type::PubAck : Type::PubRec;
     if (!refusal)
         return qos > 0 ? appendAck(output_.bytes, client_.version, type, packetId) : void();
-    if (qos > 0 && client_.version != Version::V5 && !refusal->isFinal)
+    const bool closes = qos > 0 && client_.version != Version::V5 && refusal->reason != Reason::NotAuthorized;
+    if (!closes || refusal->isUnfit)
+        report("a message", *refusal);
+    if (closes)
         return close(refusal->reason, refusal->why);
-    report("a message", *refusal);
     if (qos == 2)
         unreleased_.erase(packetId);
     if (qos > 0)

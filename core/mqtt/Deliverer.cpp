@@ -24,7 +24,7 @@ void Deliverer::begin(front::Session& session, const messaging::FoundSession& fo
 {
     session_ = &session;
     const Settings& settings = broker_.settings_;
-    lanes_.begin({client_.clientId, connectedAt, settings.backlogMax, settings.urgent},
+    lanes_.begin({client_.clientId, connectedAt, settings.backlogMax, settings.urgent, &broker_.largeItems_},
                  found.resumed ? &found.progress : nullptr, client_.isLasting());
     outbox_.begin(client_.isLasting(), std::min<std::size_t>(client_.receiveMax, settings.inFlightMax),
                   found.progress.open);
@@ -180,7 +180,7 @@ bool Deliverer::pass(const Outgoing& outgoing)
     if (outgoing.qos > 0 ? !outbox_.hasRoom() : outbox_.hasUnsent())
         sendDue();
     if (outgoing.qos == 0)
-        return output_.isWritable() && !outbox_.hasUnsent() && finish(send(outgoing, 0, false));
+        return !outbox_.hasUnsent() && output_.admits(item.bytes()) && finish(send(outgoing, 0, false));
     if (!outbox_.hasRoom())
         return false;
     outbox_.add(outgoing);
@@ -192,7 +192,7 @@ bool Deliverer::passCopies(const Inflow& lane, const Outgoing& merged)
 {
     sendDue();
     if (!output_.isWritable() || outbox_.hasUnsent() || !outbox_.hasRoom() ||
-        !outbox_.hasIdsFor(merged.ids.size() + 1))
+        !outbox_.hasIdsFor(merged.ids.size() + 1) || !output_.admits(merged.item->bytes()))
         return false;
     if (!merged.item->isDeliverable(broker_.front_.certainTime()))
         return true;
@@ -233,14 +233,17 @@ Outbox::Sent Deliverer::send(Outbox::Delivery& delivery)
                          "removed");
             return Outbox::Sent::Never;
         }
-        outgoing.item = std::make_shared<const Item>(kept->front());
+        outgoing.item = broker_.largeItems_.of(kept->front());
         const bool isCopied = broker_.settings_.copiesPerId;
         outgoing.ids = lanes_.idsFor(outgoing.item->topic, isCopied ? 1 : 0);
         // A client acknowledges in order, so the open copies are the last ones.
         if (const std::size_t later = outbox_.laterCopies(); isCopied && later < outgoing.ids.size())
             outgoing.ids = {outgoing.ids[outgoing.ids.size() - 1 - later]};
     }
-    if (send(outgoing, delivery.open.packetId, delivery.again || (outgoing.job && outgoing.job->isRepeated)))
+    if (!output_.admits(outgoing.item->bytes()))
+        return Outbox::Sent::Later;
+    // DUP marks a packet that is resent in its session [MQTT-3.3.1-3]. A repeated job is a new packet.
+    if (send(outgoing, delivery.open.packetId, delivery.again))
         return Outbox::Sent::Yes;
     if (outgoing.job)
         settle(*outgoing.job, queues::SettleAction::Dead);

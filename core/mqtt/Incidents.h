@@ -28,11 +28,18 @@ struct Incident
     std::uint64_t streak = 1;
     std::uint64_t count = 1; ///< consecutive incidents with this reason
     Duration pause{};        ///< the time since the previous incident
+    std::string topic{};     ///< only for the kind `withheld`
 
     /// The kind for messages that were removed before their subscriber got them. The API calls it "dropped".
     static constexpr std::string_view missed = "missed";
     /// The kind for messages that a client could not take. The API calls it "dropped", too.
     static constexpr std::string_view skipped = "skipped";
+    /// The kind for a published message that is too large or invalid. The API calls it "dropped", too.
+    static constexpr std::string_view rejected = "rejected";
+    /// The kind for a message beyond the reach of its subscriber's user. The API calls it "dropped", too.
+    static constexpr std::string_view withheld = "withheld";
+    /// Whether one such incident is enough for a concern.
+    bool isLoss() const { return kind == missed || kind == rejected || kind == withheld; }
     /// Client libraries wait up to two minutes before they try again.
     static constexpr std::chrono::seconds pauseMax{150};
     static constexpr auto streakLastsMax = 4 * pauseMax;

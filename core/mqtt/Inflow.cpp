@@ -48,6 +48,7 @@ void Inflow::begin(const Terms& terms, Lane lane, std::optional<Seq> cursor)
     client_ = terms.client;
     connectedAt_ = terms.connectedAt;
     urgent_ = terms.urgent;
+    largeItems_ = terms.largeItems;
     lane_ = lane;
     position_ = cursor.value_or(connectedAt_);
     isStalled_ = isBehind_ = cursor.has_value();
@@ -154,6 +155,11 @@ bool Inflow::isRepaying() const
     return !owed_.empty() && isDue(owed_.front());
 }
 
+ItemPtr Inflow::itemOf(const messaging::StoredMessage& stored) const
+{
+    return largeItems_ != nullptr ? largeItems_->of(stored) : std::make_shared<const Item>(stored);
+}
+
 void Inflow::push(ItemPtr item)
 {
     position_ = item->seq;
@@ -211,7 +217,7 @@ Result<void> Inflow::readRetained(messaging::MessageReader& reader, Owed& owed)
             return kept.error();
         if (kept->empty())
             continue;
-        auto item = std::make_shared<const Item>(kept->front());
+        auto item = itemOf(kept->front());
         bytes += item->bytes();
         if (carries(item->topic))
             owed.items.push_back(std::move(item));
@@ -265,7 +271,7 @@ Result<Inflow::Page> Inflow::pageAfter(Seq after, messaging::MessageReader& read
         bool matches = false;
         tree_.match(stored.message.recipient, [&](const Interest*) { matches = true; });
         if (matches && stored.seq <= tail && carries(stored.message.recipient))
-            page.items.push_back(std::make_shared<const Item>(stored));
+            page.items.push_back(itemOf(stored));
     }
     return page;
 }
@@ -391,6 +397,14 @@ Seq Inflow::cursor(Seq tail) const
     if (!pending_.empty())
         return pending_.front()->seq.previous();
     return isBehind_ ? position_ : std::max(position_, tail);
+}
+
+bool Inflow::hasNarrowFilterFor(std::string_view topic) const
+{
+    bool isFound = false;
+    tree_.match(topic,
+                [&](const Interest* interest) { isFound = isFound || interest->filter.text() != "#"; });
+    return isFound;
 }
 
 std::vector<std::uint32_t> Inflow::idsFor(std::string_view topic, std::uint8_t qos) const

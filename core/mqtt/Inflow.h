@@ -13,6 +13,7 @@
 #include "core/messaging/topics/FilterTree.h"
 #include "core/mqtt/BacklogBound.h"
 #include "core/mqtt/Item.h"
+#include "core/mqtt/LargeItems.h"
 #include "core/replica/sessions/SessionRequests.h"
 
 namespace dsmsg::mqtt {
@@ -33,6 +34,7 @@ public:
         Seq connectedAt;              ///< messages of QoS 0 up to here are not owed to a client that was away
         std::uint64_t backlogMax = 0; ///< the most stored messages that may wait; 0: no bound
         std::span<const messaging::TopicFilter> urgent{};
+        LargeItems* largeItems = nullptr; ///< null: it shares no item with others
     };
     enum class Lane : std::uint8_t
     {
@@ -95,6 +97,8 @@ public:
     std::uint64_t trim();
     /// The seq up to which all matching messages have been popped.
     Seq cursor(Seq tail) const;
+    /// Whether a filter other than # matches the topic.
+    bool hasNarrowFilterFor(std::string_view topic) const;
     /// The ids of the subscriptions that match, and have at least that QoS.
     std::vector<std::uint32_t> idsFor(std::string_view topic, std::uint8_t qos) const;
 
@@ -133,6 +137,7 @@ private:
     /// last.
     bool isRepaying() const;
     bool isUnstoredNext() const;
+    ItemPtr itemOf(const messaging::StoredMessage& stored) const;
     void push(ItemPtr item);
     bool isDue(const Owed& owed) const { return owed.isEarly || cursor(owed.through) >= owed.through; }
     Seq backlogStart(const Interest& interest, Seq through) const;
@@ -147,6 +152,7 @@ private:
     std::string client_;
     Seq connectedAt_;
     std::span<const messaging::TopicFilter> urgent_;
+    LargeItems* largeItems_ = nullptr;
     Lane lane_ = Lane::Usual;
     Interests interests_;
     messaging::FilterTree<const Interest*> tree_;

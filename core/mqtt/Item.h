@@ -41,7 +41,6 @@ struct Job
 {
     std::string queue;
     queues::Lease lease;
-    bool isRepeated = false; ///< another member may have got it
 };
 
 /// A message on its way to one client.

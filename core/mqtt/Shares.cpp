@@ -86,7 +86,7 @@ bool Shares::taken(const queues::TakeJobs& take, const queues::TakenJobs* jobs)
                                                          std::min(item->qos, share.subscription.qos),
                                                          item->retain && share.subscription.keepsRetain,
                                                          {},
-                                                         Job{take.queue, leased.lease, leased.attempt > 1}});
+                                                         Job{take.queue, leased.lease}});
         if (share.subscription.id != 0)
             outgoing.ids.push_back(share.subscription.id);
     }

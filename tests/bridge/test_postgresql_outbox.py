@@ -4,7 +4,7 @@
 import unittest
 import urllib.request
 
-from cluster import await_that
+from cluster import SMALL_MESSAGES, await_that
 from ports import free_port
 from postgresql import PGBOUNCER, PostgresTest
 
@@ -15,6 +15,8 @@ DEBEZIUM = (
 
 
 class TestOutbox(PostgresTest):
+    options = (*PostgresTest.options, *SMALL_MESSAGES)
+
     def test_a_refused_row_holds_up_no_other(self):
         self.configure(*self.outbox())
         self.server.ask(

@@ -62,7 +62,9 @@ void TestIntake::aMebibyteComesBackFromEveryNode()
             QCOMPARE(back.header("content-security-policy"), QByteArray("sandbox"));
         }
     }
-    QCOMPARE(deliver(0, "/in/pictures", "Content-Type: image/png\r\n", body + '!').status, 413);
+    QCOMPARE(
+        deliver(0, "/in/pictures", "Content-Type: image/png\r\n", QByteArray((32 << 20) + 1, '!')).status,
+        413);
 }
 
 void TestIntake::idsAreThoseOfTheSender()

@@ -60,14 +60,14 @@ private Q_SLOTS:
     void oneTooManySpoilsItsLine()
     {
         const client::Message many = stored("1", repeated(257));
-        const client::Message large = stored(client::payloadOf({QByteArray((1 << 20) + 1, '\xff'), "a/b"}));
+        const client::Message large = stored(client::payloadOf({QByteArray((32 << 20) + 1, '\xff'), "a/b"}));
         const auto wide = CsvColumns::WithHeaders;
         for (const ImportedFile& file :
              {imported(jsonLine(many) + jsonLine(large)),
               imported(csvHeader(wide) + csvLine(many, wide) + csvLine(large, wide))}) {
             QCOMPARE(file.badCount, 2);
             QCOMPARE(file.bad[0].text, u"there are 257 headers; the limit is 256"_s);
-            QCOMPARE(file.bad[1].text, u"the payload is larger than 1 MiB"_s);
+            QCOMPARE(file.bad[1].text, u"the payload is larger than 32 MiB"_s);
         }
     }
 

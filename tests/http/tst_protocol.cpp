@@ -282,7 +282,7 @@ void TestProtocol::largeBodyIs413BeforeItIsSent()
 {
     const TestServer server;
     RawClient client(server);
-    client.send("POST /send HTTP/1.1\r\nHost: a\r\nExpect: 100-continue\r\nContent-Length: 8388609\r\n\r\n");
+    client.send("POST /send HTTP/1.1\r\nHost: a\r\nExpect: 100-continue\r\nContent-Length: 50331649\r\n\r\n");
     const auto answer = client.answer();
     QVERIFY(answer);
     QCOMPARE(answer->status, 413);
@@ -310,7 +310,7 @@ void TestProtocol::answerToRefusedBodyIsReadable()
 {
     const TestServer server;
     RawClient client(server);
-    client.send("POST /send HTTP/1.1\r\nHost: a\r\nContent-Length: 9000000\r\n\r\n");
+    client.send("POST /send HTTP/1.1\r\nHost: a\r\nContent-Length: 90000000\r\n\r\n");
     for (int i = 0; i < 64; ++i)
         client.send(std::string(16 * 1024, 'x'));
     const auto answer = client.answer();

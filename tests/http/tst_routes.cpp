@@ -288,7 +288,10 @@ void TestRoutes::badSendsAre400()
 
 void TestRoutes::sizesOfASend()
 {
-    const TestServer server;
+    ServerOptions options;
+    options.limits.payloadBytesMax = 1 << 20;
+    options.limits.bodyBytesMax = 8 << 20;
+    const TestServer server(options);
     const auto statusOf = [&server](const char* name, std::size_t bytes) {
         return ask(server, request("POST", "/send",
                                    "{\"" + std::string(name) + "\":\"" + std::string(bytes, 'x') + "\"}"))

@@ -57,7 +57,7 @@ private Q_SLOTS:
         QTest::newRow("headers") << "headers"
                                  << "trace" << MessageForm::Names << -1 << "each header";
         QTest::newRow("too large") << "text" << QString(1 << 20, QLatin1Char('x')) << MessageForm::Payload
-                                   << -1 << "nodes accept";
+                                   << -1 << "a typed one may have";
     }
     void aFormSaysWhatIsWrong()
     {

@@ -2,11 +2,12 @@
 """What real devices and libraries do, because Mosquitto lets them."""
 
 import wire
+from cluster import SMALL_MESSAGES
 from wire import MqttTest
 
 
 class HabitsTest(MqttTest):
-    options = ("--mqtt-copy-per-id",)
+    options = ("--mqtt-copy-per-id", *SMALL_MESSAGES)
 
     def test_each_subscription_id_gets_its_copy_also_after_a_reconnect(self):
         def copy(acknowledges):
@@ -29,14 +30,30 @@ class HabitsTest(MqttTest):
             device.write(b"".join(device.publish_packet("burst", "1", qos) for _ in range(3000)))
             self.assertEqual({device.reason(answer) for _ in range(3000)}, {0})
 
-    def test_an_oversized_message_is_skipped(self):
-        for version, code in ((4, 0), (5, 0x97)):
-            device = self.device(0, "camera", version=version)
-            for size in (2**20 + 1, 10 * 2**20):
-                self.assertEqual(device.publish("picture", b"x" * size), code)
-            device.publish("picture", str(version))
+    def test_an_oversized_or_invalid_message_is_never_acknowledged(self):
+        def concern():
+            concerns = self.root.at(0).ok("GET", "/concerns")["concerns"]
+            return next(one for one in concerns if one["kind"] == "rejected_messages")
+
+        newer = self.device(0, "camera")
+        for topic, size, code, words in (
+            ("picture", 2**20 + 1, 0x97, "--max-payload-bytes"),
+            ("picture", 10 * 2**20, 0x97, "--max-payload-bytes"),
+            ("all", 1, 0x90, "choose another"), ("..", 1, 0x83, "choose another"),
+        ):
+            self.assertEqual(newer.publish(topic, b"x" * size), code)
+            self.assertEqual(concern()["name"], "camera")
+            self.assertIn(words, concern()["reason"])
+        for qos in (1, 2):
+            for topic, size in (("picture", 2**20 + 1), ("picture", 10 * 2**20), ("all", 1)):
+                older = self.device(0, "door", version=4)
+                self.assertRaises(ConnectionError, older.publish, topic, b"x" * size, qos)
+        self.assertEqual((concern()["name"], concern()["count"]), ("door", 2))
+        older = self.device(0, "door", version=4)
+        older.publish("picture", b"x" * (2**20 + 1), 0)
+        older.publish("picture", "4")
+        newer.publish("picture", "5")
         self.assertEqual(self.stored("picture"), [4, 5])
-        self.assertIn("--max-payload-bytes", str(self.root.at(0).ok("GET", "/mqtt/closed")))
 
     def test_a_bridge_gets_no_echo_and_sees_the_retain_flag(self):
         bridge = self.device(0, "site", version=0x84, will=("$SYS/broker/connection/s/state", "0"))
@@ -84,11 +101,11 @@ class HabitsTest(MqttTest):
         self.root.send_many("work", 20)
         self.assertLessEqual(len(self.root.take("%24share%2Fg%2Fwork", max=20)), 10)
 
-    def test_what_a_member_leaves_unacknowledged_comes_with_dup(self):
+    def test_what_a_member_leaves_unacknowledged_is_a_new_packet_for_another(self):
         first, second = self.device(0), self.device(1)
         first.subscribe("$share/g/dup")
         second.publish("dup", "1")
         self.assertFalse(first.message(False).again)
         second.subscribe("$share/g/dup")
         first.close()
-        self.assertTrue(second.message().again)
+        self.assertEqual(second.message()[:5], ("dup", b"1", 1, False, False))

@@ -153,7 +153,7 @@ class FilesTest(CommandTest):
         self.users(USUAL + "message_size_limit 268435455\nmax_packet_size 2000000\n"
                    "max_queued_messages many\n")
         self.assertEqual(self.settings["max-payload-bytes"], 2_000_000)
-        self.assertEqual(self.named, {"mosquitto.conf:4", "mosquitto.conf:6"})
+        self.assertEqual(self.named, {f"mosquitto.conf:{line}" for line in (4, 5, 6)})
 
     def test_origins_are_opened_only_for_pages_without_a_password(self):
         pages = USUAL + "protocol websockets\n"

@@ -90,7 +90,8 @@ class SettingsTest(CommandTest):
                        "message_size_limit 500\n")
         self.assertIn("drops the oldest", self.move())
         self.assertEqual(window(self.port), 80)
-        self.assertEqual([arriving(self.port, "a", bytes(n)) for n in (500, 501)], [[500], []])
+        self.assertEqual(arriving(self.port, "a", bytes(500)), [500])
+        self.assertRaises(ConnectionError, arriving, self.port, "a", bytes(501))
         self.assertFalse(page_connects(self.port))
         with device(self.port, "away", lasts=1) as away:
             away.subscribe("queued")

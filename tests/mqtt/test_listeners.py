@@ -48,7 +48,7 @@ class ClosedNodeTest(ListenerTest):
             self.assertEqual(upgrade(link, **FOREIGN).status, 101)
             self.assertEqual(connect_in_frame(link, token=token) == 0, bool(token))
 
-    def test_an_oversized_message_in_one_frame_is_skipped(self):
+    def test_a_large_message_may_be_one_frame(self):
         upgrade(link := self.dial(self.further))
         self.assertEqual(connect_in_frame(link), 0)
         data = packet(0x32, sized("picture") + b"\0\7" + bytes(5_000_000))

@@ -151,9 +151,9 @@ class ProtocolTest(MqttTest):
         ):
             self.assertEqual(device.publish(topic, payload, 2), code)
         self.assertEqual(device.subscribe("a/#/b", "x" * 1025, "$share/g", "ok"), [0x8F] * 3 + [1])
-        self.device(0, "old", version=4).publish("all", "")
-        (told,) = self.root.at(0).ok("GET", "/mqtt/closed?id=old")["clients"]
-        self.assertEqual(told["what"], "dropped")
+        self.assertRaises(ConnectionError, self.device(0, "old", version=4).publish, "all", "")
+        told = self.root.at(0).ok("GET", "/mqtt/closed?id=old")["clients"]
+        self.assertEqual([one["what"] for one in told], ["closed", "dropped"])
 
     def test_a_wrong_packet_closes_with_its_reason(self):
         for data, code in (
@@ -240,7 +240,7 @@ class ProtocolTest(MqttTest):
     def test_clients_and_their_incidents_come_in_pages(self):
         names = [f"paged-{number}" for number in range(3)]
         for name in names:
-            self.device(1, name, version=4).publish("all", "")
+            self.device(1, name).publish("all", "")
         node = self.root.at(1)
         first = node.ok("GET", "/clients?search=paged&limit=2")
         rest = node.ok("GET", f"/clients?search=paged&limit=2&after={first['next']}")

@@ -9,7 +9,7 @@ import subprocess
 import unittest
 
 import wire
-from cluster import Node, await_that
+from cluster import SMALL_MESSAGES, Node, await_that
 from links import BINARY, TEXT, Link, frame_of
 from listening import FOREIGN, TLS, TOKEN, ListenerTest, connect_in_frame, upgrade
 from ports import free_port
@@ -38,7 +38,7 @@ class WhyTest(ListenerTest):
 
 
 class OpenNodeTest(WhyTest):
-    options = ("--stream-stall-timeout", "500")
+    options = ("--stream-stall-timeout", "500", *SMALL_MESSAGES)
 
     def test_a_page_that_never_gets_to_give_its_id(self):
         self.assertEqual(upgrade(self.dial(self.further), **FOREIGN).status, 403)

@@ -20,9 +20,9 @@ class UsersTest(OwningTest):
     def log_in(self, user, client="", **more):
         return self.device(Principal(self.cluster, "pass"), client or user, user=user, **more)
 
-    def concern(self):
-        concerns = self.root.ok("GET", "/concerns")["concerns"]
-        return next((one for one in concerns if one["kind"] == "far_reaching_users"), None)
+    def concerns(self):
+        return {one["kind"]: one for node in range(3)
+                for one in self.root.at(node).ok("GET", "/concerns")["concerns"]}
 
 
 class ReservedNamesTest(UsersTest):
@@ -61,7 +61,7 @@ class ReservedNamesTest(UsersTest):
     def test_an_exclusive_hook_is_the_only_sender_also_beside_earlier_wills_and_schedules(self):
         mortal = self.device(self.root, "mortal", will=("pushes", "forged"))
         self.root.ok("PUT", "/queue/pushes/schedules", {"name": "a", "every": 2})
-        create_hook(self.root, "pushes", "github", exclusive=True)
+        create_hook(self.root, "pushes", "github")
         known = self.root.messages(recipient="pushes")
         mortal.close()
         self.assert_no_way_to("pushes", self.root)
@@ -71,11 +71,14 @@ class ReservedNamesTest(UsersTest):
         self.assertEqual([one["sender"] for one in later], ["hook:pushes"])
         self.dsmsg("hook", "change", "pushes", "--not-exclusive")
         self.root.send("pushes", "allowed")
+        create_hook(self.root, "shared", "github", exclusive=False)
+        self.root.send("shared", "allowed, too")
+        self.assertNotIn("forgeable_hook", self.concerns())
 
 
 class ReachTest(UsersTest):
     def test_a_wildcard_that_reaches_only_mqtt_reads_no_job_and_makes_none(self):
-        self.user("plug", "publish:#,subscribe:#,publish:named/#,subscribe:named/#", reach="mqtt")
+        self.user("plug", "publish:#,subscribe:#,publish:named/#,subscribe:named/#")
         self.root.ok("PUT", "/queue/asked", {"filter": "shop/#"})
         self.root.ok("POST", "/endpoints", {"name": "out", "url": URL, "filters": ["+/paid"]})
         away, member, plug = (self.log_in("plug", name, lasts=DAY) for name in "abc")
@@ -116,16 +119,40 @@ class ReachTest(UsersTest):
         await_that(lambda: ["mqtt"] == [one.get("id_space")
                                         for one in self.root.messages(recipient="held/a")])
 
-    def test_a_concern_names_the_users_that_reach_further_until_somebody_decides(self):
+
+class WithheldTest(UsersTest):
+    def test_a_command_that_the_reach_withholds_is_reported_until_the_right_names_it(self):
+        remark = self.root.dsmsg("mqtt", "user", "create", "valve", "--password-file", "-",
+                                 "--allow", "subscribe:#", stdin="pass", code=0).stderr
+        self.assertIn("--reach all", remark)
+        self.cluster.await_everywhere()
+        everything = self.log_in("valve", "all-topics")
+        everything.subscribe("#")
+        self.root.send("mail", "a job")
+        await_that(lambda: "reach mqtt" in self.dsmsg("mqtt", "why", "all-topics"))
+        self.assertFalse({"withheld_messages", "far_reaching_users"} & set(self.concerns()))
+
+        for count, subscription in enumerate(("$share/g/farm/+", "farm/valve"), 1):
+            device = self.log_in("valve", f"valve-{count}")
+            device.subscribe(subscription)
+            self.root.send("farm/valve", subscription, payload="open")
+            await_that(lambda: self.concerns().get("withheld_messages", {}).get("count") == count)
+        self.assertIn('"farm/valve"', self.concerns()["withheld_messages"]["reason"])
+
+        self.user("valve", "subscribe:#,subscribe:farm/#")
+        await_that(lambda: "withheld_messages" not in self.concerns())
+        self.root.send("farm/valve", "last", payload="close")
+        self.assertEqual(device.message().payload, b'"close"')
+
+    def test_the_reach_all_is_a_choice_without_a_concern(self):
         self.root.ok("PUT", "/queue/any", {})
-        self.user("lamp", "publish:home/%u/#")
-        self.assertIsNone(self.concern())
-        self.user("old", "subscribe:#")
-        self.user("sly", "publish:%c/#")
-        self.assertEqual(await_that(self.concern)["reason"], "such as 'old', 'sly'")
-        self.dsmsg("mqtt", "user", "old", "--reach", "all")
-        self.dsmsg("mqtt", "user", "sly", "--reach", "mqtt")
-        self.assertIsNone(self.concern())
+        self.user("panel", "subscribe:#", reach="all")
+        self.user("panel", "subscribe:#,publish:#")
+        device = self.log_in("panel")
+        device.subscribe("any")
+        self.root.send("any", "seen", payload=1)
+        self.assertEqual(device.message().payload, b"1")
+        self.assertNotIn("far_reaching_users", self.concerns())
 
 
 class AdministrationTest(UsersTest):

@@ -31,7 +31,7 @@ class CodesTest(TeamsTest):
             ("method_not_allowed", narrow, "PUT", "/send"),
             ("conflict", narrow, "POST", "/send", {"recipient": "narrow.b", "msg_id": "first"}),
             ("lease_lost", narrow, "POST", "/queue/narrow.a/settle", late),
-            ("too_large", narrow, "POST", "/in/narrow.a", bytes(2**20 + 1)),
+            ("too_large", narrow, "POST", "/in/narrow.a", bytes(32 * 2**20 + 1)),
             ("websocket_required", narrow, "GET", "/ws"),
             ("over_limit", narrow, "POST", "/queue/narrow.b/take", {}),
         ):

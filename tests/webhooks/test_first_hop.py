@@ -4,9 +4,10 @@
 import gzip
 import hashlib
 import time
+import unittest
 from typing import Any
 
-from cluster import await_that
+from cluster import SANITIZED, await_that
 from links import Json
 from receiver import Bridge, Received, Receiver
 from sources import OTHER_SECRET, PUBLIC, SECRET, HookTest, create_hook, digest, headers_of
@@ -84,12 +85,21 @@ class FirstHopTest(HookTest):
             self.assertEqual([one.headers.get_all(name) for name in branded],
                              [one.headers.get_all(name) for name in usual])
 
-    def test_a_handler_of_gitlab_can_check_either_token(self) -> None:
+    @unittest.skipIf(SANITIZED, "such a node needs longer than its write timeout")
+    def test_the_largest_event_of_github_is_forwarded(self) -> None:
+        body = b'{"commits":"' + b"x" * (25 << 20) + b'"}'
+        one = self.forwarded("github.large", headers_of("github", "e1", body), body)
+        self.assertTrue(one.body == body)
+
+    def test_a_handler_of_gitlab_gets_its_secret_token_but_no_signing_key(self) -> None:
         sent = headers_of("standard", "e1", BODY) | {"Idempotency-Key": "e1"}
         one = self.forwarded("gitlab", sent)
         self.assertEqual(
-            [one.headers[name] for name in ("webhook-signature", "X-Gitlab-Token", "webhook-id")],
-            [one.signature(OTHER_SECRET), OTHER_SECRET, one.headers["Idempotency-Key"]])
+            [one.headers[name] for name in ("webhook-signature", "webhook-id")],
+            [one.signature(OTHER_SECRET), one.headers["Idempotency-Key"]])
+        self.assertNotIn("X-Gitlab-Token", one.headers)
+        self.assertNotIn(OTHER_SECRET.removeprefix("whsec_"), str(one.headers))
         self.assertEqual(one.id, "e1")
         plain = self.forwarded("gitlab.plain", sent, secret="abcd")
         self.assertNotIn("webhook-signature", plain.headers)
+        self.assertEqual(plain.headers["X-Gitlab-Token"], "abcd")

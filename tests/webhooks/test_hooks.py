@@ -4,7 +4,7 @@
 import hashlib
 import json
 
-from cluster import await_that
+from cluster import SMALL_MESSAGES, await_that
 from sources import (
     FORM,
     KINDS,
@@ -23,6 +23,8 @@ from sources import (
 
 
 class HooksTest(HookTest):
+    options = SMALL_MESSAGES
+
     def test_each_kind_is_stored_once_and_counted(self):
         for kind in KINDS:
             with self.subTest(kind):

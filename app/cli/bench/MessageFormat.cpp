@@ -6,7 +6,7 @@ namespace dsmsg::bench {
 const std::string MessageFormat::sender = "bench";
 const std::string MessageFormat::recipient = "dsmsg.bench";
 
-/// The longest text payload: nodes count its two quotes in their limit of 1 MiB.
+/// The longest text payload: 1 MiB with its two quotes, which is the limit of many brokers.
 constexpr std::size_t textBytesMax = std::size_t{1024} * 1024 - 2;
 
 MessageFormat::MessageFormat(const std::string& run, std::size_t payloadBytes)

@@ -129,7 +129,7 @@ void SettingsWriter::setNumber(const char* option, qint64 value)
 /// For Mosquitto 2.0, no limit and 0 both mean the 256 MiB of the protocol.
 void SettingsWriter::addPayloadLimit(const Listener& listener)
 {
-    constexpr qint64 nodeDefault = 1 << 20;
+    constexpr qint64 nodeDefault = 32 << 20;
     constexpr qint64 nodeMax = 64 << 20;
     qint64 least = nodeMax;
     for (const char* key : {"message_size_limit", "max_packet_size"}) {

@@ -21,7 +21,7 @@ class LineReader : public QObject
     Q_OBJECT
 
 public:
-    static constexpr qsizetype lineBytesMax = 16 << 20; ///< far above what the nodes take
+    static constexpr qsizetype lineBytesMax = 96 << 20; ///< the largest payload in base64 fits
 
     enum class Next
     {

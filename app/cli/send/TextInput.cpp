@@ -18,7 +18,7 @@ namespace dsmsg::cli {
 
 namespace {
 
-constexpr qsizetype textBytesMax = 64 * 1024 * 1024; ///< the nodes' own limit is far below
+constexpr qsizetype textBytesMax = 64 * 1024 * 1024; ///< no node takes more
 
 Error unreadable(const QString& what)
 {

@@ -157,6 +157,22 @@ void judgeHooks(const Services& services, front::WorkSurvey& survey, std::vector
     }
 }
 
+/// Adds a concern for each hook whose recipient is open to other senders, unless somebody has chosen that.
+void judgeForgeableHooks(const messaging::Access& access, std::vector<Concern>& all)
+{
+    for (const auto& [name, token] : access.hooks()) {
+        if (token->reach.empty() && !access.exclusiveHookOf(token->grants.front().names))
+            all.push_back({Trouble::ForgeableHook, std::string(token->hookName()), 1});
+    }
+}
+
+/// Whether the reach of the incident's user still keeps its topic from it.
+bool isStillWithheld(const mqtt::Incident& incident, const messaging::Access& access)
+{
+    const messaging::TokenPtr user = access.named(std::string(messaging::userPrefix) + incident.user);
+    return user && user->isMqttOnly(messaging::Act::Subscribe, incident.topic);
+}
+
 /// Adds the concerns about MQTT clients, one of each kind, because anyone can make up client ids. A concern
 /// names its worst client only to administrators, who alone may see client ids.
 void judgeDevices(const Services& services, bool mayKnow, std::vector<Concern>& all)
@@ -173,6 +189,8 @@ void judgeDevices(const Services& services, bool mayKnow, std::vector<Concern>& 
     Rule denied{Trouble::DeniedDevices, 3};
     Rule reconnecting{Trouble::ReconnectingDevices, 5};
     Rule behind{Trouble::DevicesBehind, 1};
+    Rule rejected{Trouble::RejectedMessages, 1};
+    Rule withheld{Trouble::WithheldMessages, 1};
     std::vector<const mqtt::Incident*> strangers;
     const Instant now = services.clock.now();
     for (const mqtt::Incident& one : services.broker.incidents().all()) {
@@ -180,7 +198,12 @@ void judgeDevices(const Services& services, bool mayKnow, std::vector<Concern>& 
             break;
         if (one.kind == mqtt::Incident::missed)
             behind.found.push_back(&one);
-        if (one.kind == mqtt::Incident::missed || now - one.when > mqtt::Incident::streakLastsMax)
+        if (one.kind == mqtt::Incident::rejected)
+            rejected.found.push_back(&one);
+        if (one.kind == mqtt::Incident::withheld &&
+            isStillWithheld(one, services.front.authenticator().access()))
+            withheld.found.push_back(&one);
+        if (one.isLoss() || now - one.when > mqtt::Incident::streakLastsMax)
             continue;
         Rule& rule = one.kind == "refused" ? refused : one.kind == "dropped" ? denied : reconnecting;
         if (one.streak >= rule.streakMin && one.goesOn(now))
@@ -190,12 +213,16 @@ void judgeDevices(const Services& services, bool mayKnow, std::vector<Concern>& 
     }
     if (strangers.size() >= strangersMin)
         refused.found.insert(refused.found.end(), strangers.begin(), strangers.end());
-    for (const Rule* rule : {&refused, &denied, &reconnecting, &behind}) {
+    for (const Rule* rule : {&refused, &denied, &reconnecting, &behind, &rejected, &withheld}) {
         if (rule->found.empty())
             continue;
         const mqtt::Incident& worst = *std::ranges::max(rule->found, {}, &mqtt::Incident::streak);
+        std::string reason = worst.reason;
+        if (worst.client.empty() && worst.isLoss())
+            reason += " (the client has no id; it is " + (worst.user.empty() ? "" : worst.user + ' ') +
+                      "at " + worst.address + ')';
         all.push_back(
-            {rule->kind, mayKnow ? worst.client : "", rule->found.size(), {}, mayKnow ? worst.reason : ""});
+            {rule->kind, mayKnow ? worst.client : "", rule->found.size(), {}, mayKnow ? reason : ""});
     }
 }
 
@@ -252,6 +279,7 @@ Concerns conclude(const Services& services, const StatusFindings& findings, cons
         judgeInboxes(*work.survey, concerns);
     }
     judgeHooks(services, *work.survey, concerns.all);
+    judgeForgeableHooks(services.front.authenticator().access(), concerns.all);
     judgeDevices(services, seesDevices, concerns.all);
     judgeUsers(services, viewer, findings.hasQueues, concerns.all);
     std::ranges::sort(concerns.all, [](const Concern& a, const Concern& b) {

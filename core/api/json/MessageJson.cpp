@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/api/json/MessageJson.h"
 
+#include <QByteArray>
+#include <iterator>
 #include <type_traits>
 
 #include "core/base/CborBodyWriter.h"
@@ -10,11 +12,42 @@ namespace dsmsg::api {
 
 namespace {
 
+/// Whether a large payload would more than double as a JSON string, where a control character takes six
+/// bytes. Clients could not read such an answer.
+bool swellsAsText(std::string_view payload)
+{
+    constexpr std::size_t largeBytes = std::size_t{1} << 20;
+    if (payload.size() <= largeBytes)
+        return false;
+    std::size_t added = 0;
+    for (const char c : payload) {
+        if (c == '"' || c == '\\' || c == '\n' || c == '\r' || c == '\t')
+            ++added;
+        else if (static_cast<unsigned char>(c) < ' ')
+            added += 5;
+    }
+    return added > payload.size();
+}
+
+std::string base64FormOf(const messaging::Message& message)
+{
+    const std::string_view bytes = message.payload;
+    const QByteArray encoded = QByteArray::fromRawData(bytes.data(), std::ssize(bytes)).toBase64();
+    std::string form;
+    JsonWriter json(form);
+    json.beginObject().field("content_type", std::string_view(message.contentType));
+    json.key("base64").raw('"' + encoded.toStdString() + '"');
+    json.endObject();
+    return form;
+}
+
 template <class Writer>
 void writePayload(Writer& json, const messaging::Message& message)
 {
     if (message.contentType.empty())
         json.key("payload").payload(message.payload);
+    else if (swellsAsText(message.payload))
+        json.key("payload").payload(base64FormOf(message));
     else
         json.key("payload").payload(messaging::jsonFormOf(message.contentType, message.payload));
 }

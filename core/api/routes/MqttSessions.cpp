@@ -154,9 +154,7 @@ void listClosedClients(const Request& request, const Caller& caller)
             continue;
         json.beginObject().field("id", one.client).field("user", one.user).field("address", one.address);
         json.field("at", one.at)
-            .field("what", one.kind == mqtt::Incident::missed || one.kind == mqtt::Incident::skipped
-                               ? "dropped"
-                               : one.kind)
+            .field("what", one.isLoss() || one.kind == mqtt::Incident::skipped ? "dropped" : one.kind)
             .field("reason", one.reason);
         json.field("count", one.count).endObject();
     }

@@ -45,6 +45,7 @@ public:
 
 private:
     bool ready() const override;
+    std::optional<std::size_t> unsent() const override { return writer_ != nullptr ? writer_->unsent() : 0; }
     void deliver(const front::FeedItem& item) override;
     void removed(const front::Gap& gap) override;
     void beyondEnd(const front::BeyondEnd& beyond) override;

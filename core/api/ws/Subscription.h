@@ -23,6 +23,8 @@ public:
         virtual ~Wire() = default;
         /// The client takes more bytes now, beside `gathered` that are about to be sent.
         virtual bool takesMore(std::size_t gathered) const = 0;
+        /// The bytes that the client has not read.
+        virtual std::size_t unsent() const = 0;
         virtual void send(const std::string& frame) = 0;
         /// The feed ended it. It is to be destroyed, within the call.
         virtual void ended(std::uint64_t sub, const front::Failure& why) = 0;
@@ -45,6 +47,7 @@ public:
 
 private:
     bool ready() const override;
+    std::optional<std::size_t> unsent() const override { return wire_.unsent(); }
     void deliver(const front::FeedItem& item) override;
     void removed(const front::Gap& gap) override;
     void beyondEnd(const front::BeyondEnd& beyond) override;

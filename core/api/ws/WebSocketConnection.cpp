@@ -222,7 +222,7 @@ void WebSocketConnection::transmit(http::WireKind kind, std::string_view payload
     std::string bytes;
     http::appendWire(bytes, kind, payload);
     writer_->write(bytes);
-    if (writer_ != nullptr && writer_->unsent() > parts_.limits.wsWriteBufferBytesMax)
+    if (writer_ != nullptr && writer_->unsent() > parts_.limits.wsWriteBufferBytesMax + deliveryBytes_)
         writer_->abort(); // the client is not reading, so a close frame would never reach it
 }
 
@@ -242,6 +242,7 @@ void WebSocketConnection::drained()
 
 void WebSocketConnection::send(const std::string& frame)
 {
+    deliveryBytes_ = frame.size();
     transmit(frame);
 }
 

@@ -89,6 +89,7 @@ private:
     void close(const std::string& payload);
 
     bool takesMore(std::size_t gathered) const override;
+    std::size_t unsent() const override { return writer_ != nullptr ? writer_->unsent() : 0; }
     void send(const std::string& frame) override;
     void ended(std::uint64_t sub, const front::Failure& why) override;
 
@@ -102,6 +103,7 @@ private:
     std::string results_;                                                  ///< of this turn
     std::size_t unanswered_ = 0;
     std::size_t unansweredBytes_ = 0; ///< of payload
+    std::size_t deliveryBytes_ = 0;   ///< of the last frame with messages, which may exceed the write buffer
     bool flushPosted_ = false;
     mutable bool full_ = false; ///< takesMore() said no since the last bytes were taken
     bool closing_ = false;      ///< the close frame is out: nothing more is read or sent

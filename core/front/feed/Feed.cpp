@@ -13,6 +13,7 @@ constexpr std::size_t bytesPerStep = 256 * 1024;     // same, read from disk
 constexpr std::uint32_t messagesPerExtension = 1000; // of the ring, before its readers have a turn
 constexpr std::size_t bytesPerExtension = 1u << 20;
 constexpr Milliseconds membershipInterval{1000};
+constexpr Milliseconds bufferCheckInterval{20};
 constexpr Milliseconds confirmInterval{1000}; // between two requests to the leader
 
 /// A page of either order.
@@ -64,6 +65,8 @@ Feed::Feed(AuditPassingReader& reader, node::Gateway& gateway, const Limits& lim
 {
     membership_.setInterval(membershipInterval);
     connect(&membership_, &QTimer::timeout, this, &Feed::leaveIfRemoved);
+    bufferCheck_.setInterval(bufferCheckInterval);
+    connect(&bufferCheck_, &QTimer::timeout, this, &Feed::resumeOneLackingBuffer);
 }
 
 Feed::~Feed()
@@ -86,7 +89,8 @@ std::optional<Feed::Id> Feed::subscribe(FeedWish wish, FeedSink& sink)
     subscriber->ahead = wish.hearsOfEnd && subscriber->position > line(wish.order).end;
     subscriber->wish = std::move(wish);
     subscriber->sink = &sink;
-    subscribers_.emplace(++lastId_, subscriber);
+    subscriber->id = ++lastId_;
+    subscribers_.emplace(lastId_, subscriber);
     if (subscriber->ahead)
         QMetaObject::invokeMethod(this, &Feed::confirmEnd, Qt::QueuedConnection);
     enqueue(subscriber);
@@ -109,6 +113,8 @@ void Feed::unsubscribe(Id id)
     if (found == subscribers_.end())
         return;
     found->second->ended = true;
+    if (found->second->lacksBuffer)
+        std::erase(lackingBuffer_, id);
     subscribers_.erase(found);
 }
 
@@ -193,7 +199,7 @@ void Feed::wake(FeedOrder order)
 
 void Feed::enqueue(const SubscriberPtr& subscriber)
 {
-    if (subscriber->blocked || std::exchange(subscriber->queued, true))
+    if (subscriber->blocked || subscriber->lacksBuffer || std::exchange(subscriber->queued, true))
         return;
     const FeedRing& ring = line(subscriber->wish.order).ring;
     (ring.covers(subscriber->position) ? current_ : behind_).push_back(subscriber);
@@ -361,10 +367,43 @@ bool Feed::offer(Subscriber& subscriber, const FeedItem& item)
         subscriber.blocked = true;
         return false;
     }
+    if (item.stored().message.payload.size() > smallBufferBytesMax && subscriber.sink->unsent().has_value() &&
+        !hasBuffer()) {
+        subscriber.lacksBuffer = true;
+        lackingBuffer_.push_back(subscriber.id);
+        if (!bufferCheck_.isActive())
+            bufferCheck_.start();
+        return false;
+    }
     // First the position: the sink may ask for it.
     subscriber.position = item.position();
     subscriber.sink->deliver(item);
     return !subscriber.ended;
+}
+
+/// Whether one more subscriber may get its copy of a large message.
+bool Feed::hasBuffer() const
+{
+    std::size_t bytes = 0;
+    for (const auto& [id, subscriber] : subscribers_) {
+        if (const std::size_t unsent = subscriber->sink->unsent().value_or(0); unsent > smallBufferBytesMax)
+            bytes += unsent;
+    }
+    return bytes < largeBuffersBytesMax;
+}
+
+void Feed::resumeOneLackingBuffer()
+{
+    if (lackingBuffer_.empty())
+        return bufferCheck_.stop();
+    if (!hasBuffer())
+        return;
+    if (const auto found = subscribers_.find(lackingBuffer_.front()); found != subscribers_.end()) {
+        found->second->lacksBuffer = false;
+        enqueue(found->second);
+        pumpLater();
+    }
+    lackingBuffer_.pop_front();
 }
 
 /// Tells the subscriber that its next messages up to `through` were removed. False: it must wait, or is gone.

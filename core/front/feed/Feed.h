@@ -57,6 +57,8 @@ public:
     /// Whether the sink would discard every message now. Then the feed reads none for it, and skips to the
     /// end.
     virtual bool isIdle() const { return false; }
+    /// The bytes that its client has not read. None: the sink keeps no copy of a message.
+    virtual std::optional<std::size_t> unsent() const { return std::nullopt; }
     /// The next message that matches. `item` is valid during the call.
     virtual void deliver(const FeedItem& item) = 0;
     /// Messages between the last one and the next were removed. Called only when the sink is ready().
@@ -114,6 +116,7 @@ public:
 private:
     struct Subscriber
     {
+        Id id = 0;
         FeedWish wish;
         FeedSink* sink = nullptr;
         std::uint64_t position = 0;
@@ -121,6 +124,7 @@ private:
         bool ahead = false;   ///< began beyond this node's last position; the leader must confirm the end
         bool blocked = false; ///< its sink was not ready
         bool queued = false;  ///< in current_ or behind_
+        bool lacksBuffer = false; ///< in lackingBuffer_
         bool ended = false;
     };
     using SubscriberPtr = std::shared_ptr<Subscriber>;
@@ -147,6 +151,8 @@ private:
     bool serveFromRing(Subscriber& subscriber);
     bool serveFromDisk(const SubscriberPtr& subscriber);
     bool offer(Subscriber& subscriber, const FeedItem& item);
+    bool hasBuffer() const;
+    void resumeOneLackingBuffer();
     bool passRemoved(Subscriber& subscriber, std::uint64_t through);
     void confirmEnd();
     void endConfirmed(bool confirmed, Id through);
@@ -160,6 +166,8 @@ private:
     std::unordered_map<Id, SubscriberPtr> subscribers_;
     std::deque<SubscriberPtr> current_; ///< to be served, each once; they read from the ring
     std::deque<SubscriberPtr> behind_;  ///< same; they read from disk
+    std::deque<Id> lackingBuffer_;      ///< their next message is large, and others have too much unread
+    QTimer bufferCheck_;                ///< runs while there are some
     Id lastId_ = 0;
     std::uint64_t refused_ = 0;
     bool pumpPosted_ = false;

@@ -164,6 +164,7 @@ bool Session::drop(const std::string& subscription)
 void Session::take(const queues::TakeJobs& request, std::function<bool(const queues::TakenJobs*)> then) const
 {
     client_.take(request, [&sessions = sessions_, principal = client_.principal_, queue = request.queue,
+                           connection = client_.connection(),
                            then = std::move(then)](Outcome<queues::TakenJobs> outcome) {
         auto* jobs = std::get_if<queues::TakenJobs>(&outcome);
         // The queue has all that its filter matches, also what is beyond the reach of a user.
@@ -171,6 +172,9 @@ void Session::take(const queues::TakeJobs& request, std::function<bool(const que
             const messaging::Message& message = leased.message->message;
             if (!principal->token() || !principal->token()->isUser() || principal->mayReadMessage(message))
                 return false;
+            if (const auto listener = sessions.find(connection).listener;
+                listener && principal->mayRead(message.recipient))
+                listener->withheld(message.recipient, queue);
             sessions.settle(queue, {leased.lease, queues::SettleAction::Done, std::nullopt, {}});
             return true;
         };

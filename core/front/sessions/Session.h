@@ -32,6 +32,9 @@ public:
     /// A new message that a subscription matches, and that the client may read. It must not close a session.
     virtual void offered(const messaging::StoredMessage& message) = 0;
     virtual void offered(const UnstoredMessage& message) = 0;
+    /// A subscription matches a message that only the reach of the client's user keeps from it. `share`: the
+    /// name of that subscription, if it is shared. It must not close a session.
+    virtual void withheld(std::string_view /*topic*/, std::string_view /*share*/) {}
     /// Another connection has the client's id now.
     virtual void superseded() = 0;
     /// This node can serve no session any more.

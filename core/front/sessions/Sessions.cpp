@@ -246,8 +246,11 @@ void Sessions::deliver(const FeedItem& item)
     const messaging::StoredMessage& stored = item.stored();
     offerUnstored(stored.seq.previous(), false);
     filters_.match(stored.message.recipient, [&](const Session* session) {
-        if (session->client_.principal().mayReadMessage(stored.message))
+        const Principal& principal = session->client_.principal();
+        if (principal.mayReadMessage(stored.message))
             session->listener_->offered(stored);
+        else if (principal.mayRead(stored.message.recipient))
+            session->listener_->withheld(stored.message.recipient, {});
     });
     tail_ = stored.seq;
 }

@@ -337,7 +337,7 @@ Decoded decode(std::string_view input, Version version, std::size_t bytesMax)
                               : "it is larger than this node accepts (--max-payload-bytes)"},
                 0, version};
     if (input.size() < head + length)
-        return {{}, 0, version};
+        return {{}, 0, version, head + length};
     PacketReader reader(input.substr(head, length), version);
     Packet packet = reader.packet(first);
     if (const auto& violation = reader.violation())

@@ -19,6 +19,7 @@ struct Decoded
     std::variant<std::monostate, Packet, Violation> content;
     std::size_t bytes = 0;              ///< of the packet
     Version version = Version::Unknown; ///< of the connection, as far as it is known by now
+    std::size_t awaitedBytes = 0;       ///< of an incomplete packet, once its length is read
 };
 
 /// The first packet of `input`. One that is larger than `bytesMax` is a violation as soon as its length is

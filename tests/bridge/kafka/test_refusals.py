@@ -46,7 +46,7 @@ class TestRefusals(KafkaTest):
         self.await_records(3)
         self.assertEqual((self.payloads(), self.set_aside()), ([1, large, 2], []))
 
-    def test_the_largest_message_of_a_cluster_meets_the_default_limit_of_the_brokers(self):
+    def test_a_mebibyte_meets_the_default_limit_of_the_brokers(self):
         self.configure(*self.lines())
         fits, largest = "x" * 1_040_000, "x" * ((1 << 20) - 2)
         self.cross(fits, largest, 1)

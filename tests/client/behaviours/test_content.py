@@ -7,7 +7,7 @@ from http.client import HTTPMessage
 from itertools import islice
 from unittest.mock import patch
 
-from cluster import SANITIZED
+from cluster import SANITIZED, SMALL_MESSAGES
 from dsmsg import Client, Dead, Draft, Refused
 from remote import new
 from rows import Rows
@@ -26,6 +26,8 @@ TEXT = ("\ufeff" + "".join(map(chr, range(256))) + "\\b\\\\f\\\b Ã©\u2028\uffffð
 
 
 class TestContent(Rows):
+    options = (*Rows.options, *SMALL_MESSAGES)
+
     def read(self, name, count):
         return list(islice(self.client.subscribe(name), count))
 

@@ -14,7 +14,7 @@ from unittest import TestLoader, TestSuite
 import jobs
 import sending
 import working
-from cluster import Cluster
+from cluster import SMALL_MESSAGES, Cluster
 from dsmsg import Client
 from scene import ASYNCIO, COMMAND, CPP, JAVASCRIPT, PROGRAM_OF, THREADS, Scene
 from sending import is_never_sent, is_stored_as
@@ -134,7 +134,8 @@ class TestTable(unittest.TestCase):
     def setUpClass(cls) -> None:
         # The relays lead to one node, so a busy machine must not cause an election.
         timeouts = ("--election-timeout-min", "1500", "--election-timeout-max", "2500")
-        cluster = cls.enterClassContext(Cluster("--on-follower", "forward", *timeouts))
+        cluster = cls.enterClassContext(
+            Cluster("--on-follower", "forward", *timeouts, *SMALL_MESSAGES))
         leader = cluster.urls[cluster.leader()]
         client = Client(leader)
         cls.addClassCleanup(client.close)

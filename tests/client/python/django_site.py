@@ -8,7 +8,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from cluster import TIMEOUT_SECONDS, Cluster, await_that
+from cluster import SMALL_MESSAGES, TIMEOUT_SECONDS, Cluster, await_that
 from dsmsg import Client
 from installed import Installed
 from processes import spawn
@@ -88,7 +88,7 @@ class SiteTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.installed = cls.enterClassContext(Installed(cls.environment))
-        cls.cluster = cls.enterClassContext(Cluster(size=1))
+        cls.cluster = cls.enterClassContext(Cluster(*SMALL_MESSAGES, size=1))
         cls.client = cls.enterClassContext(Client(cls.cluster.addresses))
 
     def setUp(self):

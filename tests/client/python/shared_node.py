@@ -4,7 +4,7 @@
 import unittest
 from typing import Any
 
-from cluster import Cluster
+from cluster import SMALL_MESSAGES, Cluster
 from dsmsg import Client, Draft
 
 
@@ -13,7 +13,7 @@ class SharedNodeTest(unittest.TestCase):
 
     @classmethod
     def setUpClass(cls) -> None:
-        cls.url = cls.enterClassContext(Cluster(size=1)).addresses
+        cls.url = cls.enterClassContext(Cluster(*SMALL_MESSAGES, size=1)).addresses
         with Client(cls.url) as client:
             client.send("ready", "nobody")
 

@@ -5,7 +5,7 @@ import re
 import time
 
 from celery_shop import CeleryTest
-from cluster import Cluster, await_that
+from cluster import SMALL_MESSAGES, Cluster, await_that
 from dsmsg import Client
 from installed import SOURCE
 from processes import run
@@ -16,7 +16,7 @@ class TestCelery(CeleryTest):
     def setUpClass(cls):
         super().setUpClass()
         quick = ("--ordering-window", "50", "--retention-interval", "100")
-        cls.cluster = cls.enterClassContext(Cluster(*quick, size=1))
+        cls.cluster = cls.enterClassContext(Cluster(*quick, *SMALL_MESSAGES, size=1))
         cls.cluster.leader()
         cls.client = cls.enterClassContext(Client(cls.cluster.addresses))
 

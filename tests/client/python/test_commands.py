@@ -11,7 +11,7 @@ import unittest
 from pathlib import Path
 from typing import Any
 
-from cluster import TIMEOUT_SECONDS, PROGRAMS, Cluster, await_that
+from cluster import TIMEOUT_SECONDS, PROGRAMS, SMALL_MESSAGES, Cluster, await_that
 from dsmsg import Client
 from processes import spawn
 
@@ -33,7 +33,7 @@ class CommandTest(unittest.TestCase):
 
     @classmethod
     def setUpClass(cls) -> None:
-        cls.cluster = cls.enterClassContext(Cluster("--on-follower", "forward"))
+        cls.cluster = cls.enterClassContext(Cluster("--on-follower", "forward", *SMALL_MESSAGES))
         cls.cluster.leader()
 
     def setUp(self) -> None:

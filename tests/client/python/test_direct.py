@@ -17,7 +17,7 @@ from pathlib import Path
 from unittest import TestCase, mock
 
 import dsmsg
-from cluster import all_messages, await_that
+from cluster import SMALL_MESSAGES, all_messages, await_that
 from dsmsg import Client, Draft, Refused, Unavailable
 from dsmsg._background import background
 from own_cluster import TOKEN, ClusterTest, SecuredCluster
@@ -338,7 +338,7 @@ class TestLeaderChanges(ClusterTest):
 class TestTls(TestCase):
     def test_large_requests_and_a_restart(self):
         folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        cluster = self.enterContext(SecuredCluster(folder))
+        cluster = self.enterContext(SecuredCluster(folder, *SMALL_MESSAGES))
         client = self.enterContext(Client(cluster.addresses, TOKEN, cluster.authority))
         await_direct_send(client)
         with self.assertRaises(Refused) as caught:

@@ -18,6 +18,8 @@ PROGRAMS = Path(os.environ.get("DSMSG_PROGRAMS", _DEV_BUILD)).resolve()
 # The preset asan sets the variable. Bounds on memory and speed are not valid for its programs.
 SANITIZED = "ASAN_OPTIONS" in os.environ
 TIMEOUT_SECONDS = 60
+#: Options for a test that needs a message to be too large. Bodies may then have 8 MiB.
+SMALL_MESSAGES = ("--max-payload-bytes", "1048576")
 
 
 class Stuck(AssertionError):

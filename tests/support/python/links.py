@@ -113,11 +113,17 @@ class Link:
         return None
 
     def read_frame(self) -> tuple[int, bytes]:
-        """The opcode and the data of the next frame, after a request with UPGRADE."""
+        """The opcode and the data of the next message, after a request with UPGRADE."""
+        fragments = [self._read_fragment()]
+        while not fragments[-1][0] & 0x80:
+            fragments.append(self._read_fragment())
+        return fragments[0][0] & 15, b"".join(data for _, data in fragments)
+
+    def _read_fragment(self) -> tuple[int, bytes]:
         first, size = self._read(2)
         if size >= 126:
             size = int.from_bytes(self._read(2 if size == 126 else 8), "big")
-        return first & 15, self._read(size)
+        return first, self._read(size)
 
     def _read(self, size: int) -> bytes:
         if len(data := self._input.read(size)) < size:

@@ -79,8 +79,12 @@ Each node reports these kinds for its own clients. Only administrators see a dev
 
 - `refusing_hook`: a hook has refused 3 requests in a row. The concern ends when any node accepts an event,
   with new settings, or after an hour.
+- `forgeable_hook`: a hook from before release 2.0 is not `exclusive`. Setting that field, to either value, ends the concern.
 - `refused_devices`: a client is refused 3 times in a row, or 10 clients within a minute.
 - `denied_devices`: 3 messages or subscriptions of a client are refused.
+- `rejected_messages`: a client has published a message that is too large or invalid. This ends after an hour.
+- `withheld_messages`: a connected client has subscribed to a program's message, by a filter other than `#`, and the `reach` of its user
+  has withheld it. This ends when the user may read the message, or after an hour.
 - `reconnecting_devices`: a client's connection has broken or was closed 5 times, at most 150 s apart.
 - `devices_behind`: a client has missed messages of its topics because they were removed. This ends after an
   hour.
