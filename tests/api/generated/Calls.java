@@ -38,10 +38,7 @@ public class Calls {
     }
 
     static void post(ApiClient node, String type, Object body) throws Exception {
-        long seq = new SendApi(node)
-                       .postInRecipient("q", null, null, null, null, null, null, null, null, null, null, type,
-                                        null, null, null, null, body)
-                       .getSeq();
+        long seq = new SendApi(node).postInRecipient("q", null, null, null, null, null, null, null, null, null, null, type, null, null, null, null, body).getSeq();
         System.out.println(new String(Files.readAllBytes(new ReadApi(node).getMessagesSeqBody(seq).toPath()), "UTF-8"));
     }
 }
