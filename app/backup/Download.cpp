@@ -15,7 +15,7 @@ Download::Download(client::Client::Options options, QString path, Listener liste
     : path_(std::move(path))
     , listener_(std::move(listener))
     , reading_(systemSeed() >> 12 | 1)
-    , fresh_(options.freshReads)
+    , fresh_(!options.localReads)
     , client_(std::move(options))
 {
 }
@@ -33,8 +33,8 @@ void Download::start()
 
 void Download::get(const QString& path, const QString& query, void (Download::*take)(const QJsonObject&))
 {
-    client_.request({client::HttpRequest::Method::Get, path, query, {}}, client::Client::To::AnyNode,
-                    [this, take](const Result<QByteArray>& answer) {
+    client_.request({client::HttpRequest::Method::Get, path, query, {}, {}, fresh_},
+                    client::Client::To::AnyNode, [this, take](const Result<QByteArray>& answer) {
                         if (!answer)
                             return fail(answer.error());
                         (this->*take)(QJsonDocument::fromJson(*answer).object());

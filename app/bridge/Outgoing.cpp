@@ -59,7 +59,6 @@ void Outgoing::leave()
 void Outgoing::readFrom(const Position& from, Reading reading)
 {
     client::MessagesQuery query;
-    query.linearizable = reading.isLinearizable;
     query.after = from.seq;
     query.clusterId = from.clusterId;
     query.limit = pageSize_;
@@ -104,7 +103,7 @@ void Outgoing::take(const client::Page& page, Reading reading)
     if (hasReachedEnd || (!isAtEnd_.hasExpired() && quint32(page.messages.size()) < pageSize_))
         isAtEnd_.setRemainingTime(wait + quickStore);
     // Prefetches the next page while the target stores this one.
-    readFrom(next, {.isLinearizable = !isNew, .waits = isNew || reading.isLinearizable});
+    readFrom(next, {.waits = true});
     const QDeadlineTimer quick(quickStore);
     const auto stored = isNew ? store(withUniqueIds(page.messages), next, quick) : Result<void>();
     // Shrinks the pages, or a slow target or network would miss the deadline with the same page for ever.
@@ -121,8 +120,7 @@ void Outgoing::take(const client::Page& page, Reading reading)
         copiesUntil_.reset();
     if (auto looked = look(); !looked)
         return beginAnew(looked.error());
-    if (isNew || reading.isLinearizable)
-        moved();
+    moved();
 }
 
 /// The loss to report for a gap, if any. With a filter, a node cannot tell whether the removed messages

@@ -21,11 +21,9 @@ public:
     }
 
 private:
-    /// How a page is read. A node that is cut off from the cluster also returns empty pages. So the bridge
-    /// takes messages from any node, but trusts an empty page only after a linearizable read.
+    /// How a page is read.
     struct Reading
     {
-        bool isLinearizable = false;
         bool waits = false;
     };
 

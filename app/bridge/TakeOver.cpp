@@ -25,7 +25,7 @@ using BodyReceiver = std::function<void(Result<QByteArray>)>;
 
 void askForNewest(client::Client& client, BodyReceiver receiver)
 {
-    const QString query = QStringLiteral("limit=1&consistency=linearizable&before=%1").arg(INT64_MAX);
+    const QString query = QStringLiteral("limit=1&before=%1").arg(INT64_MAX);
     client.request({client::HttpRequest::Method::Get, QStringLiteral("/messages"), query, {}},
                    client::Client::To::AnyNode, std::move(receiver));
 }

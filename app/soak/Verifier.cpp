@@ -116,6 +116,7 @@ void Verifier::readNode()
 {
     client::Client::Options options = options_;
     options.endpoints = {options_.endpoints[node_]};
+    options.localReads = true; // the copies are compared
     reader_ = std::make_unique<client::Client>(options);
     expected_ = before_ + 1;
     digest_.reset();

@@ -79,6 +79,7 @@ void Call::attempt()
         request.url.setQuery(request_.query, QUrl::StrictMode);
     request.body = request_.body;
     request.staysInCluster = true;
+    request.prefersFresh = request_.prefersFresh;
     if (!request_.contentType.isEmpty())
         request.contentType = request_.contentType;
     request.timeout = std::max(Milliseconds(1), std::min(limits_.attempt, remaining()));

@@ -49,6 +49,7 @@ public:
         QString query;
         QByteArray body;
         QByteArray contentType{}; ///< empty: JSON
+        bool prefersFresh = false; ///< see HttpRequest
     };
     struct Limits
     {

@@ -67,8 +67,6 @@ QString pageQuery(const MessagesQuery& query)
         add("advance", QStringLiteral("true"));
     if (query.isComplete)
         add("complete", QStringLiteral("true"));
-    if (query.linearizable)
-        add("consistency", QStringLiteral("linearizable"));
     if (query.wait.count() > 0)
         add("wait", inSeconds(query.wait));
     return parameters.toString(QUrl::FullyEncoded);
@@ -103,7 +101,7 @@ Client::Client(Options options)
                   return call;
               })
 {
-    http_.setFreshReads(options_.freshReads);
+    http_.setLocalReads(options_.localReads);
 }
 
 Client::~Client() = default;
@@ -142,6 +140,7 @@ std::unique_ptr<Subscription> Client::subscribe(const SubscribeQuery& query, Sub
     settings.connection.proxy = options_.proxy;
     settings.connection.access = options_.access;
     settings.seed = random_.next();
+    settings.isLocal = options_.localReads;
     return std::make_unique<Subscription>(std::move(settings), query, std::move(receiver),
                                           std::move(observer));
 }
@@ -240,6 +239,7 @@ void Client::requestFrom(const QUrl& node, const Call::Request& request,
     asked.url.setPath(request.path);
     asked.url.setQuery(request.query);
     asked.body = request.body;
+    asked.prefersFresh = request.prefersFresh;
     asked.timeout = options_.limits.attempt;
     asked.aliveWithin = Milliseconds(1500);
     http_.start(asked, &calls_, [receiver = std::move(receiver)](const HttpReply& reply) {

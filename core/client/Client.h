@@ -49,8 +49,9 @@ public:
         /// A batch that has to be split stops at the first message with a temporary failure; the later parts
         /// are Rejected. If false, they are sent and overtake that message.
         bool keepsOrder = false;
-        /// Reads are answered only by a node that has every acknowledged write. Nodes before 1.1 ignore it.
-        bool freshReads = false;
+        /// Reads and subscriptions accept a node's own copy, which may lack acknowledged writes. They need no
+        /// leader then.
+        bool localReads = false;
         bool fromJob = false; ///< the default of Draft::fromJob, for a client that only serves jobs
     };
 
@@ -77,7 +78,7 @@ public:
     /// Rejects further sends, and calls `closed` when all others have their results. In an outage they are
     /// given up after a few seconds. Workers and subscriptions belong to the program, which ends them.
     void close(std::function<void()> closed) { outbox_.close(std::move(closed)); }
-    /// From whichever node answers; it may lag behind the leader.
+    /// From any node that has every acknowledged message.
     void messages(const MessagesQuery& query, std::function<void(Result<Page>)> receiver);
     /// The body of GET /whoami: the token's rights and the cluster id. A node that belongs to no cluster yet
     /// counts as unavailable. Release 0.2 gives no id.
@@ -90,7 +91,7 @@ public:
     std::unique_ptr<Subscription> subscribe(const SubscribeQuery& query, Subscription::Receiver receiver,
                                             Subscription::Observer observer = {});
 
-    /// From whichever node answers, linearizable: what was acknowledged before is not seen again.
+    /// From any node that is up to date: what was acknowledged before is not seen again.
     void inbox(const QString& recipient, const InboxQuery& query,
                std::function<void(Result<InboxPage>)> receiver);
     /// Acknowledges everything through this seq; the receiver gets the cursor, which never goes back.

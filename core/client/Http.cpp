@@ -6,9 +6,11 @@
 #include <QElapsedTimer>
 #include <QNetworkReply>
 #include <QPointer>
+#include <QRegularExpression>
 #include <QSslConfiguration>
 #include <QSslError>
 #include <QTimer>
+#include <QUrlQuery>
 
 #include "core/base/BreakOff.h"
 #include "core/base/PartialChain.h"
@@ -47,6 +49,11 @@ QString distrustInWords(const QSslError& error)
     default:
         return QStringLiteral("its certificate is not accepted: ") + error.errorString();
     }
+}
+
+bool lacksConsistency(const HttpRequest& request)
+{
+    return request.takesConsistency() && !QUrlQuery(request.url).hasQueryItem(QStringLiteral("consistency"));
 }
 
 } // namespace
@@ -112,6 +119,25 @@ HttpReply Http::Progress::conclude(QNetworkReply& reply, const QUrl& url, Millis
     result.location = reply.rawHeader("Location");
     result.retryAfter = retryAfterOf(reply);
     return result;
+}
+
+bool HttpRequest::takesConsistency() const
+{
+    static const QRegularExpression paths(QStringLiteral(
+        "^/(messages|find|inbox|inboxes|retained|mqtt/(users|sessions)|bridges|tokens|orphans|settings|"
+        "cluster/(hooks|retention|state))(/|$)"));
+    return method == Method::Get && paths.match(url.path()).hasMatch();
+}
+
+HttpRequest HttpRequest::local() const
+{
+    HttpRequest request = *this;
+    if (lacksConsistency(request)) {
+        const QString query = url.query(QUrl::FullyEncoded);
+        request.url.setQuery(query + QLatin1String(query.isEmpty() ? "" : "&") +
+                             QLatin1String("consistency=local"));
+    }
+    return request;
 }
 
 QNetworkRequest requestTo(const QUrl& named, const MovedHosts& hosts, const Access& access)
@@ -187,7 +213,7 @@ void Http::start(const HttpRequest& request, QObject* owner, Answer answer)
         access_.refresh();
         nextRefresh_.setRemainingTime(betweenRefreshes);
     }
-    QNetworkRequest head = requestTo(request.url, hosts_, access_);
+    QNetworkRequest head = requestTo(localReads_ ? request.local().url : request.url, hosts_, access_);
     head.setRawHeader("Accept", "application/json");
     const QByteArray expected = request.staysInCluster ? access_.expectedCluster() : QByteArray();
     if (!expected.isEmpty())
@@ -204,7 +230,8 @@ void Http::start(const HttpRequest& request, QObject* owner, Answer answer)
         head.setHeader(QNetworkRequest::ContentTypeHeader, request.contentType);
         reply = manager_.deleteResource(head);
     } else {
-        if (freshReads_)
+        // A node of release 1.2 reads its own copy without the header, as in a rolling upgrade.
+        if (request.prefersFresh || (!localReads_ && lacksConsistency(request)))
             head.setRawHeader("Prefer", "fresh");
         reply = manager_.get(head);
     }

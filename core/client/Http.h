@@ -47,6 +47,12 @@ struct HttpRequest
     /// times out, the request is aborted: a frozen machine accepts requests too. 0: no probe.
     Milliseconds aliveWithin{0};
     bool staysInCluster = false; ///< a node of another cluster than Access::clusterId refuses it
+    bool prefersFresh = false; ///< only a node that is up to date may answer, even about itself
+
+    /// Whether this is a GET of replicated data, which a node serves from its own copy.
+    bool takesConsistency() const;
+    /// This request with consistency=local, if it takes that parameter and does not have it.
+    HttpRequest local() const;
 };
 
 struct HttpReply
@@ -91,8 +97,8 @@ public:
     /// After a 401 the request is repeated if Access::tokenFile has another token by then.
     void start(const HttpRequest& request, QObject* owner, Answer answer);
 
-    /// See Client::Options::freshReads.
-    void setFreshReads(bool fresh) { freshReads_ = fresh; }
+    /// See Client::Options::localReads.
+    void setLocalReads(bool local) { localReads_ = local; }
 
 private:
     struct Progress;
@@ -108,7 +114,7 @@ private:
     std::unique_ptr<QNetworkAccessManager> looks_; ///< created when first needed; requests may occupy
                                                    ///< all of manager_'s connections to a host
     MovedHosts hosts_;
-    bool freshReads_ = false;
+    bool localReads_ = false;
 };
 
 } // namespace dsmsg::client

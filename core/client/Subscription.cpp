@@ -27,7 +27,7 @@ std::optional<quint64> positionIn(const QByteArray& id, Order order)
     return isNumber ? std::optional(position) : std::nullopt;
 }
 
-QUrl streamUrl(QUrl node, const SubscribeQuery& query)
+QUrl streamUrl(QUrl node, const SubscribeQuery& query, bool isLocal)
 {
     QUrlQuery parameters;
     const auto add = [&parameters](const char* name, const QString& value) {
@@ -44,6 +44,8 @@ QUrl streamUrl(QUrl node, const SubscribeQuery& query)
         add("recipient", query.recipient);
     if (!query.filter.isEmpty())
         add("filter", query.filter);
+    if (isLocal)
+        add("consistency", QStringLiteral("local"));
     node.setPath(QStringLiteral("/events"));
     node.setQuery(parameters.toString(QUrl::FullyEncoded), QUrl::StrictMode);
     return node;
@@ -107,7 +109,8 @@ void Subscription::openStream(const QUrl& node)
     EventConnection::Settings connection = settings_.connection;
     if (nodes_.all().size() > 1)
         connection.openMax = std::min(connection.openMax, openMax_);
-    connection_ = std::make_unique<EventConnection>(streamUrl(node, query_), connection, hosts_);
+    connection_ =
+        std::make_unique<EventConnection>(streamUrl(node, query_, settings_.isLocal), connection, hosts_);
     connection_->setPaused(paused_);
     connect(connection_.get(), &EventConnection::opened, this, &Subscription::opened);
     connect(connection_.get(), &EventConnection::readable, this, &Subscription::pump);
@@ -169,6 +172,10 @@ void Subscription::pump()
 /// False: nothing more is to be done here, the connection or the whole subscription has ended.
 bool Subscription::handOut(const StreamEvent& event)
 {
+    if (event.type == "ended") {
+        lost({readReason(event.data), false, {}});
+        return false;
+    }
     if (!event.type.isEmpty() && event.type != "message") {
         auto notice = readNotice(event.type, event.data);
         return !notice || take(std::move(*notice));

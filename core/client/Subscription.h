@@ -69,6 +69,7 @@ public:
         EventConnection::Settings connection;
         Backoff::Settings backoff{Milliseconds(50), Milliseconds(5000)};
         std::uint64_t seed = 0; ///< of the jitter
+        bool isLocal = false;   ///< stays with a node that is cut off or far behind
     };
     using Receiver = std::function<void(const Message&)>;
     using Observer = std::function<void(const SubscriptionState&)>;

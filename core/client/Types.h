@@ -184,10 +184,9 @@ struct MessagesQuery
     QString msgId;                 ///< only the message of this id; empty: any
     std::optional<double> fromTs;  ///< only from this time on: seconds since the Unix epoch, corrected
     std::optional<double> toTs;    ///< only before this time
-    std::optional<quint64> minSeq; ///< from a node that has at least this seq: one's own writes are seen
+    std::optional<quint64> minSeq; ///< from a node that has at least this seq, also with local reads
     Milliseconds wait{0};          ///< up to 60 s: an empty page waits so long for a first message
     QString clusterId{};           ///< of the page that `after` came from; empty: not known
-    bool linearizable = false;     ///< includes every acknowledged message; needs a leader
     /// The id space of `msgId`. Empty: the common one; none: that of the token.
     std::optional<QString> idSpace{};
     QString filter{}; ///< of recipients, such as "orders/+/paid" or "orders/#"; empty: any

@@ -17,7 +17,7 @@ export function placeOf({ msg_id, payload }) {
 /** @param {import("dsmsg").Client} client @returns {Promise<Place>} of the newest entry */
 export async function findEnd(client) {
     for (let before = Number.MAX_SAFE_INTEGER; ;) {
-        const query = `recipient=${recipient}&before=${before}&consistency=linearizable`;
+        const query = `recipient=${recipient}&before=${before}`;
         const { messages, next_before } = await client.request("GET", `/messages?${query}`);
         const end = messages.map(placeOf).find(Boolean);
         if (end) return end;

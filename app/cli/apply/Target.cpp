@@ -17,7 +17,6 @@ namespace dsmsg::cli::applyParts {
 Target::Target(client::Client::Options options)
     : options_(std::move(options))
 {
-    options_.freshReads = true;
     client_ = std::make_unique<client::Client>(options_);
     const Settings described = get("/settings");
     const Settings types = membersOf(described.at("types"));

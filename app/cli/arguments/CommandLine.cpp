@@ -305,7 +305,7 @@ std::optional<client::Client::Options> CommandLine::clientOptions() const
     options.access.clusterId = std::make_shared<QByteArray>(); // all clients of a command use one cluster
     options.limits.total = *total;
     options.limits.attempt = std::min(options.limits.attempt, std::max(*total, Milliseconds(1)));
-    options.freshReads = optionNames().contains(u"local") && !isSet("local");
+    options.localReads = optionNames().contains(u"local") && isSet("local");
     options.seed = systemSeed();
     options.clock.enabled = false; // what sends messages of its own measures when it starts
     return clientOptions_ = options;

@@ -29,7 +29,7 @@ CommandLine commandLine()
     static constexpr CommandLine::Page page{
         "tail", "[OPTIONS]",
         "Prints the last messages, oldest first. With -f it follows new messages as they are committed, until Ctrl+C.\n"
-        "When a node or the leader fails, it continues with another node: no message is left out and none is printed\n"
+        "When a node fails or is cut off, it continues with another node: no message is left out and none is printed\n"
         "twice. stderr reports when the connection was lost and when it is back, and how many messages were removed\n"
         "before they could be printed. When the cluster is restored from a backup, its seqs start again: stderr reports\n"
         "that, and new messages follow. With --order delivery messages come in the order in which they were sent, and\n"
@@ -48,6 +48,7 @@ CommandLine commandLine()
         {"sender", "NAME", "only from this sender"},
         {"recipient", "NAME", "only to this recipient"},
         {"filter", "FILTER", "only to recipients that match: + stands for one level, # for the rest"},
+        CommandLine::localOption,
     };
     return CommandLine(page, {options});
 }

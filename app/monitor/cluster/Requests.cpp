@@ -3,6 +3,8 @@
 
 #include <QTimer>
 
+#include "core/client/Answers.h"
+
 namespace dsmsg::monitor {
 
 namespace {
@@ -14,6 +16,18 @@ std::function<std::function<void()>(client::HttpReply)> unread(std::function<voi
     return [answer = std::move(answer)](client::HttpReply reply) {
         return std::function<void()>([answer, reply = std::move(reply)] { answer(reply); });
     };
+}
+
+/// Makes a fresh read. If the node refuses it because it is cut off or behind, reads the node's own copy:
+/// the monitor must show that, too.
+void startFreshOrLocal(client::Http* http, const client::HttpRequest& request, client::Http::Answer answer)
+{
+    http->start(request, http, [http, request, answer = std::move(answer)](client::HttpReply reply) {
+        if (reply.status == 503 && request.takesConsistency() &&
+            client::readReason(reply.body).startsWith(u"this node may lack acknowledged messages"))
+            return http->start(request.local(), http, answer);
+        answer(std::move(reply));
+    });
 }
 
 } // namespace
@@ -80,7 +94,7 @@ void Requests::startIn(client::Http* Requests::*http, const client::HttpRequest&
 {
     // The pointer is looked into in the GUI thread only, where its object lives and ends.
     auto inThread = [this, http, owner = QPointer<QObject>(owner), request, work = std::move(work)] {
-        (this->*http)->start(request, this->*http, [this, owner, work](client::HttpReply reply) {
+        startFreshOrLocal(this->*http, request, [this, owner, work](client::HttpReply reply) {
             QMetaObject::invokeMethod(
                 this,
                 [owner, rest = work(std::move(reply))] {

@@ -47,6 +47,7 @@ public:
     {
         client::Subscription::Settings settings;
         settings.endpoints = {from_.node};
+        settings.isLocal = true; // the list follows one node, also through a partition
         settings.connection.access = access_;
         client::SubscribeQuery query;
         query.order = from_.filter.order;

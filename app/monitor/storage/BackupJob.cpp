@@ -76,9 +76,7 @@ void BackupJob::download(const Request& request)
         });
         loop.quit();
     };
-    client::Client::Options options = request.options;
-    options.freshReads = true;
-    backup::Download download(options, request.path,
+    backup::Download download(request.options, request.path,
                               {concluded, [this] { return cancelled_.load(); }, progressed});
     download.start();
     loop.exec();

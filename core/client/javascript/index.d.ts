@@ -517,10 +517,13 @@ export class Client {
      * `ack` cannot be "all".
      */
     sendGraph(graph: Graph | Draft[], options?: SendOptions): Promise<Receipt[]>;
-    /** Yields the messages to `name`, or all messages, until stopped. Starts at the first message, or after the seq `after`. */
+    /**
+     * Yields the messages to `name`, or all messages, until stopped. Starts at the first message, or after the seq `after`.
+     * With `local`, a node that is cut off or behind serves its own copy.
+     */
     subscribe<T = any>(
         name?: string,
-        options?: { after?: number; cluster_id?: string; filter?: string; signal?: AbortSignal },
+        options?: { after?: number; cluster_id?: string; filter?: string; local?: boolean; signal?: AbortSignal },
     ): AsyncGenerator<Message<T>, void, void>;
     /** Yields the messages to `name` and to "all", until stopped. A message is acknowledged when you ask for the next one. */
     inbox<T = any>(name: string, options?: { signal?: AbortSignal }): AsyncGenerator<Message<T>, void, void>;

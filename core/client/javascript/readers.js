@@ -2,7 +2,7 @@
 //
 // Subscriptions and inboxes: long polls that go on at another node when theirs dies.
 import {nameInUrl} from "./errors.js";
-import {check, checkOptions, signal, text, whole} from "./options.js";
+import {check, checkOptions, flag, signal, text, whole} from "./options.js";
 import { onAbort, withGrace } from "./time.js";
 
 const waitSeconds = 5; // how long one long poll waits for new messages
@@ -16,10 +16,11 @@ const paging = `wait=${waitSeconds}&limit=200`;
  */
 export async function* subscribe(cluster, stopped, name, options, notices = ["renumbered", "gap", "beyond_end"]) {
     check("the name", name, text);
-    checkOptions(options, {after : whole, cluster_id : text, filter : text, signal});
+    checkOptions(options, {after : whole, cluster_id : text, filter : text, local : flag, signal});
     let { after = 0, cluster_id = "" } = options;
     const only = (name && `&recipient=${nameInUrl(name)}`)
-        + (options.filter ? `&filter=${encodeURIComponent(options.filter)}` : "");
+        + (options.filter ? `&filter=${encodeURIComponent(options.filter)}` : "")
+        + (options.local ? "&consistency=local" : "");
     const end = new AbortController();
     const forget = onAbort([stopped, options.signal], () => end.abort());
     try {

@@ -146,7 +146,7 @@ export class Worker {
     /** A take does not name the cluster. After an outage it may be a restored one, with another id. */
     async #askClusterId() {
         const asking = { timeout: 2, cancel: this.#stop.signal };
-        const emptyPage = `/messages?recipient=${this.#name}&before=1&limit=1`;
+        const emptyPage = `/messages?recipient=${this.#name}&before=1&limit=1&consistency=local`;
         const answer = await this.#cluster.request("GET", emptyPage, asking).catch(() => undefined);
         this.#clusterId = { text: answer?.cluster_id ?? this.#clusterId.text, failures: this.#cluster.failures };
     }

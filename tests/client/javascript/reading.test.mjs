@@ -49,3 +49,17 @@ test("a signal ends an inbox, and the message at hand is acknowledged", async ()
     setTimeout(() => later.abort(), 300);
     for await (const message of client.inbox("silence", { signal: later.signal })) assert.fail(message);
 });
+
+test("only a local subscription reads from a node without a leader", async () => {
+    await client.send("kept", "survivor", { ack: "all" });
+    const reasons = [];
+    const stop = new AbortController();
+    const alone = new Client(cluster.urls[0], { onProblem: (reason) => (reasons.push(reason), stop.abort()) });
+    await alone.request("GET", "/messages?limit=1");
+    await cluster.kill(1);
+    await cluster.kill(2);
+    for await (const message of alone.subscribe("survivor", { signal: stop.signal })) assert.fail(message);
+    assert.match(reasons[0], /consistency=local/);
+    assert.equal((await alone.subscribe("survivor", { local: true }).next()).value.payload, "kept");
+    await alone.close();
+});

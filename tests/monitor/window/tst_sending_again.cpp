@@ -200,7 +200,6 @@ private:
         client::MessagesQuery newest;
         newest.before = 1'000'000;
         newest.limit = 1;
-        newest.linearizable = true;
         std::optional<client::Message> stored;
         client_->messages(newest, [&stored](const Result<client::Page>& page) {
             stored = page ? page->messages.value(0) : client::Message();

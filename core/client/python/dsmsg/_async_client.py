@@ -66,9 +66,11 @@ class AsyncClient(BaseClient):
         return self._session.send_graph(graph, ack, timeout).result()
 
     def subscribe(
-        self, name: str = "", after: int = 0, cluster_id: str = "", *, filter: str = ""
+        self, name: str = "", after: int = 0, cluster_id: str = "", *, filter: str = "",
+        local: bool = False
     ) -> AsyncGenerator[Message, None]:
-        return Reader(self._session, Subscription(name, after, cluster_id, filter=filter))
+        source = Subscription(name, after, cluster_id, filter=filter, local=local)
+        return Reader(self._session, source)
 
     def inbox(self, name: str) -> AsyncGenerator[Message, None]:
         return Reader(self._session, name)

@@ -84,13 +84,14 @@ class Client(BaseClient):
         return self._session.send_graph(graph, ack, timeout).wait()
 
     def subscribe(
-        self, name: str = "", after: int = 0, cluster_id: str = "", *, filter: str = ""
+        self, name: str = "", after: int = 0, cluster_id: str = "", *, filter: str = "",
+        local: bool = False
     ) -> Iterator[Message]:
         """Yields the messages to `name`, or all messages, until stop(). Starts at the first
         message, or after the seq `after`. To continue after a restart, store the last message's
         `seq` and `cluster_id` with your results. `filter` selects recipients, as in
-        "orders/+/paid"."""
-        return self._read(Subscription(name, after, cluster_id, filter=filter))
+        "orders/+/paid". With `local`, a node that is cut off or behind serves its own copy."""
+        return self._read(Subscription(name, after, cluster_id, filter=filter, local=local))
 
     def inbox(self, name: str) -> Generator[Message, None, None]:
         """Yields the messages to `name` and to "all", until stop(). A message is acknowledged when

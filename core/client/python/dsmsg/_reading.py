@@ -19,11 +19,12 @@ NOTICES = ("renumbered", "gap", "beyond_end")  #: the members of a page that go 
 class Subscription:
     def __init__(
         self, name: str, after: int, cluster_id: str, notices: tuple[str, ...] = NOTICES,
-        filter: str = "",
+        filter: str = "", local: bool = False,
     ):
         self._notices = notices
         self._only = f"&recipient={quote(name)}" if name else ""
         self._only += f"&filter={quote(filter)}" if filter else ""
+        self._only += "&consistency=local" if local else ""
         self._after = after
         self._cluster_id = cluster_id
 

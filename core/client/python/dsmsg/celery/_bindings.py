@@ -67,7 +67,7 @@ class Bindings:
         return sorted(queues), any(binding.kind == "fanout" for binding in known)
 
     def _read_all(self, exchange: str) -> frozenset[Binding]:
-        self._site.last_seq()  # makes the node catch up, because GET /retained reads locally
+        self._site.last_seq()  # makes a node of release 1.2 catch up, which reads locally
         return Call(self._read, exchange, self._site.timeout).wait()
 
     async def _read(self, exchange: str, timeout: float) -> frozenset[Binding]:
