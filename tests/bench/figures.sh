@@ -52,6 +52,7 @@ measure "Threads of the leader, without socket threads" thread_times 0
 measure "Threads of the leader, with two socket threads" thread_times 2
 measure "TLS" "$bench/tls.sh" --rounds 3 --seconds 3 --programs "$programs"
 measure "Beside NATS, RabbitMQ and Kafka" "$bench/table.sh" "${nats[@]}" "${rabbitmq[@]}"
+measure "Fresh and local reads" "$bench/reads.py" "$programs"
 measure "Endpoints" "$bench/endpoints.py" "$programs" --rate 50
 measure "Customers" "$bench/customers.py" "$programs" --rounds 1
 measure "MQTT" "$bench/mqtt.sh" --rounds 1 "${rabbitmq[@]}"
