@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/api/Api.h"
 
+#include "core/api/Consistency.h"
 #include "core/api/Parameters.h"
 #include "core/api/json/OutcomeJson.h"
 #include "core/http/Credentials.h"
@@ -42,17 +43,11 @@ void beginAudit(const Route& route, const Request& request, front::Client& clien
 
 void handleWhenFresh(const Route& route, const Request& request, const Caller& caller)
 {
-    caller.client.catchUp([&route, caller, kept = std::make_shared<const http::KeptRequest>(request)](
-                              const front::Outcome<front::Done>& outcome) {
-        const auto* failure = std::get_if<front::Failure>(&outcome);
-        if (failure == nullptr)
-            return route.handler(kept->request, caller);
-        Refusal refusal = refusalOf(*failure);
-        if (refusal.status == statusOf(Code::Unavailable))
-            refusal.reason = "this node may lack acknowledged messages: " + refusal.reason +
-                             ". To read its local data, leave out Prefer: fresh, or run dsmsg with --local";
-        caller.refuse(refusal);
-    });
+    caller.client.catchUpToRead(
+        caller.barrier,
+        caller.then([&route, caller, kept = std::make_shared<const http::KeptRequest>(request)](front::Done) {
+            route.handler(kept->request, caller);
+        }));
 }
 
 /// The route with the request's path and method; null: there is none.
@@ -146,8 +141,14 @@ void Api::dispatch(const Request& request, Caller caller)
         beginAudit(*route, request, caller.client);
     if (const auto refusal = checkParameters(*route, request, limits_))
         return caller.refuse(*refusal);
-    if (request.method == Method::Get && !operation.byLeader && !operation.isPublic() &&
+    if (route->takesConsistency()) {
+        if (const auto refusal = readBarrier(request, limits_, caller.barrier))
+            return caller.refuse(*refusal);
+    }
+    if (route->method == Method::Get && !operation.byLeader && !operation.isPublic() &&
         request.prefersFresh())
+        caller.barrier.level = raft::ReadLevel::Acknowledged;
+    if (caller.barrier.level || caller.barrier.minSeq)
         return handleWhenFresh(*route, request, caller);
     route->handler(request, caller);
 }

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 dsmsg_layer(api HEADERS dsmsg_precompiled_gateway
-  SOURCES AckLevels.cpp AckLevels.h Api.cpp Api.h BatchWrites.cpp BatchWrites.h Caller.h Failures.cpp Failures.h FeedPosition.cpp
+  SOURCES AckLevels.cpp AckLevels.h Api.cpp Api.h BatchWrites.cpp BatchWrites.h Caller.h Consistency.cpp Consistency.h Failures.cpp Failures.h FeedPosition.cpp
           FeedPosition.h LongAnswers.cpp LongAnswers.h MessagesQuery.cpp MessagesQuery.h Names.h PageReader.cpp PageReader.h QueryFlag.h
           Parameters.cpp Parameters.h RaftHeaders.h Routes.cpp Routes.h SingleWrites.cpp SingleWrites.h SteeringGuard.cpp SteeringGuard.h
           hooks/Delivery.cpp hooks/Delivery.h hooks/HookCounts.h

@@ -70,7 +70,10 @@ struct Caller
     const Services& services;
     ReplyTo to;
     front::Client client;
+    /// How fresh the client wants its answer. This node is that fresh when the handler is called.
+    replica::ReadBarrier barrier{};
 
+    bool readsLocally() const { return !barrier.level; }
     messaging::MessageReader& reader() const { return client.reader(); }
     const HttpLimits& limits() const { return services.limits; }
 

@@ -119,25 +119,6 @@ MaybeRefusal readWait(const Query& query, const HttpLimits& limits, MessagesQuer
     return std::nullopt;
 }
 
-MaybeRefusal readWish(const Query& query, replica::ReadBarrier& wish)
-{
-    const std::string_view consistency = query.find("consistency").value_or("local");
-    if (consistency == "leader")
-        wish.level = raft::ReadLevel::Leader;
-    else if (consistency == "linearizable")
-        wish.level = raft::ReadLevel::Linearizable;
-    else if (consistency != "local")
-        return Refusal{400, "consistency must be local, leader or linearizable"};
-    const auto minSeq = query.find("min_seq");
-    if (!minSeq)
-        return std::nullopt;
-    const char* end = minSeq->data() + minSeq->size();
-    const auto parsed = std::from_chars(minSeq->data(), end, wish.minSeq.value);
-    if (!allDigits(*minSeq) || parsed.ec != std::errc() || parsed.ptr != end)
-        return Refusal{400, "min_seq must be a seq"};
-    return std::nullopt;
-}
-
 } // namespace
 
 MaybeRefusal readMessagesQuery(const std::string& raw, const HttpLimits& limits, MessagesQuery& asked)
@@ -162,8 +143,6 @@ MaybeRefusal readMessagesQuery(const std::string& raw, const HttpLimits& limits,
         refusal = readMsgId(*query, limits, asked);
     if (!refusal)
         refusal = readWait(*query, limits, asked);
-    if (!refusal)
-        refusal = readWish(*query, asked.wish);
     return refusal;
 }
 

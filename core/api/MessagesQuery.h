@@ -22,8 +22,7 @@ struct MessagesQuery
     std::optional<ClusterId> cluster{}; ///< the cluster that gave out `after`; none: unknown
     std::optional<std::string> msgId{}; ///< this one alone
     std::optional<std::string> idSpace{}; ///< the id space of `msgId`; none: the client's own
-    Milliseconds wait{};                ///< for an empty page to become none
-    replica::ReadBarrier wish{};
+    Milliseconds wait{};                  ///< for an empty page to become none
     std::optional<front::Renumbered> renumbered{}; ///< `after` was of another cluster, and was moved
     std::optional<front::BeyondEnd> beyond{};      ///< why no message came
     bool advances = false;                         ///< an empty page skips the messages that did not match

@@ -28,6 +28,11 @@ struct Route
     bool anyBody = false;     ///< the body is kept byte for byte; else it is text, converted to UTF-8
 
     bool readsBody() const { return signature.contains("body") && !signature.contains("body?: {}"); }
+    /// Whether the route reads this node's copy of replicated data, and so waits until the copy is fresh.
+    constexpr bool takesConsistency() const
+    {
+        return operation.effect == front::Effect::Reads && signature.contains("Consistency");
+    }
 };
 
 std::span<const Route> allRoutes();

@@ -183,30 +183,23 @@ Client Client::signedFor(const messaging::TokenPtr& hook) const
             std::make_shared<const Principal>(Principal::Kind::Token, *front_.reader_, credential, hook)};
 }
 
-void Client::read(replica::ReadBarrier barrier, const std::optional<ClusterId>& positionOf,
-                  Then<Done> then) const
+std::optional<Failure> Client::admitRead(const std::optional<ClusterId>& positionOf) const
 {
     if (auto failure = check(operations::read, {}))
-        return then(std::move(*failure));
-    if (std::string why = node::readRefusal(front_.gateway_.membership().kind, positionOf); !why.empty())
-        return then(Failure{Code::Unavailable, std::move(why)});
-    if (!barrier.level && barrier.minSeq <= lastSeq())
+        return failure;
+    std::string why = node::readRefusal(front_.gateway_.membership().kind, positionOf);
+    return why.empty() ? std::nullopt : std::optional(Failure{Code::Unavailable, std::move(why)});
+}
+
+void Client::catchUp(Then<Done> then, replica::ReadBarrier barrier) const
+{
+    const bool hasSeq = barrier.minSeq <= lastSeq();
+    if (!barrier.level && hasSeq)
         return then(Done{});
-    await(barrier, std::move(then));
-}
-
-void Client::catchUp(Then<Done> then) const
-{
-    await({raft::ReadLevel::Acknowledged, {}, {}}, std::move(then));
-}
-
-void Client::await(replica::ReadBarrier barrier, Then<Done> then) const
-{
     if (!hold(Resource::Reads, then))
         return;
-    barrier.timeout = front_.limits_.readTimeMax;
-    requests().ask(barrier, [client = *this, left = cancellation(),
-                             then = std::move(then)](Outcome<Result<void>> outcome) {
+    auto answer = [client = *this, left = cancellation(),
+                   then = std::move(then)](Outcome<Result<void>> outcome) {
         if (left->load()) // a long poll that began now would never be cancelled, and keep its slot
             return then(Failure{Code::Unavailable, "the client has disconnected"});
         if (auto* failure = std::get_if<Failure>(&outcome))
@@ -216,7 +209,27 @@ void Client::await(replica::ReadBarrier barrier, Then<Done> then) const
         if (const auto& fresh = std::get<Result<void>>(outcome); !fresh)
             return then(Failure{Code::Unavailable, fresh.error().text});
         then(Done{});
-    });
+    };
+    if (barrier.level == raft::ReadLevel::Acknowledged && hasSeq)
+        return front_.rounds_.join(std::move(answer));
+    barrier.timeout = front_.limits_.readTimeMax;
+    requests().ask(barrier, std::move(answer));
+}
+
+void Client::catchUpToRead(const replica::ReadBarrier& barrier, Then<Done> then) const
+{
+    if (!barrier.level)
+        return catchUp(std::move(then), barrier);
+    catchUp(
+        [&gateway = front_.gateway_, then = std::move(then)](Outcome<Done> outcome) {
+            if (auto* failure = std::get_if<Failure>(&outcome);
+                failure != nullptr && failure->code == Code::Unavailable) {
+                const bool isOutside = gateway.membership().kind == node::MembershipStatus::Kind::Outside;
+                failure->text = staleRefusal(isOutside ? "it belongs to no cluster yet" : failure->text);
+            }
+            then(std::move(outcome));
+        },
+        barrier);
 }
 
 Result<std::uint64_t> Client::firstKeptAfter(FeedOrder order, std::uint64_t position) const
@@ -261,6 +274,8 @@ void Client::awaitMessage(std::vector<FeedWish> feeds, Milliseconds timeout,
     const auto wake = [client = *this, waiting](const LongPolls::Wakeup& wakeup) {
         if (auto failure = client.check(operations::read, {})) // this node may have been removed meanwhile
             return (*waiting)(std::move(*failure));
+        if (!wakeup.refusal.empty())
+            return (*waiting)(Failure{Code::Unavailable, wakeup.refusal});
         (*waiting)(wakeup);
     };
     if (!front_.polls_.wait(connection_.id, std::move(feeds), timeout, wake))

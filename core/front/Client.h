@@ -156,13 +156,15 @@ public:
     /// This client with the hook's token. Call it after the source's signature was verified.
     Client signedFor(const messaging::TokenPtr& hook) const;
 
-    /// Calls `then` when this node has applied all that the cluster has acknowledged so far. It tells the
-    /// client nothing, and so needs no right.
-    void catchUp(Then<Done> then) const;
-    /// Calls `then` when this node's state is as fresh as `barrier` demands. `positionOf`: the cluster that
-    /// issued the position from which the client resumes.
-    void read(replica::ReadBarrier barrier, const std::optional<ClusterId>& positionOf,
-              Then<Done> then) const;
+    /// Calls `then` when this node's state is as fresh as `barrier` demands. By default it has applied all
+    /// that the cluster has acknowledged so far. This tells the client nothing, and so needs no right.
+    void catchUp(Then<Done> then,
+                 replica::ReadBarrier barrier = {raft::ReadLevel::Acknowledged, {}, {}}) const;
+    /// As catchUp(), for a read. A failure says how to read this node's own copy instead.
+    void catchUpToRead(const replica::ReadBarrier& barrier, Then<Done> then) const;
+    /// Why the client may not read messages here. `positionOf`: the cluster that issued the position from
+    /// which the client resumes.
+    std::optional<Failure> admitRead(const std::optional<ClusterId>& positionOf) const;
     /// Leaves out the messages that the client may not read.
     messaging::MessageReader& reader() const { return principal_->reader(); }
     /// See front::firstKeptAfter. A message that is hidden from the client counts as kept.
@@ -276,7 +278,6 @@ private:
     PendingRequests& requests() const;
     void toLeader(replica::LeaderRequest request, Then<replica::LeaderAnswer> then) const;
     std::optional<Failure> dismissalAfterLeader() const;
-    void await(replica::ReadBarrier barrier, Then<Done> then) const;
 
     template <class Value>
     static Then<replica::LeaderAnswer> expecting(Then<Value> then)

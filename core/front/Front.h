@@ -10,6 +10,7 @@
 
 #include "core/front/Cancellations.h"
 #include "core/front/Client.h"
+#include "core/front/ReadRounds.h"
 #include "core/front/access/Lobby.h"
 #include "core/front/access/Passwords.h"
 #include "core/front/sessions/Sessions.h"
@@ -108,7 +109,8 @@ private:
     Audit audit_{submissions_, clock_, nodeId_};
     InboxLags lags_{*reader_};
     WorkSurvey survey_{requests_, *reader_, lags_, clock_};
-    Feed feed_{*reader_, gateway_, limits_};
+    ReadRounds rounds_{gateway_, limits_};
+    Feed feed_{*reader_, gateway_, rounds_, limits_};
     LongPolls polls_{feed_, limits_};
     Cancellations cancellations_;
     Sessions sessions_{gateway_, requests_, feed_, clock_};

@@ -28,9 +28,13 @@ struct Limits
     std::size_t feedBytesMax = 8u << 20; ///< same, bytes
     Milliseconds readTimeMax = std::chrono::seconds(5); ///< the longest wait of a read for freshness
     Milliseconds waitMax = std::chrono::seconds(60);    ///< of a long poll
+    /// A node ends its subscriptions when it has not been up to date for this long. An election is shorter.
+    Milliseconds cutOffAfter = std::chrono::seconds(6);
     Milliseconds feedTurnMax =
         std::chrono::milliseconds(4); ///< serving subscribers before others have a turn
 
+    /// Reads that wait until the node is up to date. All subscribers may connect at the same moment.
+    std::size_t waitingReadsMax() const { return pendingQueriesMax + subscribersMax; }
     /// The limits on pending requests for the leader: for one kind and name, and in total.
     std::size_t leaderRequestsPerNameMax() const { return pendingQueriesMax + waitersMax; }
     std::size_t leaderRequestsMax() const { return 5 * leaderRequestsPerNameMax(); }

@@ -41,8 +41,8 @@ void Raft::Impl::onReadIndexReply(const ReadIndexReply& answer)
 void Raft::Impl::admitRead(ServerId from, ReadId id, ReadLevel level)
 {
     // Before the first entry of its term is committed a leader does not know what its predecessors committed;
-    // that entry comes after all of it.
-    const LogIndex known = level == ReadLevel::Acknowledged ? log.last() : commit;
+    // that entry comes after all of it. A lone voter has committed all that it has acknowledged.
+    const LogIndex known = level == ReadLevel::Acknowledged && !leadsAlone() ? log.last() : commit;
     const PendingRead read{from, id, std::max(known, termStart), round + 1};
     if (level == ReadLevel::Leader || leadsAlone()) {
         answerRead(read, read.index);

@@ -133,11 +133,14 @@ Result<void> NodeServer::openFront()
         gateway_ = node_->makeGateway();
         const QString advertised = QUrl(QString::fromStdString(options_.node.advertiseUrl)).host();
         const std::vector<messaging::Token>& first = *options_.node.firstTokens;
+        front::Limits limits = options_.http;
+        limits.cutOffAfter = std::max(
+            limits.cutOffAfter, std::chrono::ceil<Milliseconds>(4 * options_.node.raft.electionTimeoutMax));
         front_ = std::make_unique<front::Front>(front::Front::Parts{
             *gateway_,
             std::move(*reader),
             node_->clock(),
-            options_.http,
+            limits,
             options_.node.id,
             options_.forwards,
             {options_.node.secret, options_.adminToken, options_.node.oldSecret,

@@ -55,7 +55,7 @@ void TestReads::aReadWaitsForItsSeq()
         const QByteArray seq = QByteArray::number(sent.seq);
         for (const int node : cluster().othersThan(leader)) {
             const HttpReply page =
-                read(node, "min_seq=" + seq + "&after=" + QByteArray::number(sent.seq - 1));
+                read(node, "consistency=local&min_seq=" + seq + "&after=" + QByteArray::number(sent.seq - 1));
             QCOMPARE(page.status, 200);
             QCOMPARE(parsePage(page.body).messages.size(), std::size_t{1});
         }
@@ -75,6 +75,7 @@ void TestReads::aCutOffLeaderServesNoLinearizableRead()
     QVERIFY(cluster().client(leader).send(messageOf(QStringLiteral("first"))).ok());
     for (const int node : cluster().othersThan(leader))
         cluster().process(node).pause();
+    QCOMPARE(read(leader, "").status, 503);
     QCOMPARE(read(leader, "consistency=linearizable").status, 503);
     QCOMPARE(read(leader, "consistency=local").status, 200);
     for (const int node : cluster().othersThan(leader))

@@ -92,6 +92,8 @@ void FakeGateway::handle(const node::JsonAppendRequest& request, To<node::JsonAp
 void FakeGateway::handle(const replica::ReadBarrier& wish, To<replica::ReadBarrier> answer)
 {
     wishes.push_back(wish);
+    if (holdReads)
+        return heldReads.push_back(std::move(answer));
     answer(readRefusal ? dsmsg::Result<void>(*readRefusal) : dsmsg::Result<void>());
 }
 

@@ -53,6 +53,8 @@ public:
     node::JsonAppendRequest lastAppend;
     std::vector<replica::ReadBarrier> wishes;
     std::optional<Error> readRefusal; ///< for every wish
+    bool holdReads = false;           ///< collect wishes in `heldReads` instead of answering
+    std::vector<replica::AnswerTo<replica::ReadBarrier>> heldReads;
     std::vector<raft::MemberChange> lastChanges;
     std::string lastSuccessor;
     std::optional<replica::ToLeader> lastForLeader;

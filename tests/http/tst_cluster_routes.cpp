@@ -178,19 +178,26 @@ private Q_SLOTS:
 
     void aReadSaysHowFreshItMustBe()
     {
-        for (const char* query : {"consistency=linearizable", "consistency=leader", "min_seq=7"})
+        for (const char* query : {"", "consistency=linearizable", "consistency=leader", "min_seq=7",
+                                  "consistency=local&min_seq=7", "consistency=local"})
             QCOMPARE(ask(*server_, request("GET", std::string("/messages?") + query)).status, 200);
         server_->inHttp([](FakeGateway& gateway, api::Api&) {
-            QCOMPARE(gateway.wishes.size(), std::size_t(3));
-            QVERIFY(gateway.wishes[0].level == raft::ReadLevel::Linearizable);
-            QVERIFY(gateway.wishes[1].level == raft::ReadLevel::Leader);
-            QVERIFY(!gateway.wishes[2].level && gateway.wishes[2].minSeq == Seq(7));
+            QCOMPARE(gateway.wishes.size(), std::size_t(5));
+            QVERIFY(gateway.wishes[0].level == raft::ReadLevel::Acknowledged);
+            QVERIFY(gateway.wishes[1].level == raft::ReadLevel::Acknowledged);
+            QVERIFY(gateway.wishes[2].level == raft::ReadLevel::Leader);
+            QVERIFY(gateway.wishes[3].level == raft::ReadLevel::Acknowledged);
+            QVERIFY(gateway.wishes[3].minSeq == Seq(7));
+            QVERIFY(!gateway.wishes[4].level && gateway.wishes[4].minSeq == Seq(7));
             gateway.readRefusal = Error{Error::Kind::Busy, "no quorum"};
         });
-        const Answer refused = ask(*server_, request("GET", "/messages?consistency=linearizable"));
+        const Answer refused = ask(*server_, request("GET", "/messages"));
         QCOMPARE(refused.status, 503);
         QCOMPARE(refused.header("retry-after"), std::string("1"));
-        QCOMPARE(ask(*server_, request("GET", "/messages")).status, 200);
+        QVERIFY(refused.body.contains("consistency=local"));
+        QCOMPARE(ask(*server_, request("GET", "/messages?consistency=local")).status, 200);
+        QCOMPARE(ask(*server_, request("GET", "/status")).status, 200);
+        QCOMPARE(ask(*server_, request("GET", "/status", {}, "Prefer: fresh\r\n")).status, 503);
     }
 };
 

@@ -49,7 +49,8 @@ struct BareProtocol final : front::Transport, front::OutcomeReceiver, front::Fee
         draft.recipient = "jobs";
         const auto failure = client.publish(std::move(draft), {}, *this, {});
         codes = {failure ? std::optional(failure->code) : std::nullopt};
-        client.read({}, std::nullopt, note());
+        const auto refusal = client.admitRead(std::nullopt);
+        codes.push_back(refusal ? std::optional(refusal->code) : std::nullopt);
         note()(client.subscribe({.recipient = "jobs"}, *this));
         client.take({"jobs", 1, {}, {}, {}, {}, {}}, note());
         client.settle({"jobs", {}, {}}, note());
@@ -175,6 +176,30 @@ private Q_SLOTS:
         const front::AuditEntry last = pacer.takeDue(start + 60s).at(0);
         QVERIFY(last.did == "99" && last.skipped == 89);
         QVERIFY(pacer.takeDue(start + 11min).empty() && pacer.isIdle());
+    }
+
+    void readsShareARoundThatBeganAfterThem()
+    {
+        FakeGateway& gateway = protocol_->gateway;
+        gateway.holdReads = true;
+        const auto endRound = [&](const Result<void>& fresh) {
+            std::exchange(gateway.heldReads, {}).at(0)(fresh);
+        };
+        const front::Client reader = protocol_->connect("worker");
+        for (int i = 0; i < 100; ++i)
+            reader.catchUp(protocol_->note());
+        endRound({});
+        QVERIFY(protocol_->codes == Codes(1));
+        endRound({});
+        QVERIFY(protocol_->codes == Codes(100));
+        QCOMPARE(gateway.wishes.size(), std::size_t(2));
+
+        protocol_->codes.clear();
+        for (int i = 0; i < 3; ++i)
+            reader.catchUp(protocol_->note());
+        endRound(Error{Error::Kind::Busy, "no quorum"});
+        QVERIFY(protocol_->codes == Codes(3, Code::Unavailable));
+        QVERIFY(gateway.heldReads.empty());
     }
 
     void aRemovedNodeIsNotRead()

@@ -97,7 +97,7 @@ private Q_SLOTS:
         get(server, "/inbox/bob?consistency=leader");
         server.inHttp([](FakeGateway& gateway, api::Api&) {
             QCOMPARE(gateway.wishes.size(), std::size_t(2));
-            QCOMPARE(gateway.wishes[0].level, std::optional(raft::ReadLevel::Linearizable));
+            QCOMPARE(gateway.wishes[0].level, std::optional(raft::ReadLevel::Acknowledged));
             QCOMPARE(gateway.wishes[1].level, std::optional(raft::ReadLevel::Leader));
             gateway.readRefusal = Error{Error::Kind::Busy, "no quorum"};
         });

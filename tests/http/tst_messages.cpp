@@ -247,7 +247,7 @@ private Q_SLOTS:
         server.publish(message(4));
         QCOMPARE(seqsOf(client.answer().value()), (std::vector<int>{4}));
         server.inHttp([](FakeGateway& gateway, api::Api&) {
-            QCOMPARE(gateway.wishes.size(), std::size_t(1));
+            QCOMPARE(gateway.wishes.at(0).level, std::optional(raft::ReadLevel::Acknowledged));
             gateway.readRefusal = Error{Error::Kind::Busy, "no quorum"};
         });
         client.send(get("after=4&wait=30&consistency=linearizable"));

@@ -55,7 +55,8 @@ class Limits(unittest.TestCase):
             os.posix_fallocate(other.fileno(), 0, shutil.disk_usage(node.data).free)
         node.start()
         node.await_ready("/status")
-        self.assertEqual(len(Client(node.url).request("GET", "/messages")["messages"]), 21)
+        page = Client(node.url).request("GET", "/messages?consistency=local")
+        self.assertEqual(len(page["messages"]), 21)
 
         def backup(*options):
             return dsmsg(folder, "backup", "saved", "--node", node.url, "--timeout", "2", *options)

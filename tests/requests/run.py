@@ -164,7 +164,7 @@ class Run:
                 if member["id"] not in own:
                     must("DELETE", f"/cluster/members?id={in_url(member['id'])}", accept=(404,))
         elif path == "/tokens":
-            self.cluster.await_health()  # the list is that of the node, which may be behind
+            self.cluster.await_health()
             own = [caller.name for caller in (self.root, *self.narrow)]
             for token in must("GET", "/tokens")["tokens"]:
                 if token["name"] not in own:

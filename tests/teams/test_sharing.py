@@ -28,6 +28,7 @@ SHARED_ON_A_NODE = {  # with the file that applies messaging::Stock to it
     "pendingSubmissionBytesMax": "front/SubmissionQueue.cpp",
     "pendingQueriesMax": "front/shares/Accounts.cpp",
     "subscribersMax": "front/shares/Accounts.cpp",
+    "waitingReadsMax": "front/shares/Accounts.cpp",
     "waitersMax": "front/shares/Accounts.cpp",
     "leaderRequestsMax": "front/shares/Accounts.cpp",
     "leaderRequestsPerNameMax": "front/PendingRequests.cpp",

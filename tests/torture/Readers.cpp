@@ -57,7 +57,7 @@ void Readers::run(const QString& url, Random random)
         const std::uint64_t low = random.chance(3, 4) && end > recent ? end - recent : 0;
         const std::uint64_t after = low + random.below(end - low + 1);
         const test::HttpReply reply =
-            node.get("/messages?limit=100&after=" + QByteArray::number(after), patience);
+            node.get("/messages?consistency=local&limit=100&after=" + QByteArray::number(after), patience);
         if (reply.status == 200)
             check(url, after, test::parsePage(reply.body));
         QThread::msleep(pauseMs);

@@ -107,7 +107,7 @@ void readState(const Request& request, const Caller& caller)
     const auto reading = decodeCounter(query->find("reading").value_or("0"));
     if (!reading)
         return caller.refuse({400, "reading must be a whole number"});
-    const node::ReadState piece{Seq(*after), *reading, request.prefersFresh()};
+    const node::ReadState piece{Seq(*after), *reading, !caller.readsLocally()};
     caller.ask(piece, [](const Result<std::string>& chunk) {
         if (!chunk)
             return errorResponse(chunk.error());

@@ -23,7 +23,7 @@ struct InboxRequest
 {
     std::string recipient;
     std::optional<messaging::TopicFilter> filter; ///< of the inbox
-    MessagesQuery query; ///< its limit, wait and wish
+    MessagesQuery query;                          ///< its limit and wait
 };
 
 std::optional<Refusal> readInboxRequest(const Request& request, const HttpLimits& limits, InboxRequest& asked)
@@ -31,16 +31,10 @@ std::optional<Refusal> readInboxRequest(const Request& request, const HttpLimits
     asked.recipient = request.segment;
     if (const auto failure = front::checkRecipient(limits, asked.recipient))
         return refusalOf(*failure);
-    if (auto refusal = readMessagesQuery(request.query, limits, asked.query))
-        return refusal;
-    const auto query = Query::parse(request.query, limits.queryPairsMax);
-    // A consumer that was told where its cursor is must not read from before it.
-    if (!query || !query->find("consistency"))
-        asked.query.wish.level = raft::ReadLevel::Linearizable;
-    return std::nullopt;
+    return readMessagesQuery(request.query, limits, asked.query);
 }
 
-void serve(const Caller& caller, const InboxRequest& asked);
+void showAgain(const Caller& caller, const InboxRequest& asked);
 
 /// A page of an inbox that is being written. It must not move: the writer refers to the body.
 struct Look
@@ -113,19 +107,22 @@ void finish(Look& look)
         front::FeedWish& wish = wishes.emplace_back();
         wish.after = through.value;
         wish.recipient = name;
+        wish.isLocal = look.caller.readsLocally();
     }
     if (look.asked.filter) {
         wishes.front().recipient.reset();
         wishes.front().filters = {*look.asked.filter};
     }
-    // Another consumer may have moved the cursor meanwhile: as fresh as the first time.
-    look.caller.client.awaitMessage(
-        std::move(wishes), wait,
-        look.caller.then([caller = look.caller, asked = look.asked](const auto&) { serve(caller, asked); }));
+    look.caller.client.awaitMessage(std::move(wishes), wait,
+                                    look.caller.then([caller = look.caller, asked = look.asked](const auto&) {
+                                        showAgain(caller, asked);
+                                    }));
 }
 
 void show(const Caller& caller, InboxRequest asked)
 {
+    if (const auto failure = caller.client.admitRead(std::nullopt))
+        return caller.refuse(refusalOf(*failure));
     const auto filter = caller.reader().inboxFilter(asked.recipient);
     if (!filter)
         return caller.refuse(readRefusal(filter.error()));
@@ -149,10 +146,11 @@ void show(const Caller& caller, InboxRequest asked)
     });
 }
 
-void serve(const Caller& caller, const InboxRequest& asked)
+/// After a wait. Another consumer may have moved the cursor meanwhile, so the node catches up once more.
+void showAgain(const Caller& caller, const InboxRequest& asked)
 {
-    caller.client.read(asked.query.wish, std::nullopt,
-                       caller.then([caller, asked](front::Done) { show(caller, asked); }));
+    caller.client.catchUpToRead(caller.barrier,
+                                caller.then([caller, asked](front::Done) { show(caller, asked); }));
 }
 
 } // namespace
@@ -163,7 +161,7 @@ void readInbox(const Request& request, const Caller& caller)
     InboxRequest asked;
     if (const auto refusal = readInboxRequest(request, caller.limits(), asked))
         return caller.refuse(*refusal);
-    serve(caller, asked);
+    show(caller, std::move(asked));
 }
 
 } // namespace dsmsg::api

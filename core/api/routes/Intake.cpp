@@ -160,26 +160,6 @@ struct Intake
     }
 };
 
-constexpr Milliseconds catchUpTimeout{1000};
-
-/// False: this node has no such message, and nothing was answered.
-bool answerWithBody(Seq seq, const Caller& caller)
-{
-    const auto stored = caller.reader().bySeq(seq);
-    if (!stored) {
-        caller.refuse(readRefusal(stored.error()));
-        return true;
-    }
-    if (!*stored || (*stored)->expired)
-        return false;
-    messaging::Body body = messaging::bodyOf((*stored)->message.contentType, (*stored)->message.payload);
-    Response response;
-    response.body = std::move(body.bytes);
-    response.foreignType = std::move(body.contentType);
-    caller.answer(std::move(response));
-    return true;
-}
-
 } // namespace
 
 /// Answers when a majority has the message on disk.
@@ -215,15 +195,16 @@ void readBody(const Request& request, const Caller& caller)
     const Seq seq(decodeCounter(request.segment).value_or(0));
     if (!seq)
         return caller.refuse({400, "name the message by its seq: /messages/12/body"});
-    if (answerWithBody(seq, caller))
-        return;
-    // A follower may not have applied a message that it has just acknowledged.
-    caller.client.read(
-        {raft::ReadLevel::Linearizable, {}, catchUpTimeout}, {},
-        [seq, caller](const front::Outcome<front::Done>&) {
-            if (!answerWithBody(seq, caller))
-                caller.refuse({404, "this node has no message with the seq " + std::to_string(seq.value)});
-        });
+    const auto stored = caller.reader().bySeq(seq);
+    if (!stored)
+        return caller.refuse(readRefusal(stored.error()));
+    if (!*stored || (*stored)->expired)
+        return caller.refuse({404, "this node has no message with the seq " + std::to_string(seq.value)});
+    messaging::Body body = messaging::bodyOf((*stored)->message.contentType, (*stored)->message.payload);
+    Response response;
+    response.body = std::move(body.bytes);
+    response.foreignType = std::move(body.contentType);
+    caller.answer(std::move(response));
 }
 
 } // namespace dsmsg::api

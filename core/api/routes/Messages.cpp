@@ -142,8 +142,10 @@ void writePage(const Caller& caller, const MessagesQuery& asked);
 void park(const Caller& caller, const MessagesQuery& asked, std::uint64_t position, Response empty)
 {
     // What came since the page was read lies after `position`, and the feed finds it.
+    front::FeedWish wish = feedWish(asked, std::max(position, asked.page.after.value_or(Seq()).value));
+    wish.isLocal = caller.readsLocally();
     caller.client.awaitMessage(
-        {feedWish(asked, std::max(position, asked.page.after.value_or(Seq()).value))}, asked.wait,
+        {std::move(wish)}, asked.wait,
         caller.then([caller, asked, empty = std::move(empty)](const front::LongPolls::Wakeup& outcome) {
             if (!outcome.position && !outcome.beyond)
                 return caller.answer(empty);
@@ -198,8 +200,8 @@ void writePage(const Caller& caller, const MessagesQuery& asked)
 
 } // namespace
 
-/// Reads the applied messages by seq, or the delivered ones by delivery seq, once this node is as fresh as
-/// requested and, with wait=, once there is a message.
+/// Reads the applied messages by seq, or the delivered ones by delivery seq; with wait=, once there is a
+/// message.
 void readMessages(const Request& request, const Caller& caller)
 {
     MessagesQuery asked;
@@ -208,17 +210,17 @@ void readMessages(const Request& request, const Caller& caller)
     auto failure = caller.client.limit(asked.page);
     if (!failure && asked.isComplete)
         failure = refusalOfAll(caller.client, asked.page);
+    if (!failure)
+        failure = caller.client.admitRead(asked.cluster);
     if (failure)
         return caller.refuse(refusalOf(*failure));
     followCluster(asked, caller.client.cluster());
-    caller.client.read(asked.wish, asked.cluster, caller.then([caller, asked](front::Done) {
-        if (!asked.msgId)
-            return writePage(caller, asked);
-        caller.ask(node::FindId{*asked.msgId, asked.idSpace.value_or(caller.client.principal().idSpace())},
-                   [caller, byDelivery = asked.byDelivery](const Result<std::optional<Seq>>& seq) {
-                       return single(caller, byDelivery, seq);
-                   });
-    }));
+    if (!asked.msgId)
+        return writePage(caller, asked);
+    caller.ask(node::FindId{*asked.msgId, asked.idSpace.value_or(caller.client.principal().idSpace())},
+               [caller, byDelivery = asked.byDelivery](const Result<std::optional<Seq>>& seq) {
+                   return single(caller, byDelivery, seq);
+               });
 }
 
 } // namespace dsmsg::api

@@ -9,19 +9,17 @@
 
 namespace dsmsg::api {
 
-/// Asks this node when it has all that was acknowledged. `write` adds the members of the answer.
+/// `write` adds the members of the answer.
 template <class Write>
 void answerWithOwners(const Caller& caller, replica::FindOwners request, Write write)
 {
-    caller.client.catchUp(caller.then([caller, request = std::move(request), write](front::Done) {
-        caller.ask(request, [write](const replica::FindOwners::Answer& page) {
-            if (!page)
-                return errorResponse(page.error());
-            OkJson json;
-            write(json, *page);
-            return json.finish();
-        });
-    }));
+    caller.ask(std::move(request), [write](const replica::FindOwners::Answer& page) {
+        if (!page)
+            return errorResponse(page.error());
+        OkJson json;
+        write(json, *page);
+        return json.finish();
+    });
 }
 
 } // namespace dsmsg::api

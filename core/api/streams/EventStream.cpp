@@ -129,10 +129,13 @@ void EventStream::flush()
     parts_.output.clear();
 }
 
-/// The client connects again and finds out whether it helps.
-void EventStream::broken(const Error&)
+/// The event has no id, so the client resumes after the last message that it got, here or at another node.
+void EventStream::broken(const Error& error)
 {
-    parts_.output.clear();
+    parts_.output = "event: ended\ndata: ";
+    JsonWriter(parts_.output).beginObject().field("reason", error.text).endObject();
+    parts_.output += "\n\n";
+    flush();
     if (writer_ != nullptr)
         writer_->finish();
 }

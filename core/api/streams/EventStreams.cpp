@@ -50,6 +50,7 @@ void EventStreams::open(const Request& request, const Caller& caller)
     front::FeedWish wish;
     if (const auto refusal = readFeedWish(request.query, request.header("last-event-id"), limits_, wish))
         return caller.refuse(*refusal);
+    wish.isLocal = caller.readsLocally();
     auto stream = std::make_shared<EventStream>(EventStream::Parts{streams_, output_, limits_}, wish.order);
     if (const auto failure = stream->subscribe(caller.client, wish)) {
         Response refused = refusalResponse(refusalOf(*failure));

@@ -377,6 +377,8 @@ void readMember(std::string_view name, FieldReader& reader, const HttpLimits& li
         reader.text(name, fields.recipient);
     else if (name == "filter")
         reader.text(name, fields.filter);
+    else if (name == "consistency")
+        reader.text(name, fields.consistency);
     else if (name == "cluster_id")
         reader.text(name, fields.clusterId);
     else if (name == "after" && reader.cbor().peek() == Kind::Unsigned)

@@ -5,6 +5,7 @@
 #include <limits>
 
 #include "core/api/AckLevels.h"
+#include "core/api/Consistency.h"
 #include "core/api/FeedPosition.h"
 #include "core/api/json/ArgumentReader.h"
 #include "core/base/Utf8Prefix.h"
@@ -24,8 +25,8 @@ BadFrame bad(const FrameFields& fields, std::string reason, Code code = Code::In
 Names membersOfFrame(std::string_view type)
 {
     static constexpr std::string_view pub[]{"type", "ref", "messages", "message", "ack"};
-    static constexpr std::string_view sub[]{"type",   "sub",       "credit", "after",     "order",
-                                            "sender", "recipient", "filter", "cluster_id"};
+    static constexpr std::string_view sub[]{"type",   "sub",       "credit", "after",      "order",
+                                            "sender", "recipient", "filter", "cluster_id", "consistency"};
     static constexpr std::string_view credit[]{"type", "sub", "n"};
     static constexpr std::string_view unsub[]{"type", "sub"};
     return type == "pub"      ? Names(pub)
@@ -79,6 +80,9 @@ ClientFrame sub(FrameFields& fields)
             return bad(fields, filter.error().text);
         frame.wish.filters = {*filter};
     }
+    if (const auto refusal = readConsistency(fields.consistency, frame.barrier))
+        return bad(fields, refusal->reason);
+    frame.wish.isLocal = !frame.barrier.level;
     frame.wish.sender = std::move(fields.sender);
     frame.wish.recipient = std::move(fields.recipient);
     return frame;

@@ -31,6 +31,7 @@ struct SubFrame
     std::uint64_t sub = 0; ///< the client's number for it
     front::FeedWish wish;
     std::uint64_t credit = 0; ///< messages it takes before it gives more
+    replica::ReadBarrier barrier{}; ///< how fresh the node must be when the subscription begins
 };
 
 struct UnsubFrame
@@ -71,6 +72,7 @@ struct FrameFields
     std::optional<std::string> sender;
     std::optional<std::string> recipient;
     std::optional<std::string> filter;
+    std::optional<std::string> consistency;
     std::optional<std::vector<DraftOrRefusal>> messages;
     std::vector<std::string> names; ///< of its members, in no order; the unknown ones may be cut to one
     std::string problem; ///< a member of the wrong type, in words; the first one

@@ -28,13 +28,14 @@ enum Member : std::size_t
     Recipient,
     Filter,
     Cluster,
+    Consistency,
     Messages,
     Message,
     MemberCount
 };
 constexpr std::array<std::string_view, MemberCount> memberNames{
-    "type",  "ref",    "sub",       "credit", "n",          "ack",      "order",
-    "after", "sender", "recipient", "filter", "cluster_id", "messages", "message"};
+    "type",   "ref",       "sub",    "credit",     "n",           "ack",      "order",  "after",
+    "sender", "recipient", "filter", "cluster_id", "consistency", "messages", "message"};
 
 class FieldReader
 {
@@ -128,6 +129,7 @@ ClientFrame read(std::string_view text, const HttpLimits& limits)
     reader.text(Recipient, fields.recipient);
     reader.text(Filter, fields.filter);
     reader.text(Cluster, fields.clusterId);
+    reader.text(Consistency, fields.consistency);
     if (values[After].kind == JsonKind::Number)
         fields.after = std::string(values[After].raw);
     else

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/api/ws/WebSocketConnection.h"
 
+#include <QPointer>
+
 #include "core/base/PlainText.h"
 
 namespace dsmsg::api {
@@ -45,6 +47,10 @@ void WebSocketConnection::received(std::string_view bytes)
 {
     heard_ = webSocketNow();
     while (!closing_ && writer_ != nullptr) {
+        if (isSubscribing_) {
+            unread_ = unread_.value_or("").append(bytes);
+            return writer_->hold(true);
+        }
         const auto piece = reader_.next(bytes);
         if (!piece)
             break;
@@ -144,11 +150,30 @@ void WebSocketConnection::take(SubFrame& frame)
     if (subscriptions_.size() >= parts_.limits.wsSubscriptionsMax)
         return refuse(Code::LimitReached,
                       "this connection has reached its limit of subscriptions; unsub one first");
+    isSubscribing_ = true;
+    client().catchUpToRead(frame.barrier, [self = QPointer(this), frame](const auto& fresh) {
+        if (!self || self->closing_ || self->writer_ == nullptr)
+            return;
+        self->isSubscribing_ = false;
+        self->subscribe(frame, fresh);
+        if (const auto unread = std::exchange(self->unread_, {}); unread && self->writer_ != nullptr) {
+            self->writer_->hold(false);
+            self->received(*unread);
+        }
+    });
+}
+
+void WebSocketConnection::subscribe(const SubFrame& frame, const front::Outcome<front::Done>& fresh)
+{
     auto subscription =
         std::make_unique<Subscription>(frame.sub, static_cast<Subscription::Wire&>(*this), *frames_);
-    if (const auto failure = subscription->start(client(), std::move(frame.wish),
-                                                 std::min(frame.credit, parts_.limits.wsCreditMax)))
-        return refuse(failure->code, failure->text);
+    const auto* stale = std::get_if<front::Failure>(&fresh);
+    const std::optional<front::Failure> failure =
+        stale != nullptr
+            ? *stale
+            : subscription->start(client(), frame.wish, std::min(frame.credit, parts_.limits.wsCreditMax));
+    if (failure)
+        return transmit(frames_->error({failure->code, failure->text, std::nullopt, frame.sub}));
     transmit(frames_->subscribed(subscription->begun()));
     subscriptions_.emplace(frame.sub, std::move(subscription));
 }

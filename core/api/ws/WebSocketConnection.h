@@ -77,6 +77,7 @@ private:
     std::optional<front::Failure> pace(std::size_t messages);
     void take(PubFrame& frame);
     void take(SubFrame& frame);
+    void subscribe(const SubFrame& frame, const front::Outcome<front::Done>& fresh);
     void take(const UnsubFrame& frame);
     void take(const CreditFrame& frame);
     void take(const BadFrame& frame);
@@ -101,6 +102,10 @@ private:
     http::StreamWriter* writer_ = nullptr;                                 ///< between begin() and ended()
     std::map<std::uint64_t, std::unique_ptr<Subscription>> subscriptions_; ///< by the client's number
     std::string results_;                                                  ///< of this turn
+    /// A `sub` waits until the node is up to date. Later frames wait for it, or a subscription from now on
+    /// could miss the messages that they publish.
+    bool isSubscribing_ = false;
+    std::optional<std::string> unread_; ///< what came after that `sub`; set while the connection is held
     std::size_t unanswered_ = 0;
     std::size_t unansweredBytes_ = 0; ///< of payload
     std::size_t deliveryBytes_ = 0;   ///< of the last frame with messages, which may exceed the write buffer

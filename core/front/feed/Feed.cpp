@@ -12,7 +12,7 @@ constexpr std::uint32_t messagesPerStep = 256;       // of one subscriber, befor
 constexpr std::size_t bytesPerStep = 256 * 1024;     // same, read from disk
 constexpr std::uint32_t messagesPerExtension = 1000; // of the ring, before its readers have a turn
 constexpr std::size_t bytesPerExtension = 1u << 20;
-constexpr Milliseconds membershipInterval{1000};
+constexpr Milliseconds watchInterval{1000};
 constexpr Milliseconds bufferCheckInterval{20};
 constexpr Milliseconds confirmInterval{1000}; // between two requests to the leader
 
@@ -56,15 +56,22 @@ Result<Stretch> read(messaging::MessageReader& reader, const FeedWish& wish, std
     return take(reader.deliveries(query));
 }
 
+std::uint64_t lastPosition(const messaging::AppliedState& state, FeedOrder order)
+{
+    return order == FeedOrder::Seq ? state.lastSeq.value : state.delivery.last.value;
+}
+
 } // namespace
 
-Feed::Feed(AuditPassingReader& reader, node::Gateway& gateway, const Limits& limits)
+Feed::Feed(AuditPassingReader& reader, node::Gateway& gateway, ReadRounds& rounds, const Limits& limits)
     : reader_(reader)
     , gateway_(gateway)
+    , rounds_(rounds)
     , limits_(limits)
 {
-    membership_.setInterval(membershipInterval);
-    connect(&membership_, &QTimer::timeout, this, &Feed::leaveIfRemoved);
+    watch_.setInterval(watchInterval);
+    connect(&watch_, &QTimer::timeout, this, &Feed::leaveIfRemoved);
+    connect(&watch_, &QTimer::timeout, this, &Feed::leaveIfCutOff);
     bufferCheck_.setInterval(bufferCheckInterval);
     connect(&bufferCheck_, &QTimer::timeout, this, &Feed::resumeOneLackingBuffer);
 }
@@ -87,6 +94,11 @@ std::optional<Feed::Id> Feed::subscribe(FeedWish wish, FeedSink& sink)
     subscriber->renumbered = renumber(wish.cluster, gateway_.membership().cluster, wish.order, wish.after);
     subscriber->position = wish.after.value_or(line(wish.order).end);
     subscriber->ahead = wish.hearsOfEnd && subscriber->position > line(wish.order).end;
+    // The news of the last messages may reach the feed after the end of the subscriber's fresh read.
+    if (!wish.after && !wish.isLocal) {
+        if (const auto state = reader_.applied())
+            subscriber->position = std::max(subscriber->position, lastPosition(*state, wish.order));
+    }
     subscriber->wish = std::move(wish);
     subscriber->sink = &sink;
     subscriber->id = ++lastId_;
@@ -155,7 +167,8 @@ std::size_t Feed::heldBytes() const
 void Feed::listen()
 {
     listening_ = true;
-    membership_.start();
+    unconfirmedSince_.reset();
+    watch_.start();
     // Where "from now on" begins, before the first call comes.
     if (const auto state = reader_.applied()) {
         line(FeedOrder::Seq).end = std::max(line(FeedOrder::Seq).end, state->lastSeq.value);
@@ -172,7 +185,7 @@ void Feed::progress(const node::Progress& now)
     if (subscribers_.empty()) {
         gateway_.setProgressReceiver({});
         listening_ = false;
-        membership_.stop();
+        watch_.stop();
         stopIdleRings();
         return;
     }
@@ -213,11 +226,10 @@ void Feed::confirmEnd()
     if (confirming_ || std::ranges::none_of(subscribers_, isAhead))
         return;
     confirming_ = true;
-    gateway_.ask(replica::ReadBarrier{raft::ReadLevel::Linearizable, {}, limits_.readTimeMax},
-                 [self = QPointer<Feed>(this), through = lastId_](const Result<void>& fresh) {
-                     if (self)
-                         self->endConfirmed(fresh.ok(), through);
-                 });
+    rounds_.join([self = QPointer<Feed>(this), through = lastId_](const Result<void>& fresh) {
+        if (self)
+            self->endConfirmed(fresh.ok(), through);
+    });
 }
 
 void Feed::endConfirmed(bool confirmed, Id through)
@@ -230,8 +242,7 @@ void Feed::endConfirmed(bool confirmed, Id through)
             !subscriber->sink->ready())
             continue;
         subscriber->ahead = false;
-        const std::uint64_t last =
-            subscriber->wish.order == FeedOrder::Seq ? state->lastSeq.value : state->delivery.last.value;
+        const std::uint64_t last = lastPosition(*state, subscriber->wish.order);
         if (subscriber->position <= last)
             continue;
         subscriber->sink->beyondEnd({subscriber->position, last});
@@ -251,6 +262,36 @@ void Feed::leaveIfRemoved()
     for (const auto& [id, subscriber] : all) {
         if (!subscriber->ended)
             breakOff(subscriber, Error{Error::Kind::Busy, node::readRefusal(membership)});
+    }
+}
+
+void Feed::leaveIfCutOff()
+{
+    if (std::ranges::all_of(subscribers_, [](const auto& entry) { return entry.second->wish.isLocal; }))
+        return unconfirmedSince_.reset();
+    if (std::exchange(probing_, true))
+        return;
+    if (!unconfirmedSince_)
+        unconfirmedSince_ = std::chrono::steady_clock::now();
+    rounds_.join([self = QPointer<Feed>(this)](const Result<void>& fresh) {
+        if (self)
+            self->probed(fresh);
+    });
+}
+
+void Feed::probed(const Result<void>& fresh)
+{
+    probing_ = false;
+    if (fresh)
+        unconfirmedSince_.reset();
+    if (!unconfirmedSince_ || std::chrono::steady_clock::now() - *unconfirmedSince_ < limits_.cutOffAfter)
+        return;
+    unconfirmedSince_.reset();
+    const Error cutOff{Error::Kind::Busy, staleRefusal(fresh.error().text)};
+    const std::vector<std::pair<Id, SubscriberPtr>> all(subscribers_.begin(), subscribers_.end());
+    for (const auto& [id, subscriber] : all) {
+        if (!subscriber->ended && !subscriber->wish.isLocal)
+            breakOff(subscriber, cutOff);
     }
 }
 

@@ -8,6 +8,9 @@
 // reads pages from disk, a bounded step at a time, round robin. So a subscriber that stands still costs a few
 // hundred bytes, however far behind it is, and delays nobody. Everything happens in the HTTP thread, in turns
 // of bounded time.
+//
+// A node that is cut off or far behind looks like a quiet cluster to its subscribers. So the feed makes a
+// fresh read each second, and ends the subscriptions when these reads keep failing.
 #pragma once
 
 #include <QObject>
@@ -23,6 +26,7 @@
 
 #include "core/front/AuditPassingReader.h"
 #include "core/front/Limits.h"
+#include "core/front/ReadRounds.h"
 #include "core/front/feed/FeedNotices.h"
 #include "core/front/feed/FeedRing.h"
 #include "core/messaging/Access.h"
@@ -45,6 +49,7 @@ struct FeedWish
     bool hearsOfEnd = false;                          ///< the subscriber understands FeedSink::beyondEnd()
     std::shared_ptr<const messaging::Token> principal{}; ///< see messaging::PageQuery
     std::vector<messaging::TopicFilter> filters{};    ///< same
+    bool isLocal = false; ///< the subscription goes on while this node is cut off or far behind
 };
 
 /// Where a subscriber's messages go. May unsubscribe itself or others within any call.
@@ -68,8 +73,8 @@ public:
     virtual void beyondEnd(const BeyondEnd&) {}
     /// Called after one or several of the calls above: the sink writes what it has gathered.
     virtual void flush() = 0;
-    /// The messages could not be read, or this node is no member any more. The subscription is over when this
-    /// is called.
+    /// The messages could not be read, or this node was removed or is cut off (Error::Kind::Busy). The
+    /// subscription is over when this is called.
     virtual void broken(const Error& error) = 0;
 };
 
@@ -80,8 +85,8 @@ class Feed final : public QObject
 public:
     using Id = std::uint64_t; ///< never reused
 
-    /// All three outlive the feed, which is the one receiver of the gateway's progress.
-    Feed(AuditPassingReader& reader, node::Gateway& gateway, const Limits& limits);
+    /// The arguments outlive the feed, which is the one receiver of the gateway's progress.
+    Feed(AuditPassingReader& reader, node::Gateway& gateway, ReadRounds& rounds, const Limits& limits);
     ~Feed() override;
 
     /// None: limits.subscribersMax is reached. The sink stays valid until unsubscribe() or broken(); it is
@@ -157,10 +162,13 @@ private:
     void confirmEnd();
     void endConfirmed(bool confirmed, Id through);
     void leaveIfRemoved();
+    void leaveIfCutOff();
+    void probed(const Result<void>& fresh);
     void breakOff(const SubscriberPtr& subscriber, const Error& error);
 
     AuditPassingReader& reader_;
     node::Gateway& gateway_;
+    ReadRounds& rounds_;
     const Limits& limits_;
     std::array<Line, 2> lines_;
     std::unordered_map<Id, SubscriberPtr> subscribers_;
@@ -173,7 +181,10 @@ private:
     bool pumpPosted_ = false;
     bool listening_ = false;  ///< only while there is a subscriber
     bool confirming_ = false; ///< a request for the leader's last position is in flight
-    QTimer membership_;       ///< checks whether this node is still a member
+    bool probing_ = false;    ///< the fresh read of leaveIfCutOff() is in flight
+    /// When the first probe began that has not succeeded. None after each one that has.
+    std::optional<Time> unconfirmedSince_;
+    QTimer watch_; ///< checks whether this node is still a member, and up to date
 };
 
 } // namespace dsmsg::front

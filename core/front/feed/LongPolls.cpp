@@ -22,7 +22,10 @@ public:
     void deliver(const FeedItem& item) override { owner_.settle(key_, item.position()); }
     void beyondEnd(const BeyondEnd& end) override { beyond = end; }
     void flush() override {}
-    void broken(const Error&) override { owner_.settle(key_, std::nullopt); }
+    void broken(const Error& error) override
+    {
+        owner_.settle(key_, std::nullopt, error.kind == Error::Kind::Busy ? error.text : std::string());
+    }
 
     void leave()
     {
@@ -87,7 +90,7 @@ void LongPolls::forget(std::uint64_t connection)
     ofConnection_.erase(begin, end);
 }
 
-void LongPolls::settle(Key key, std::optional<std::uint64_t> position)
+void LongPolls::settle(Key key, std::optional<std::uint64_t> position, std::string refusal)
 {
     const auto found = waiters_.find(key);
     if (found == waiters_.end())
@@ -97,7 +100,7 @@ void LongPolls::settle(Key key, std::optional<std::uint64_t> position)
     const auto [begin, end] = ofConnection_.equal_range(waiter->connection);
     ofConnection_.erase(std::find_if(begin, end, [&](const auto& entry) { return entry.second == key; }));
     waiter->leave(); // nothing more comes while the answer is written
-    waiter->answer({position, waiter->beyond});
+    waiter->answer({position, waiter->beyond, std::move(refusal)});
 }
 
 void LongPolls::expire()

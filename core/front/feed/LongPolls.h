@@ -12,6 +12,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "core/front/feed/Feed.h"
@@ -28,6 +29,7 @@ public:
         std::optional<std::uint64_t>
             position;                      ///< of the first message; none: time is over, or none can be read
         std::optional<BeyondEnd> beyond{}; ///< why no message could come
+        std::string refusal{};             ///< why the client must ask another node; empty: it need not
     };
     using Answer = std::function<void(const Wakeup& outcome)>;
 
@@ -50,7 +52,7 @@ private:
     using Time = std::chrono::steady_clock::time_point;
     using Key = std::pair<Time, std::uint64_t>; ///< when it has waited enough, and a number
 
-    void settle(Key key, std::optional<std::uint64_t> position);
+    void settle(Key key, std::optional<std::uint64_t> position, std::string refusal = {});
     void expire();
     void arm();
 

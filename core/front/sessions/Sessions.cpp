@@ -48,7 +48,7 @@ std::optional<Failure> Sessions::join(Session& session, const std::shared_ptr<Se
     if (!following_) {
         if (std::string why = feed_.refusal({}); !why.empty())
             return Failure{Code::Unavailable, std::move(why)};
-        const auto id = feed_.subscribe({}, *this);
+        const auto id = feed_.subscribe({.isLocal = true}, *this); // sweep() notices a lost leader
         if (!id)
             return Failure{Code::Unavailable,
                            "this node has reached its limit of subscribers; try another node"};

@@ -53,7 +53,7 @@ void Claim::release()
 Accounts::Accounts(const Clock& clock, const Limits& limits)
     : clock_(clock)
     , max_{SIZE_MAX, limits.subscribersMax,    limits.waitersMax,        limits.subscribersMax,
-           SIZE_MAX, limits.pendingQueriesMax, limits.pendingQueriesMax, limits.leaderRequestsMax(),
+           SIZE_MAX, limits.pendingQueriesMax, limits.waitingReadsMax(), limits.leaderRequestsMax(),
            ordersMax}
 {
 }

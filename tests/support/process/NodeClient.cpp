@@ -99,7 +99,8 @@ QStringList NodeClient::voters()
 
 std::optional<QByteArray> NodeClient::rawPage(quint64 after)
 {
-    HttpReply reply = http_.get("/messages?limit=1000&after=" + QByteArray::number(after), readPatience);
+    HttpReply reply =
+        http_.get("/messages?consistency=local&limit=1000&after=" + QByteArray::number(after), readPatience);
     return reply.status == 200 ? std::optional(std::move(reply.body)) : std::nullopt;
 }
 

@@ -78,7 +78,7 @@ public:
     std::optional<StatusReply> status(Milliseconds patience = Milliseconds(2000));
     /// The ids of the voters, sorted; empty while a change of members is under way, or without an answer.
     QStringList voters();
-    /// The page of up to 1000 messages after that seq, as it came; nullopt when it could not be read.
+    /// Up to 1000 messages of the node's own copy after that seq, as they came; nullopt: the read failed.
     std::optional<QByteArray> rawPage(quint64 after);
     /// Every page from the first message on; nullopt when one could not be read.
     std::optional<std::vector<ReadPage>> readAll();

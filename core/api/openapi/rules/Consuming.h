@@ -8,7 +8,7 @@
 namespace dsmsg::api::openapi::rules {
 
 inline constexpr std::string_view inbox = R"rules(
-An inbox has the messages to the recipient and to `all`. `consistency` is `linearizable` by default.
+An inbox has the messages to the recipient and to `all`.
 Percent-encode a name with `/`, `?` or spaces. An inbox does not say which unread messages retention has
 removed.
 )rules";

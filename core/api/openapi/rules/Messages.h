@@ -48,9 +48,9 @@ inline constexpr std::string_view read = R"rules(
 - `before` cannot be used with `after` or `wait`. `msg_id` cannot be used with a position, a filter or `wait`.
   `advance` has no effect with `before` or `msg_id`.
 - `beyond_end` comes only with `wait`.
-- `linearizable` includes every message that was acknowledged before the request. `local`, the default, is
-  what this node has.
-- A node that was removed, is catching up, or belongs to no cluster yet answers 503.
+- The page includes every message that was acknowledged before the request. A node that cannot confirm this
+  within 5 s answers 503. `local` needs no leader. `leader` trusts a leader that may have been deposed.
+- A node that was removed or is joining answers 503, also with `local`.
 )rules";
 
 inline constexpr std::string_view removal = R"rules(
@@ -84,6 +84,8 @@ inline constexpr std::string_view events = R"rules(
 - A comment comes at least every `--stream-heartbeat`. Its `id` moves on even if no message matches.
 - A slow subscriber is served from disk. The node closes a connection that reads nothing for
   `--stream-stall-timeout`.
+- A node that is cut off or far behind for 6 s, or four election timeouts if that is longer, sends the event
+  `ended`, closes the stream, and refuses new ones. `consistency=local` prevents that.
 - An `EventSource` gives up after any status but 200. So it gets 200 and a comment where other clients get
   503, and reconnects after 3 s.
 - The header `X-Dsmsg-Cluster-Id` names the cluster. `beyond_end` is sent only if the request has a
@@ -96,6 +98,7 @@ inline constexpr std::string_view webSocket = R"rules(
 - At most `--ws-window` messages and 16 MiB may wait for their answer; more are `rejected`. Results come in
   any order. When the connection breaks, send the unanswered messages again with the same ids.
 - A connection has up to 64 subscriptions. The node sends no message without credit.
+- A node that is cut off or far behind refuses a `sub`, or ends it as it ends `/events`, with an `error` frame.
 - The node pings after 10 s of silence, and closes after 30 s, or when 8 MiB of answers are unread.
 - Close codes: 1001, the node stops; 1003, text instead of binary or the reverse; 1007, not an object; 1008, a
   message took over 60 s; 1009, a frame is too large.

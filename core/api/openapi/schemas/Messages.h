@@ -66,16 +66,16 @@ Message = {...Content, recipient: text, ...Envelope}
 Filter = {sender? recipient?: text, filter?: text "selects recipients: + matches one level, # the rest",
     order?: 'seq'|'delivery' "whether positions are seq or delivery_seq",
     cluster_id?: text "the cluster that the position belongs to"}
-Freshness = {wait?: num "seconds to wait for the first message, up to 60",
-    consistency?: 'local'|'leader'|'linearizable' "how fresh the answer must be",
-    min_seq?: int "wait until the node has this message"}
+Wait = {wait?: num "seconds to wait for the first message, up to 60"}
+ReadLevel = {consistency?: 'linearizable'|'leader'|'local' "the default, linearizable, shows every acknowledged write; local is this node's own copy"}
+Consistency = {...ReadLevel, min_seq?: int "wait until the node has this message"}
 IdSpace = {id_space?: text "the id space of the id; default: the token's"}
 MessagesQuery = {after?: int "only what follows this position",
     before?: int "only what precedes this position, newest first", ...Limit, ...Filter,
     from_ts?: num "only messages from this time on", to_ts?: num "only messages before this time",
     advance?: bool "on an empty page, next_after skips the messages that did not match",
     complete?: bool "answer 403 unless the token may read every recipient that the query matches",
-    msg_id?: text "only this message", ...IdSpace, ...Freshness}
+    msg_id?: text "only this message", ...IdSpace, ...Wait}
 Gap = {after first_kept removed: int, filtered: bool, text: text}
 Renumbered = {cluster_id former_cluster_id: text, after: int, text: text}
 BeyondEnd = {position last: int, text: text}
@@ -100,11 +100,12 @@ Clients = {...Ok, node_id: text, matching: int, counts: map<int>, next: text|nul
 Removed = {...Ok, seq: int, already_removed: bool}
 
 Subscription = {after?: int|text "a seq, s:SEQ or d:DELIVERY_SEQ; default: from now on", ...Filter}
+Ended = {reason: text "why this node ends the stream"}
 Resume = {Last-Event-ID?: text "overrides after"}
 ClientFrames = {
     pub: {type: 'pub', ref: int "the number of the first message", messages?: Draft[], message?: Draft,
         ...Ack},
-    sub: {type: 'sub', sub: int "chosen by the client", credit?: int, ...Subscription},
+    sub: {type: 'sub', sub: int "chosen by the client", credit?: int, ...Subscription, ...ReadLevel},
     credit: {type: 'credit', sub: int, n: int "further messages that the node may send"},
     unsub: {type: 'unsub', sub: int}}
 NodeFrames = {
