@@ -34,6 +34,7 @@ class EveryFieldTest(unittest.TestCase):
         "schedule message.job.replace": {"message.job.replace": True, "message.job.unique": "u"},
         "endpoint url": {"url": "https://b.example"}, "endpoint sign": {"sign": "github"},
         "hook id_from": {"id_from": "body:id"}, "hook key_from": {"key_from": "body:id"},
+        "hook exclusive": {"exclusive": False},
         "hook url": {"url": "https://b.example", "from": "twilio", "header": None},
         "rule forget_ids_after": {"forget_ids_after": 7, "filter": None},
         "rule quota": {"quota": True, "filter": "b"},

@@ -44,14 +44,23 @@ private Q_SLOTS:
             if (kind.hasPublicKey() || kind.signature.empty())
                 continue;
             Outgoing request = sample(R"({"signature":{"timestamp":1,"token":"t","signature":"0"}})");
-            QVERIFY(signs(kind.name, {"whsec_b2xk"}, request, now - std::chrono::days(3)));
-            QCOMPARE(verifies(kind.name, "whsec_b2xk", request), kind.time.empty() && kind.timeMark.empty());
-            QVERIFY(signs(kind.name, {"whsec_bmV3", "whsec_cHJl"}, request));
-            QVERIFY(verifies(kind.name, "whsec_bmV3", request));
-            QCOMPARE(verifies(kind.name, "whsec_cHJl", request),
-                     !kind.separators.empty() || !kind.twin.empty());
-            QVERIFY(!verifies(kind.name, "whsec_b2xk", request));
+            const std::string mark = kind.proof == Proof::Plain ? "" : "whsec_";
+            QVERIFY(signs(kind.name, {mark + "b2xk"}, request, now - std::chrono::days(3)));
+            QCOMPARE(verifies(kind.name, mark + "b2xk", request), kind.time.empty() && kind.timeMark.empty());
+            QVERIFY(signs(kind.name, {mark + "bmV3", mark + "cHJl"}, request));
+            QVERIFY(verifies(kind.name, mark + "bmV3", request));
+            QCOMPARE(verifies(kind.name, mark + "cHJl", request), !kind.separators.empty());
+            QVERIFY(!verifies(kind.name, mark + "b2xk", request));
         }
+    }
+
+    void aSigningKeyIsNeverSent()
+    {
+        Outgoing request = sample("{}");
+        QVERIFY(!signs("telegram", {"whsec_bmV3"}, request));
+        QVERIFY(signs("gitlab", {"whsec_bmV3", "whsec_cHJl"}, request));
+        QVERIFY(view(request).header("x-gitlab-token").empty());
+        QVERIFY(verifies("gitlab", "whsec_bmV3", request) && verifies("gitlab", "whsec_cHJl", request));
     }
 
     void theExampleOfAtlassianIsReproduced()
