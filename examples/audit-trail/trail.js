@@ -33,12 +33,10 @@ export async function append(client, who, did) {
     for (let end = await findEnd(client); ;) {
         const number = end.number + 1;
         const entry = { who, did, at: new Date().toISOString(), previous: end.hash, mark };
-        const receipt = await client.send(entry, recipient,
-                                          {msg_id : `audit-${number}`, keep_first : true, ack : "quorum"});
+        const receipt = await client.send(entry, recipient, { msg_id: `audit-${number}`, keep_first: true, ack: "quorum" });
         if (!receipt.content_differs) return number;
         end = await findEnd(client);
-        if (end.number < number)
-            throw new Error(`the id audit-${number} belongs to a message that is not in the trail`);
+        if (end.number < number) throw new Error(`the id audit-${number} belongs to a message that is not in the trail`);
     }
 }
 

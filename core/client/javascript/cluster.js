@@ -2,7 +2,7 @@
 //
 // Asks the nodes of a cluster until one of them answers. Every request can be repeated: messages have ids, and all other
 // requests are idempotent.
-import {readNodes} from "./addresses.js";
+import { readNodes } from "./addresses.js";
 import { noRoom, Refused, Unavailable } from "./errors.js";
 import { fromJson, toJson } from "./json.js";
 import { now, pause } from "./time.js";
@@ -16,10 +16,8 @@ const reportedMax = 100;
 const roundsWithoutHung = 3; // after these, a request also tries the nodes that have hung
 
 /** A node has answered 429, and asks for a pause. */
-class Limited extends Unavailable
-{
-    constructor(reason, retryAfter)
-    {
+class Limited extends Unavailable {
+    constructor(reason, retryAfter) {
         super(reason, 429, "over_limit");
         this.ms = 1000 * (/^\d+$/.test(retryAfter) ? Math.min(Number(retryAfter), pauseSecondsMax) : 1);
     }
@@ -77,10 +75,10 @@ export class Cluster {
 
     /** @param {string | readonly string[] | undefined} nodes @param {import("./index.js").ClientOptions} options */
     constructor(nodes, options) {
-        const {token = setting("DSMSG_TOKEN"), ca = setting("DSMSG_CA")} = options;
+        const { token = setting("DSMSG_TOKEN"), ca = setting("DSMSG_CA") } = options;
         const addresses = String(nodes || "") || setting("DSMSG_NODES") || "8000,8001,8002";
-        this.#nodes = readNodes(addresses, {hasCa : Boolean(ca), hasToken : Boolean(token)});
-        this.#options = {...options, token, ca};
+        this.#nodes = readNodes(addresses, { hasCa: Boolean(ca), hasToken: Boolean(token) });
+        this.#options = { ...options, token, ca };
         this.encode = options.encode;
     }
 
@@ -153,8 +151,7 @@ export class Cluster {
         const expected = this.#clusterId;
         // A page is told the id unasked. Its header would cost a preflight, which a node before release 2.0
         // refuses.
-        if (expected || globalThis.process?.versions?.node)
-            headers["X-Dsmsg-Expected-Cluster"] = expected || "any";
+        if (expected || globalThis.process?.versions?.node) headers["X-Dsmsg-Expected-Cluster"] = expected || "any";
         const ms = Math.min(answerMs + (body?.length ?? 0) / charactersPerMs, end - now());
         const limits = { ms, hangMs: this.#hangMs(node, asking), quietMs: asking.quietMs ?? 0, cancel: asking.cancel };
         const began = now();
@@ -171,9 +168,7 @@ export class Cluster {
             if (!asking.cancel?.aborted || now() - began > limits.hangMs)
                 this.#nodes = [...this.#nodes.filter((other) => other !== node), node];
             const { message, code } = error.cause ?? error; // fetch() itself says only that it failed
-            const advice = /^(EPROTO|ERR_SSL_)/.test(code)
-                               ? "; if this node has no TLS, write its address with http://"
-                               : "";
+            const advice = /^(EPROTO|ERR_SSL_)/.test(code) ? "; if this node has no TLS, write its address with http://" : "";
             throw new Unavailable(`${error.node ?? node}: ${String(message || code).trim()}${advice}`);
         }
         this.#hung.delete(node);
@@ -188,15 +183,11 @@ export class Cluster {
     }
 
     /** Throws if another cluster has answered while this request was in flight. */
-    #noteCluster(node, expected, told)
-    {
-        if (!told || told === expected)
-            return;
-        if (expected === this.#clusterId)
-            this.#clusterId = told;
+    #noteCluster(node, expected, told) {
+        if (!told || told === expected) return;
+        if (expected === this.#clusterId) this.#clusterId = told;
         if (told !== this.#clusterId)
-            throw new Unavailable(
-                `${node}: this node belongs to another cluster than the one that answered first`);
+            throw new Unavailable(`${node}: this node belongs to another cluster than the one that answered first`);
     }
 
     /** The timeout doubles whenever the node seemed to hang, so that a request eventually gets through a slow link. */
@@ -205,7 +196,9 @@ export class Cluster {
         return Math.min(hangMsMax, (urgency * 1000) / 3) * 2 ** (trouble.hangs.get(node) ?? 0);
     }
 
-    #parse(text) { return text.startsWith("{") ? fromJson(text, this.#options) : undefined; }
+    #parse(text) {
+        return text.startsWith("{") ? fromJson(text, this.#options) : undefined;
+    }
 
     async #token(end, cancel) {
         const given = this.#options.token;

@@ -1,21 +1,8 @@
 // SPDX-License-Identifier: MIT
 //
 // Checks a message and encodes it at once, so that the program may change its objects while the message waits.
-import {fromJsonExactly, kindOf} from "./json.js";
-import {
-    anything,
-    checkOptions,
-    flag,
-    id,
-    listOf,
-    moment,
-    oneOf,
-    orNull,
-    rule,
-    seconds,
-    text,
-    whole
-} from "./options.js";
+import { fromJsonExactly, kindOf } from "./json.js";
+import { anything, checkOptions, flag, id, listOf, moment, oneOf, orNull, rule, seconds, text, whole } from "./options.js";
 import { isInJob } from "./origin.js";
 import { traceHeaders, withTrace } from "./tracing.js";
 import { bodyOf, checkBytes, messageJson, plainHeaders } from "./wire.js";
@@ -23,51 +10,46 @@ import { bodyOf, checkBytes, messageJson, plainHeaders } from "./wire.js";
 const recipient = rule("a string that is not empty", (value) => typeof value === "string" && value !== "");
 const predecessor = rule("an id or a receipt", (value) => id.accepts(value?.msg_id ?? value));
 const jobRules = orNull({
-    name : text,
-    ref : id,
-    summary : text,
-    unique : id,
-    replace : flag,
-    attempts : whole,
-    backoff : listOf(seconds),
-    max_time : seconds,
-    after : listOf(predecessor, 'a list of ids, such as ["resize-1", receipt.msg_id]'),
-    after_failure : oneOf("hold", "cancel", "run"),
+    name: text,
+    ref: id,
+    summary: text,
+    unique: id,
+    replace: flag,
+    attempts: whole,
+    backoff: listOf(seconds),
+    max_time: seconds,
+    after: listOf(predecessor, 'a list of ids, such as ["resize-1", receipt.msg_id]'),
+    after_failure: oneOf("hold", "cancel", "run"),
 });
 
 /** The options that the message of a schedule can have, too. */
 export const contentRules = orNull({
-    sender : text,
-    ttl : seconds,
-    key : id,
-    group : id,
-    content_type : text,
-    job : anything,
-    priority :
-        rule("a whole number from -9 to 9", (value) => Number.isInteger(value) && Math.abs(value) <= 9),
-    headers : rule("an object, a Map, or a list of pairs", (value) => typeof value === "object"),
+    sender: text,
+    ttl: seconds,
+    key: id,
+    group: id,
+    content_type: text,
+    job: anything,
+    priority: rule("a whole number from -9 to 9", (value) => Number.isInteger(value) && Math.abs(value) <= 9),
+    headers: rule("an object, a Map, or a list of pairs", (value) => typeof value === "object"),
 });
 
 /** The options of a message, besides its payload and its recipient. */
 export const messageRules = {
     ...contentRules,
     ...orNull({
-        msg_id : id,
-        id_space : text,
-        keep_first : flag,
-        delay : seconds,
-        at : moment,
-        ts : moment,
-        brief_id : flag,
-        from_job : flag,
-        clock : rule("an object with offset and error", (value) => kindOf(value) === "Object"),
+        msg_id: id,
+        id_space: text,
+        keep_first: flag,
+        delay: seconds,
+        at: moment,
+        ts: moment,
+        brief_id: flag,
+        from_job: flag,
+        clock: rule("an object with offset and error", (value) => kindOf(value) === "Object"),
     }),
 };
-const draftRules = {
-    payload : anything,
-    recipient,
-    ...messageRules
-};
+const draftRules = { payload: anything, recipient, ...messageRules };
 
 /** A Date, or a Temporal value, as seconds. Any other value stays as it is. */
 export function secondsOf(value) {
@@ -83,27 +65,19 @@ export function withSeconds(options) {
 }
 
 /** Brings the fields of a draft, except its payload, into the form of the API. It changes `draft`. */
-export function normalize(draft)
-{
-    for (const name of Object.keys(draft))
-        if (draft[name] === null && name !== "payload")
-            delete draft[name];
-    if (draft.keep_first === false)
-        delete draft.keep_first;
+export function normalize(draft) {
+    for (const name of Object.keys(draft)) if (draft[name] === null && name !== "payload") delete draft[name];
+    if (draft.keep_first === false) delete draft.keep_first;
     if (draft.headers) draft.headers = plainHeaders(draft.headers);
-    for (const name of ["at", "delay", "ttl", "ts"])
-        if (typeof draft[name] === "object") draft[name] = secondsOf(draft[name]);
-    if (draft.job === undefined)
-        return;
+    for (const name of ["at", "delay", "ttl", "ts"]) if (typeof draft[name] === "object") draft[name] = secondsOf(draft[name]);
+    if (draft.job === undefined) return;
     draft.job = withSeconds(draft.job);
     for (const name of ["unique", "ref"]) if (name in draft.job) draft.job[name] = textOf(draft.job[name]);
-    if (draft.job.after === undefined || draft.job.after === null)
-        return;
+    if (draft.job.after === undefined || draft.job.after === null) return;
     draft.job.after = draft.job.after.map((one) => textOf(one?.msg_id ?? one));
 }
 
-export function textOf(value)
-{
+export function textOf(value) {
     return typeof value === "number" || typeof value === "bigint" ? String(value) : value;
 }
 
@@ -112,27 +86,21 @@ export function isDraft(value) {
     return kindOf(value) === "Object" && ("payload" in value || "recipient" in value);
 }
 
-export function hasId({msg_id})
-{
+export function hasId({ msg_id }) {
     return (msg_id ?? "") !== "";
 }
 
 /** Throws for a draft that could not be sent as it is written. @param {any} given */
-export function checkDraft(given)
-{
-    if (given?.seq)
-        throw new TypeError("this message is already stored; send its payload in a new message");
-    if (kindOf(given) === "Object")
-        checkOptions({...given, recipient : given.recipient || undefined}, draftRules);
+export function checkDraft(given) {
+    if (given?.seq) throw new TypeError("this message is already stored; send its payload in a new message");
+    if (kindOf(given) === "Object") checkOptions({ ...given, recipient: given.recipient || undefined }, draftRules);
     if (given?.payload === undefined || typeof given.payload === "function" || !given.recipient)
         throw new TypeError('a message needs a payload and a recipient; use "all" to broadcast');
     checkJob(given.job);
 }
 
-export function checkJob(job)
-{
-    if (job !== undefined && job !== null)
-        checkOptions(job, jobRules, "job");
+export function checkJob(job) {
+    if (job !== undefined && job !== null) checkOptions(job, jobRules, "job");
 }
 
 export class Encoded {

@@ -2,10 +2,10 @@
 //
 // Administers the endpoints to which events are delivered as webhooks.
 import { withSeconds } from "./drafts.js";
-import {nameInUrl} from "./errors.js";
-import {newId, newSecret} from "./ids.js";
-import {check, checkOptions, checkSettings, flag, moment, seconds, text} from "./options.js";
-import {query, whichRule} from "./queues.js";
+import { nameInUrl } from "./errors.js";
+import { newId, newSecret } from "./ids.js";
+import { check, checkOptions, checkSettings, flag, moment, seconds, text } from "./options.js";
+import { query, whichRule } from "./queues.js";
 
 /** @typedef {import("./index.js").Endpoint} Described */
 
@@ -21,7 +21,7 @@ export class Endpoint {
     }
 
     async create(url, filters, settings = {}) {
-        checkSettings(settings, [ "name", "url", "filters" ]);
+        checkSettings(settings, ["name", "url", "filters"]);
         const body = members({ ...settings, name: this.name, url, filters });
         return (await this.#cluster.request("POST", "/endpoints", { body })).secret;
     }
@@ -52,26 +52,22 @@ export class Endpoint {
     }
 
     async rotate(options = {}) {
-        checkOptions(options, {secret : text, overlap : seconds});
+        checkOptions(options, { secret: text, overlap: seconds });
         const secret = options.secret ?? newSecret(); // made here, so that a repeated request does not rotate twice
         return (await this.#ask("POST", "/rotate", withSeconds({ ...options, secret }))).secret;
     }
 
-    async test(payload)
-    {
+    async test(payload) {
         const { seq, msg_id } = await this.#ask("POST", "/test", { payload, msg_id: newId() });
         return { seq, msg_id };
     }
 
     async *attempts(which = {}) {
-        yield*
-            entries(this.#cluster, `${this.#path}/attempts`, "attempts", selection(which, {failed : flag}));
+        yield* entries(this.#cluster, `${this.#path}/attempts`, "attempts", selection(which, { failed: flag }));
     }
 
     async replay(which = {}) {
-        return (await this.#ask("POST", "/replay",
-                                selection(which, {failed : flag, since : moment, until : moment})))
-            .replayed;
+        return (await this.#ask("POST", "/replay", selection(which, { failed: flag, since: moment, until: moment }))).replayed;
     }
 
     #ask(method, rest = "", body) {
@@ -80,7 +76,7 @@ export class Endpoint {
 }
 
 export async function* listEndpoints(cluster, options) {
-    checkOptions(options, {prefix : text});
+    checkOptions(options, { prefix: text });
     yield* entries(cluster, "/endpoints", "endpoints", options);
 }
 
@@ -93,12 +89,11 @@ async function* entries(cluster, path, member, which) {
 }
 
 /** `which`: an id, anything with a seq, or options that select several events. */
-function selection(which, rules)
-{
+function selection(which, rules) {
     if (which === "") throw new TypeError("the id of the event is empty");
     if (typeof which !== "object" || which?.seq !== undefined) {
         check("the event", which, whichRule);
-        return typeof which === "object" ? {seq : which.seq} : {id : String(which)};
+        return typeof which === "object" ? { seq: which.seq } : { id: String(which) };
     }
     checkOptions(which, rules);
     return withSeconds({ ...which, failed: which.failed || undefined });
@@ -108,9 +103,8 @@ function selection(which, rules)
 function members({ url, filters, headers, ...settings }) {
     return {
         ...withSeconds(settings),
-        url : url?.href ?? url,
-        filters : typeof filters === "string" ? [ filters ] : filters,
-        headers : typeof headers === "object" && headers?.[Symbol.iterator] ? Object.fromEntries(headers)
-                                                                            : headers,
+        url: url?.href ?? url,
+        filters: typeof filters === "string" ? [filters] : filters,
+        headers: typeof headers === "object" && headers?.[Symbol.iterator] ? Object.fromEntries(headers) : headers,
     };
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 //
 // The errors that the client throws, and what a handler throws or returns.
-import {checkOptions, flag} from "./options.js";
+import { checkOptions, flag } from "./options.js";
 
 /** The code of a message that the room or a quota refuses. */
 export const noRoom = "no_room";
@@ -37,10 +37,9 @@ export class Retry extends Error {
 
 export class Postpone extends Error {
     /** @param {string} reason @param {number} after @param {{group?: boolean}} [options] */
-    constructor(reason, after, options = {})
-    {
+    constructor(reason, after, options = {}) {
         super(reason);
-        checkOptions(options, {group : flag});
+        checkOptions(options, { group: flag });
         this.after = after;
         this.group = options.group ?? false;
     }
@@ -70,7 +69,6 @@ for (const [name, kind] of Object.entries({ Refused, Unavailable, JobFailed, Ret
  * @param {any} name
  */
 export function nameInUrl(name) {
-    if (typeof name !== "string")
-        throw new TypeError("the name must be one string; for several, make a call each");
+    if (typeof name !== "string") throw new TypeError("the name must be one string; for several, make a call each");
     return encodeURIComponent(name);
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 //
 // Jobs that wait for others: the short form of a graph, and the lists of a job's predecessors and successors.
-import {checkDraft, hasId} from "./drafts.js";
+import { checkDraft, hasId } from "./drafts.js";
 
 export const needsGraphs = "jobs that wait for others need release 1.2 on every node; upgrade the cluster";
 
@@ -19,9 +19,7 @@ class Graph {
         const stage = drafts?.[Symbol.iterator] ? [...drafts] : [drafts];
         if (!stage.every((one) => typeof one === "object" && one !== null && !Array.isArray(one)))
             throw new TypeError("a stage must be a message with a payload and a recipient, a graph, or a list of them");
-        for (const one of stage)
-            if (!isGraph(one))
-                checkDraft(one);
+        for (const one of stage) if (!isGraph(one)) checkDraft(one);
         return new Graph([...this[stagesKey], stage]);
     }
 }
@@ -36,8 +34,7 @@ export function isGraph(value) {
 
 /**
  * The drafts in their order, with ids and `after`.
- * @param {(place: number) => {msg_id: string, keep_first?: boolean}} idOf for a draft without an id; places
- *     count from 1
+ * @param {(place: number) => {msg_id: string, keep_first?: boolean}} idOf for a draft without an id; places count from 1
  */
 export function draftsIn(graph, idOf) {
     const drafts = [];
@@ -51,10 +48,10 @@ export function draftsIn(graph, idOf) {
             }
             return last;
         }
-        const naming = hasId(part) ? {msg_id : part.msg_id} : idOf(drafts.length + 1);
+        const naming = hasId(part) ? { msg_id: part.msg_id } : idOf(drafts.length + 1);
         const job = before.length > 0 ? { ...part.job, after: before.concat(part.job?.after ?? []) } : part.job;
-        drafts.push({...part, ...naming, job});
-        return [ naming.msg_id ];
+        drafts.push({ ...part, ...naming, job });
+        return [naming.msg_id];
     }
     add(graph, []);
     return drafts;
@@ -62,7 +59,7 @@ export function draftsIn(graph, idOf) {
 
 /** The rest of a list, a page at a time. @param {string} path names the job and the list @param {number} [after] */
 export async function* linksOf(cluster, path, after) {
-    for (let more = true; more; ) {
+    for (let more = true; more;) {
         const page = await cluster.request("GET", after === undefined ? path : `${path}&after=${after}`);
         yield* page.jobs;
         ({ more, next_after: after } = page);
@@ -80,7 +77,9 @@ export function addPredecessors(cluster, queuePath, message) {
         const found = [];
         for await (const { id, result, removed } of allPredecessors()) {
             if (removed)
-                throw new Error(`the predecessor "${id}" and its result were removed; send the graph again, or use allPredecessors()`);
+                throw new Error(
+                    `the predecessor "${id}" and its result were removed; send the graph again, or use allPredecessors()`,
+                );
             found.push(result);
         }
         return found;

@@ -21,8 +21,7 @@ export function newSecret() {
 }
 
 /** An id that also tells id spaces apart: "@SPACE/ID", or the msg_id in the common space. */
-export function uniqueId({msg_id, id_space})
-{
+export function uniqueId({ msg_id, id_space }) {
     return id_space ? `@${id_space.replaceAll("%", "%25").replaceAll("/", "%2F")}/${msg_id}` : msg_id;
 }
 
@@ -35,7 +34,7 @@ export async function successorId(cause, recipient, number) {
 /** As successorId(), for the places in a graph. The ids are short, so that 100 000 fit into `after`. */
 export async function graphIds(cause, number) {
     const digest = (await sha256(cause)).slice(0, 24);
-    return (place) => ({msg_id : `out${number > 1 ? number : ""}:${place}:${digest}`, keep_first : true});
+    return (place) => ({ msg_id: `out${number > 1 ? number : ""}:${place}:${digest}`, keep_first: true });
 }
 
 /** @param {string} text */

@@ -70,16 +70,13 @@ export interface Draft<T = unknown> {
     recipient: string;
     sender?: string;
     /** The deduplication id: each id is stored once. Default: random. */
-    msg_id?: string|number|bigint;
-    /**
-     * If the id belongs to a message with other content, keep that one instead of throwing Refused with the
-     * code "conflict".
-     */
+    msg_id?: string | number | bigint;
+    /** If the id belongs to a message with other content, keep that one instead of throwing Refused with the code "conflict". */
     keep_first?: boolean;
     /** Seconds until the message is removed. */
     ttl?: number;
     /** Workers get jobs with the same key one at a time, in order. */
-    key?: string|number|bigint;
+    key?: string | number | bigint;
     /** Seconds until the job is due. */
     delay?: number;
     /** When the job is due: a date, or a Unix timestamp in seconds. */
@@ -87,7 +84,7 @@ export interface Draft<T = unknown> {
     /** From -9 to 9, by default 0. Workers get higher priorities first. */
     priority?: number;
     /** Within one priority, a queue serves its groups round-robin. */
-    group?: string|number|bigint;
+    group?: string | number | bigint;
     headers?: DraftHeaders;
     /** The payload is stored as bytes with this content type. A string is stored as UTF-8. */
     content_type?: string;
@@ -191,24 +188,19 @@ export interface WorkOptions {
 export interface ClientOptions {
     /** A function is called for each request, so that the token can be rotated. */
     token?: string | (() => string | Promise<string>);
-    /**
-     * A file with the CA certificate of the nodes, in Node only. With it, an address without a scheme means
-     * https.
-     */
+    /** A file with the CA certificate of the nodes, in Node only. With it, an address without a scheme means https. */
     ca?: string;
     /** Receives the client's warnings. Default: the console. */
     onProblem?: (sentence: string) => void;
     /** Called for each Date, and each value that JSON cannot represent. Returns the value to send instead, or undefined. */
     encode?: (value: unknown) => unknown;
-    /**
-     * Integers beyond Number.MAX_SAFE_INTEGER are read as BigInts. With false, they are rounded to Numbers.
-     */
+    /** Integers beyond Number.MAX_SAFE_INTEGER are read as BigInts. With false, they are rounded to Numbers. */
     bigints?: boolean;
 }
 
 /** A job with its state in the queue. Times are Unix timestamps in seconds. */
 export interface Job extends Omit<Message, "cluster_id" | "attempt" | "signal"> {
-    state: "ready"|"delayed"|"blocked"|"leased"|"dead"|"cancelled"|"purged"|"done";
+    state: "ready" | "delayed" | "blocked" | "leased" | "dead" | "cancelled" | "purged" | "done";
     attempts: number;
     /** Why the last attempt failed. */
     reason: string | null;
@@ -377,10 +369,7 @@ export interface JobQueue {
     predecessors(which: WhichJob): AsyncGenerator<Predecessor, void, void>;
     /** The jobs that wait for this job, except in queues that the token may not see. */
     successors(which: WhichJob): AsyncGenerator<Successor, void, void>;
-    /**
-     * Returns the job when it is done. Throws JobFailed if it ends in any other way, and Unavailable after
-     * `timeout`.
-     */
+    /** Returns the job when it is done. Throws JobFailed if it ends in any other way, and Unavailable after `timeout`. */
     wait(which: WhichJob, options?: Pick<SendOptions, "timeout" | "signal">): Promise<Job>;
     /** Cancels a job. Throws Refused with the status 409 if the job is done, or if it is leased and `running` is not set. */
     cancel(which: WhichJob, options?: { running?: boolean }): Promise<Job>;
@@ -406,11 +395,11 @@ export interface JobQueue {
     /** Creates or replaces a schedule. `cron` is a cron expression, or an interval in seconds. */
     schedule(
         name: string,
-        cron: string|number,
+        cron: string | number,
         payload?: unknown,
-        options?: Partial<Pick<Schedule, "timezone"|"missed"|"overlap">&Pick<Draft, "recipient">>&
-        Omit<Draft, "payload"|"recipient"|"msg_id"|"keep_first"|"delay"|"at"|"brief_id"|"from_job">,
-        ): Promise<Schedule>;
+        options?: Partial<Pick<Schedule, "timezone" | "missed" | "overlap"> & Pick<Draft, "recipient">> &
+            Omit<Draft, "payload" | "recipient" | "msg_id" | "keep_first" | "delay" | "at" | "brief_id" | "from_job">,
+    ): Promise<Schedule>;
     schedules(): Promise<Schedule[]>;
     /** Removes a schedule, and returns whether it existed. Jobs that it has sent remain. */
     unschedule(name: string): Promise<boolean>;

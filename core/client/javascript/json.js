@@ -19,8 +19,7 @@ export function toJson(value, encode) {
         if (digits && Number(digits) === given) return digits;
         const value = replaced(given, name);
         if (typeof value === "bigint") return String(value);
-        if (typeof value !== "object" || value === null || JSON["isRawJSON"](value))
-            return JSON.stringify(value) ?? "null";
+        if (typeof value !== "object" || value === null || JSON["isRawJSON"](value)) return JSON.stringify(value) ?? "null";
         if (parents.includes(given)) throw new TypeError(`"${name}" is a circular reference, which JSON cannot represent`);
         parents.push(given);
         const json = Array.isArray(value) ? `[${Array.from(value, write).join()}]` : `{${members(value)}}`;
@@ -70,33 +69,23 @@ function isSayable(value) {
 }
 
 /**
- * Gives integers that a Number cannot hold as BigInts. Without `bigints` they are Numbers, whose digits
- * toJson() still knows.
+ * Gives integers that a Number cannot hold as BigInts. Without `bigints` they are Numbers, whose digits toJson() still knows.
  * @param {string} text a JSON object
  */
-export function fromJson(text, {bigints = true} = {})
-{
-    if (!/[:,[\s]-?\d{16}/.test(text))
-        return JSON.parse(text); // several times faster without a reviver
-    return JSON.parse(text, function(name, value, {source = ""} = {}) {
-        if (typeof value !== "number" || Number.isSafeInteger(value) || !/^-?\d+$/.test(source))
-            return value;
-        if (bigints)
-            return BigInt(source);
+export function fromJson(text, { bigints = true } = {}) {
+    if (!/[:,[\s]-?\d{16}/.test(text)) return JSON.parse(text); // several times faster without a reviver
+    return JSON.parse(text, function (name, value, { source = "" } = {}) {
+        if (typeof value !== "number" || Number.isSafeInteger(value) || !/^-?\d+$/.test(source)) return value;
+        if (bigints) return BigInt(source);
         rounded.set(this, (rounded.get(this) ?? new Map()).set(name, source));
         return value;
     });
 }
 
-/**
- * As fromJson(), but toJson() writes every number as it stands in `text`, such as 1.50. @param {string} text
- */
-export function fromJsonExactly(text)
-{
-    return JSON.parse(text, (_, value, {source = ""} = {}) => {
-        if (typeof value !== "number" ||
-            (source === String(value) && Math.abs(value) <= Number.MAX_SAFE_INTEGER))
-            return value;
+/** As fromJson(), but toJson() writes every number as it stands in `text`, such as 1.50. @param {string} text */
+export function fromJsonExactly(text) {
+    return JSON.parse(text, (_, value, { source = "" } = {}) => {
+        if (typeof value !== "number" || (source === String(value) && Math.abs(value) <= Number.MAX_SAFE_INTEGER)) return value;
         return /^-?[1-9]\d*$/.test(source) ? BigInt(source) : JSON["rawJSON"](source);
     });
 }

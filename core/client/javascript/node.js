@@ -3,12 +3,12 @@
 // The parts that need Node. Browsers never load this file. Node's own fetch() is several times slower than node:http,
 // cannot close its connections, and trusts only the authorities that Node was started with.
 import { AsyncLocalStorage } from "node:async_hooks";
-import {Buffer} from "node:buffer";
+import { Buffer } from "node:buffer";
 import { readFile } from "node:fs/promises";
 import { Agent, request } from "node:http";
 import { Agent as SecureAgent } from "node:https";
 
-export {AsyncLocalStorage};
+export { AsyncLocalStorage };
 
 const redirectsMax = 5;
 
@@ -45,14 +45,13 @@ function exchange(url, { method, headers, body, signal }, agent) {
     return new Promise((resolve, reject) => {
         const bytes = body === undefined ? undefined : Buffer.from(body);
         const all = bytes ? { ...headers, "Content-Length": bytes.length } : headers;
-        const asked = request(url, {method, headers : all, signal, agent}, (answer) => {
-            const {location, "retry-after" : retryAfter, "x-dsmsg-cluster-id" : clusterId} = answer.headers;
+        const asked = request(url, { method, headers: all, signal, agent }, (answer) => {
+            const { location, "retry-after": retryAfter, "x-dsmsg-cluster-id": clusterId } = answer.headers;
             let text = "";
             answer.setEncoding("utf8");
             answer.on("data", (part) => (text += part));
             answer.on("error", reject);
-            answer.on("end",
-                      () => resolve({status : answer.statusCode, location, retryAfter, clusterId, text}));
+            answer.on("end", () => resolve({ status: answer.statusCode, location, retryAfter, clusterId, text }));
         });
         asked.on("error", reject);
         asked.end(bytes);

@@ -1,37 +1,29 @@
 // SPDX-License-Identifier: MIT
 //
 // Refuses an unknown or wrongly typed option by its name, because JavaScript would ignore or convert it.
-import {kindOf} from "./json.js";
+import { kindOf } from "./json.js";
 
 /** @typedef {{wanted: string, accepts: (value: any) => boolean}} Rule */
 
 /** @param {string} wanted @param {(value: any) => boolean} accepts @returns {Rule} */
-export function rule(wanted, accepts)
-{
-    return {wanted, accepts};
+export function rule(wanted, accepts) {
+    return { wanted, accepts };
 }
 
 /** @param {string[]} choices */
-export function oneOf(...choices)
-{
-    return rule(`one of ${choices.map((choice) => `"${choice}"`).join(", ")}`,
-                (value) => choices.includes(value));
+export function oneOf(...choices) {
+    return rule(`one of ${choices.map((choice) => `"${choice}"`).join(", ")}`, (value) => choices.includes(value));
 }
 
 /** @param {Rule} element */
-export function listOf(element, wanted = `a list, each element ${element.wanted}`)
-{
+export function listOf(element, wanted = `a list, each element ${element.wanted}`) {
     return rule(wanted, (value) => Array.isArray(value) && Array.from(value).every(element.accepts));
 }
 
-/**
- * The same rules, each of which also accepts null. @param {Record<string, Rule>}
- * rules @returns {Record<string, Rule>}
- */
-export function orNull(rules)
-{
-    const lenient = ({wanted, accepts}) => rule(wanted, (value) => value === null || accepts(value));
-    return Object.fromEntries(Object.entries(rules).map(([ name, one ]) => [name, lenient(one)]));
+/** The same rules, each of which also accepts null. @param {Record<string, Rule>} rules @returns {Record<string, Rule>} */
+export function orNull(rules) {
+    const lenient = ({ wanted, accepts }) => rule(wanted, (value) => value === null || accepts(value));
+    return Object.fromEntries(Object.entries(rules).map(([name, one]) => [name, lenient(one)]));
 }
 
 /** A Number beyond the safe integers has lost digits already, and could be the id of something else. */
@@ -46,99 +38,80 @@ export const id = rule(
     "a string, a safe integer or a BigInt",
     (value) => typeof value === "string" || typeof value === "bigint" || isIdNumber(value),
 );
-export const seconds =
-    rule("a number of seconds", (value) => Number.isFinite(value) || kindOf(value) === "Temporal.Duration");
-export const moment = rule(
-    "a Date, or a Unix timestamp in seconds",
-    (value) =>
-        (Number.isFinite(kindOf(value) === "Date" ? value.getTime() : (value?.epochMilliseconds ?? value))));
+export const seconds = rule("a number of seconds", (value) => Number.isFinite(value) || kindOf(value) === "Temporal.Duration");
+export const moment = rule("a Date, or a Unix timestamp in seconds", (value) =>
+    Number.isFinite(kindOf(value) === "Date" ? value.getTime() : (value?.epochMilliseconds ?? value)),
+);
 export const timeout = rule(
     "a number of seconds; Infinity waits forever",
     (value) => typeof value === "number" && !Number.isNaN(value),
 );
-export const signal =
-    rule("an AbortSignal", (value) => typeof value?.addEventListener === "function" && "aborted" in value);
+export const signal = rule("an AbortSignal", (value) => typeof value?.addEventListener === "function" && "aborted" in value);
 
 /** Maps option names of other job queues to those of dsmsg. */
-const namesHere = new Map(Object.entries({
-    attempts : "job.attempts",
-    backoff : "job.backoff",
-    concurrency : "jobs",
-    deduplication : "job.unique",
-    expireInSeconds : "job.max_time",
-    jobId : "msg_id",
-    max_time : "job.max_time",
-    retryLimit : "job.attempts",
-    singletonKey : "job.unique",
-    startAfter : "delay or at",
-    unique : "job.unique",
-}));
+const namesHere = new Map(
+    Object.entries({
+        attempts: "job.attempts",
+        backoff: "job.backoff",
+        concurrency: "jobs",
+        deduplication: "job.unique",
+        expireInSeconds: "job.max_time",
+        jobId: "msg_id",
+        max_time: "job.max_time",
+        retryLimit: "job.attempts",
+        singletonKey: "job.unique",
+        startAfter: "delay or at",
+        unique: "job.unique",
+    }),
+);
 
-/**
- * The error shows no value, which could be a token. @param {string} name @param {any} value @param {Rule}
- * rule
- */
-export function check(name, value, {wanted, accepts})
-{
-    if (!accepts(value))
-        throw new TypeError(`${name} must be ${wanted}`);
+/** The error shows no value, which could be a token. @param {string} name @param {any} value @param {Rule} rule */
+export function check(name, value, { wanted, accepts }) {
+    if (!accepts(value)) throw new TypeError(`${name} must be ${wanted}`);
 }
 
 /**
  * A member that is undefined counts as absent.
- * @param {any} given @param {Record<string, Rule>} rules @param {string} [owner] the option that `given` is
- *     the value of
+ * @param {any} given @param {Record<string, Rule>} rules @param {string} [owner] the option that `given` is the value of
  */
-export function checkOptions(given, rules, owner)
-{
-    if (kindOf(given) !== "Object")
-        throw new TypeError(`${owner ?? "the options"} must be an object with named members`);
+export function checkOptions(given, rules, owner) {
+    if (kindOf(given) !== "Object") throw new TypeError(`${owner ?? "the options"} must be an object with named members`);
     const prefix = owner ? `${owner}.` : "";
     for (const name of Object.keys(given)) {
-        if (given[name] === undefined)
-            continue;
+        if (given[name] === undefined) continue;
         const known = Object.hasOwn(rules, name) ? rules[name] : undefined;
         if (known) {
             check(prefix + name, given[name], known);
             continue;
         }
         const advice = namesHere.has(name) ? `use ${namesHere.get(name)}; ` : "";
-        throw new TypeError(
-            `unknown option "${prefix}${name}"; ${advice}valid options: ${Object.keys(rules).join(", ")}`);
+        throw new TypeError(`unknown option "${prefix}${name}"; ${advice}valid options: ${Object.keys(rules).join(", ")}`);
     }
 }
 
 /** The numbers among the settings of queues, groups and endpoints. A node would take them in quotes, too. */
 const numberRules = orNull({
-    attempts : whole,
-    backoff : listOf(seconds),
-    concurrency : whole,
-    disable_after : seconds,
-    group_concurrency : whole,
-    group_rate : whole,
-    group_rate_period : seconds,
-    keep_done : seconds,
-    lease : seconds,
-    max_time : seconds,
-    overlap : seconds,
-    rate : whole,
-    rate_period : seconds,
+    attempts: whole,
+    backoff: listOf(seconds),
+    concurrency: whole,
+    disable_after: seconds,
+    group_concurrency: whole,
+    group_rate: whole,
+    group_rate_period: seconds,
+    keep_done: seconds,
+    lease: seconds,
+    max_time: seconds,
+    overlap: seconds,
+    rate: whole,
+    rate_period: seconds,
 });
 
-/**
- * The node refuses any other wrong setting by its name. @param {any} given @param {string[]} taken by other
- * arguments
- */
-export function checkSettings(given, taken = [])
-{
-    if (kindOf(given) !== "Object")
-        throw new TypeError("the settings must be an object with named members");
+/** The node refuses any other wrong setting by its name. @param {any} given @param {string[]} taken by other arguments */
+export function checkSettings(given, taken = []) {
+    if (kindOf(given) !== "Object") throw new TypeError("the settings must be an object with named members");
     for (const name of Object.keys(given)) {
-        if (taken.includes(name))
-            throw new TypeError(`unknown option "${name}"; it is not one of the settings`);
-        if (typeof given[name] === "function")
-            throw new TypeError(`${name} must not be a function`);
-        if (given[name] !== undefined && Object.hasOwn(numberRules, name))
-            checkOptions({[name] : given[name]}, numberRules);
+        if (taken.includes(name)) throw new TypeError(`unknown option "${name}"; it is not one of the settings`);
+        if (typeof given[name] === "function") throw new TypeError(`${name} must not be a function`);
+        if (given[name] !== undefined && Object.hasOwn(numberRules, name)) checkOptions({ [name]: given[name] }, numberRules);
     }
 }

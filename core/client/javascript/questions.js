@@ -85,14 +85,6 @@ export function answering(name, handler) {
             return undefined;
         const content_type = isBytes(payload) ? "application/octet-stream" : undefined;
         // A question that is handled twice may get another answer.
-        return {
-            payload,
-            content_type,
-            recipient : sender,
-            sender : name,
-            msg_id : `re:${msg_id}`,
-            keep_first : true,
-            ttl
-        };
+        return { payload, content_type, recipient: sender, sender: name, msg_id: `re:${msg_id}`, keep_first: true, ttl };
     };
 }

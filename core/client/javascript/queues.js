@@ -2,8 +2,8 @@
 //
 // Shows and changes a queue: its numbers, settings, jobs and schedules.
 import { Serialized } from "./cluster.js";
-import {checkJob, contentRules, normalize, secondsOf, textOf, withSeconds} from "./drafts.js";
-import {JobFailed, nameInUrl, Unavailable} from "./errors.js";
+import { checkJob, contentRules, normalize, secondsOf, textOf, withSeconds } from "./drafts.js";
+import { JobFailed, nameInUrl, Unavailable } from "./errors.js";
 import { linksOf } from "./graphs.js";
 import {
     check,
@@ -18,38 +18,26 @@ import {
     signal,
     text,
     timeout,
-    whole
+    whole,
 } from "./options.js";
-import {now, onAbort, pause} from "./time.js";
+import { now, onAbort, pause } from "./time.js";
 import { checkBytes, messageJson, withMember } from "./wire.js";
 
 const pollSeconds = 4;
-const waitRules = {
-    timeout,
-    signal
-};
-const labelRules = {
-    name : text,
-    ref : id
-};
-const selectionRules = {
-    ...labelRules,
-    state : text,
-    reason : text
-};
+const waitRules = { timeout, signal };
+const labelRules = { name: text, ref: id };
+const selectionRules = { ...labelRules, state: text, reason: text };
 const scheduleRules = {
     ...contentRules,
-    recipient : text,
-    timezone : text,
-    missed : oneOf("once", "skip"),
-    overlap : oneOf("allow", "skip")
+    recipient: text,
+    timezone: text,
+    missed: oneOf("once", "skip"),
+    overlap: oneOf("allow", "skip"),
 };
-const ticksRule = rule("a cron expression, or a number of seconds",
-                       (value) => text.accepts(value) || seconds.accepts(value));
+const ticksRule = rule("a cron expression, or a number of seconds", (value) => text.accepts(value) || seconds.accepts(value));
 
 /** A job or an event is named by an id, or by anything with a seq. */
-export const whichRule =
-    rule("an id, or an object with a seq", (value) => id.accepts(value) || whole.accepts(value?.seq));
+export const whichRule = rule("an id, or an object with a seq", (value) => id.accepts(value) || whole.accepts(value?.seq));
 
 /** @typedef {import("./index.js").JobQueue} Described */
 
@@ -59,8 +47,7 @@ export class JobQueue {
     #idSpace;
     #closed;
 
-    constructor(cluster, name, idSpace, closed)
-    {
+    constructor(cluster, name, idSpace, closed) {
         this.#closed = closed;
         this.#idSpace = idSpace;
         this.#cluster = cluster;
@@ -86,7 +73,7 @@ export class JobQueue {
 
     async configureGroup(group, limits) {
         check("group", group, id);
-        checkSettings(limits, [ "group" ]);
+        checkSettings(limits, ["group"]);
         await this.#ask("POST", "/groups", { ...withSeconds(limits), group: textOf(group) });
     }
 
@@ -115,11 +102,10 @@ export class JobQueue {
     }
 
     /** @param {any} state @param {any} options */
-    async * jobs(state, options = {})
-    {
+    async *jobs(state, options = {}) {
         check("state", state ?? "", text);
-        checkOptions(options, {reason : text, ...labelRules});
-        const {reason = "", name, ref} = options;
+        checkOptions(options, { reason: text, ...labelRules });
+        const { reason = "", name, ref } = options;
         let page;
         do {
             const asked = { state: state ?? undefined, ...labels({ name, ref }), reason, after: page?.next_after, limit: 200 };
@@ -141,12 +127,11 @@ export class JobQueue {
     }
 
     /** @param {any} which @param {any} options */
-    async wait(which, options = {})
-    {
+    async wait(which, options = {}) {
         checkOptions(options, waitRules);
-        const {timeout = 30, signal} = options;
+        const { timeout = 30, signal } = options;
         const path = `/queue/${nameInUrl(this.name)}/job?${this.#query(which)}`;
-        for (const end = now() + timeout * 1000; ; ) {
+        for (const end = now() + timeout * 1000; ;) {
             const asked = now();
             const left = Math.max(end - asked, 0) / 1000;
             const seconds = Math.min(left, pollSeconds);
@@ -158,17 +143,15 @@ export class JobQueue {
             if (!answer) throw new Unavailable("the client is closed");
             const { job } = answer;
             if (job.state === "done" && !job.failed) return job;
-            if ([ "dead", "cancelled", "purged", "done" ].includes(job.state))
-                throw new JobFailed(job);
+            if (["dead", "cancelled", "purged", "done"].includes(job.state)) throw new JobFailed(job);
             if (now() >= end) throw new Unavailable(`job ${job.msg_id} is still ${job.state}; wait again`);
             await pause(asked + 200 - now(), signal); // a node may answer early
         }
     }
 
-    async cancel(which, options = {})
-    {
-        checkOptions(options, {running : flag});
-        return this.#change(which, {do : "cancel", running : options.running || undefined});
+    async cancel(which, options = {}) {
+        checkOptions(options, { running: flag });
+        return this.#change(which, { do: "cancel", running: options.running || undefined });
     }
 
     runNow(which) {
@@ -179,50 +162,42 @@ export class JobQueue {
         return this.#change(which, { do: "rerun" });
     }
 
-    async reschedule(which, when = {})
-    {
-        checkOptions(when, {delay : seconds, at : moment});
-        return this.#change(which, {...withSeconds(when), do : "reschedule"});
+    async reschedule(which, when = {}) {
+        checkOptions(when, { delay: seconds, at: moment });
+        return this.#change(which, { ...withSeconds(when), do: "reschedule" });
     }
 
-    async cancelAll(which = {})
-    {
+    async cancelAll(which = {}) {
         checkOptions(which, selectionRules);
         return (await this.#ask("POST", "/jobs", { ...which, ...labels(which), do: "cancel" })).changed;
     }
 
-    async rerunAll(which = {})
-    {
+    async rerunAll(which = {}) {
         checkOptions(which, selectionRules);
         return (await this.#ask("POST", "/jobs", { ...which, ...labels(which), do: "rerun" })).changed;
     }
 
     /** @param {any} reason @param {any} options */
-    async revive(reason, options = {})
-    {
-        checkOptions(options, {name : text});
-        return (await this.#ask("POST", "/revive", {reason : checked(reason), ...labels(options)})).revived;
+    async revive(reason, options = {}) {
+        checkOptions(options, { name: text });
+        return (await this.#ask("POST", "/revive", { reason: checked(reason), ...labels(options) })).revived;
     }
 
     /** @param {any} reason @param {any} options */
-    async purgeDead(reason, options = {})
-    {
-        checkOptions(options, {name : text});
-        return (await this.#ask("DELETE",
-                                query({only : "dead", reason : checked(reason), ...labels(options)})))
-            .settled;
+    async purgeDead(reason, options = {}) {
+        checkOptions(options, { name: text });
+        return (await this.#ask("DELETE", query({ only: "dead", reason: checked(reason), ...labels(options) }))).settled;
     }
 
     async purge() {
         return (await this.#ask("DELETE")).settled;
     }
 
-    async schedule(name, cron, payload, options = {})
-    {
+    async schedule(name, cron, payload, options = {}) {
         check("name", name, text);
         check("cron", cron, ticksRule);
         checkOptions(options, scheduleRules);
-        const {timezone, missed, overlap, ...more} = /** @type {any} */ (options);
+        const { timezone, missed, overlap, ...more } = /** @type {any} */ (options);
         checkJob(more.job);
         const draft = { ...more, payload };
         normalize(draft);
@@ -245,9 +220,8 @@ export class JobQueue {
     /** `which`: an id, or anything with a seq, such as a receipt. */
     #naming(which) {
         check("the job", which, whichRule);
-        if (typeof which === "object")
-            return {seq : which.seq};
-        return {id : String(which), id_space : this.#idSpace};
+        if (typeof which === "object") return { seq: which.seq };
+        return { id: String(which), id_space: this.#idSpace };
     }
 
     /** query() would leave out the empty name of the common space. */
@@ -269,12 +243,11 @@ export class JobQueue {
     }
 }
 
-export async function* listQueues(cluster, options)
-{
-    checkOptions(options, {search : text, sort : text});
-    const {search = "", sort = "name"} = options;
+export async function* listQueues(cluster, options) {
+    checkOptions(options, { search: text, sort: text });
+    const { search = "", sort = "name" } = options;
     let place = {};
-    for (let count = 0; ; ) {
+    for (let count = 0; ;) {
         const { queues, more } = await cluster.request("GET", `/queues${query({ search, sort, ...place })}`);
         yield* queues;
         if (!more) return;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 //
 // Subscriptions and inboxes: long polls that go on at another node when theirs dies.
-import {nameInUrl} from "./errors.js";
-import {check, checkOptions, flag, signal, text, whole} from "./options.js";
+import { nameInUrl } from "./errors.js";
+import { check, checkOptions, flag, signal, text, whole } from "./options.js";
 import { onAbort, withGrace } from "./time.js";
 
 const waitSeconds = 5; // how long one long poll waits for new messages
@@ -16,11 +16,12 @@ const paging = `wait=${waitSeconds}&limit=200`;
  */
 export async function* subscribe(cluster, stopped, name, options, notices = ["renumbered", "gap", "beyond_end"]) {
     check("the name", name, text);
-    checkOptions(options, {after : whole, cluster_id : text, filter : text, local : flag, signal});
+    checkOptions(options, { after: whole, cluster_id: text, filter: text, local: flag, signal });
     let { after = 0, cluster_id = "" } = options;
-    const only = (name && `&recipient=${nameInUrl(name)}`)
-        + (options.filter ? `&filter=${encodeURIComponent(options.filter)}` : "")
-        + (options.local ? "&consistency=local" : "");
+    const only =
+        (name && `&recipient=${nameInUrl(name)}`) +
+        (options.filter ? `&filter=${encodeURIComponent(options.filter)}` : "") +
+        (options.local ? "&consistency=local" : "");
     const end = new AbortController();
     const forget = onAbort([stopped, options.signal], () => end.abort());
     try {
@@ -45,7 +46,7 @@ export async function* subscribe(cluster, stopped, name, options, notices = ["re
  * @param {(acknowledging: Promise<void>) => void} track makes the client wait for this when it stops
  */
 export async function* inbox(cluster, stopped, name, options, track) {
-    checkOptions(options, {signal});
+    checkOptions(options, { signal });
     const path = `/inbox/${nameInUrl(name)}`;
     const end = new AbortController();
     const forget = onAbort([stopped, options.signal], () => end.abort());

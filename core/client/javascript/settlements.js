@@ -2,7 +2,7 @@
 //
 // Turns what a handler returns or throws into the result of its job. No value makes this fail, and the nodes accept
 // every reason and pause that it gives.
-import {Encoded, hasId, isDraft, secondsOf} from "./drafts.js";
+import { Encoded, hasId, isDraft, secondsOf } from "./drafts.js";
 import { Dead, Postpone, Result, Retry } from "./errors.js";
 import { draftsIn, isGraph, needsGraphs } from "./graphs.js";
 import { byteLength, graphIds, successorId, uniqueId } from "./ids.js";
@@ -64,11 +64,9 @@ export async function success(cluster, outbox, job, returned) {
             if (isSettlement(value)) return failure(cluster, job, value);
             const add = (draft) => found.push({ index, to: draft.recipient, message: new Encoded(draft, cluster, job.trace) });
             // Another attempt may return other content under the same derived id.
-            if (isDraft(value))
-                add(hasId(value) ? value : {...value, keep_first : true});
+            if (isDraft(value)) add(hasId(value) ? value : { ...value, keep_first: true });
             else if (isGraph(value)) draftsIn(value, await graphIds(cause, index + 1)).forEach(add);
-            else if (value instanceof Result)
-                result = valueJson("result", value.value, resultBytesMax, cluster.encode);
+            else if (value instanceof Result) result = valueJson("result", value.value, resultBytesMax, cluster.encode);
             else warnIfDropped(cluster, job, value);
         }
         for (const { index, to, message } of found) message.msg_id ??= await successorId(cause, to, index + 1);
@@ -77,7 +75,10 @@ export async function success(cluster, outbox, job, returned) {
             if (!job.knowsGraphs) throw new Error(needsGraphs);
             // Of a graph that is too large for a settlement, all but the last message is stored first.
             if (send.length > 1 && (send.length > sendMessagesMax || byteLength(send.join()) > sendBytesMax)) {
-                await outbox.send(found.slice(0, -1).map(({ message }) => message), { isGraph: true });
+                await outbox.send(
+                    found.slice(0, -1).map(({ message }) => message),
+                    { isGraph: true },
+                );
                 return { do: "done", send: send.slice(-1), result };
             }
         }
@@ -95,8 +96,10 @@ export async function success(cluster, outbox, job, returned) {
  */
 function warnIfDropped(cluster, job, value) {
     if (["string", "number", "bigint"].includes(typeof value) || isBytes(value) || value?.constructor?.name === "Object")
-        cluster.reportOnce(`queue ${job.queue}: the handler returned a value of type ${typeof value}, which is neither `
-            + "kept nor sent; return new Result(value) to keep it");
+        cluster.reportOnce(
+            `queue ${job.queue}: the handler returned a value of type ${typeof value}, which is neither ` +
+                "kept nor sent; return new Result(value) to keep it",
+        );
 }
 
 /** Whether a Retry has a delay, even one passed as its reason by mistake. @param {Retry} retry */
@@ -120,13 +123,16 @@ export function failure(cluster, job, error) {
         if (error instanceof Retry) {
             const after = pauseOf(error.after);
             if (after === undefined && seemsToNameAPause(error))
-                cluster.reportOnce(`queue ${job.queue}: Retry expects a reason, and then seconds or a Date; the backoff is used instead`);
+                cluster.reportOnce(
+                    `queue ${job.queue}: Retry expects a reason, and then seconds or a Date; the backoff is used instead`,
+                );
             Object.assign(settlement, { after });
         }
         if (error instanceof Postpone) {
             const after = pauseOf(error.after);
             // Without a delay the job would be redelivered in an endless loop.
-            if (after === undefined) return failure(cluster, job, new TypeError("Postpone expects a reason, and then seconds or a Date"));
+            if (after === undefined)
+                return failure(cluster, job, new TypeError("Postpone expects a reason, and then seconds or a Date"));
             Object.assign(settlement, { do: "return", after: after || pauseSecondsMin });
             if (error.group && job.knowsGraphs) Object.assign(settlement, { group: true });
             else if (error.group)
@@ -145,13 +151,19 @@ export function failure(cluster, job, error) {
 /** The settlements of a batch handler that has returned. @param {Cluster} cluster @param {any[]} jobs */
 export async function batchSuccess(cluster, outbox, jobs, returned) {
     if (Array.isArray(returned) && returned.length === jobs.length) {
-        const settlementOf = (job, result) => (isError(result) ? failure(cluster, job, result) : success(cluster, outbox, job, result));
-        return Promise.all(jobs.map((job, index) => Promise.resolve(returned[index]).then(
-            (result) => settlementOf(job, result),
-            (error) => failure(cluster, job, error),
-        )));
+        const settlementOf = (job, result) =>
+            isError(result) ? failure(cluster, job, result) : success(cluster, outbox, job, result);
+        return Promise.all(
+            jobs.map((job, index) =>
+                Promise.resolve(returned[index]).then(
+                    (result) => settlementOf(job, result),
+                    (error) => failure(cluster, job, error),
+                ),
+            ),
+        );
     }
-    const isForOneJob = (value) => isSettlement(value) || value instanceof Result || isGraph(value) || (isDraft(value) && !value.seq);
+    const isForOneJob = (value) =>
+        isSettlement(value) || value instanceof Result || isGraph(value) || (isDraft(value) && !value.seq);
     if ((await valuesOf(returned)).some(isForOneJob))
         throw new TypeError(`return a list with one result for each of the ${jobs.length} jobs, or nothing`);
     warnIfDropped(cluster, jobs[0], returned);

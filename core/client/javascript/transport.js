@@ -35,7 +35,7 @@ async function askByFetch(url, init, onRedirect) {
     if (response.redirected) onRedirect?.(new URL(response.url).origin);
     const retryAfter = response.status === 429 ? response.headers.get("retry-after") : null;
     const clusterId = response.headers.get("x-dsmsg-cluster-id");
-    return {status : response.status, retryAfter, clusterId, text : await response.text()};
+    return { status: response.status, retryAfter, clusterId, text: await response.text() };
 }
 
 /**

@@ -162,8 +162,7 @@ export class Worker {
             if (results.some(({ settlement }) => settlement.group)) this.#advance.clear();
             const next = this.#advance.next();
             messages = next ? [next] : [];
-            for (const result of results)
-                this.#results.add({ ...result, slots: !next && result === results.at(-1) ? 1 : 0 });
+            for (const result of results) this.#results.add({ ...result, slots: !next && result === results.at(-1) ? 1 : 0 });
         }
         --this.#running;
         this.#wake();
@@ -174,9 +173,16 @@ export class Worker {
             message.cluster_id ??= this.#clusterId.text;
             addPredecessors(this.#cluster, this.#path, message);
         }
-        const jobs = messages.map(({ lease, seq, msg_id, id_space, recipient, attempt }) => (
-            { lease, seq, msg_id, id_space, recipient, attempt, queue: decodeURIComponent(this.#name), knowsGraphs: this.#knowsGraphs }
-        ));
+        const jobs = messages.map(({ lease, seq, msg_id, id_space, recipient, attempt }) => ({
+            lease,
+            seq,
+            msg_id,
+            id_space,
+            recipient,
+            attempt,
+            queue: decodeURIComponent(this.#name),
+            knowsGraphs: this.#knowsGraphs,
+        }));
         let helds;
         const settlements = await new Promise((resolve) => {
             let isAbandoned = false;
@@ -239,8 +245,8 @@ export class Worker {
                 this.#cluster.report(`job ${job.msg_id} may run again: no node confirmed its result`);
             return [];
         }
-        const kept = batch.filter(({job, settlement}, index) => {
-            const {status, reason} = answer.results[index];
+        const kept = batch.filter(({ job, settlement }, index) => {
+            const { status, reason } = answer.results[index];
             if (status === "lost" && !settlement.isStopped)
                 this.#cluster.report(`the result of job ${job.msg_id} does not count: ${reason}`);
             return status !== "lost";
@@ -257,8 +263,10 @@ export class Worker {
         for (const [index, { id_taken, already_open, msg_id, seq }] of sent.entries()) {
             if (!id_taken && !already_open) continue;
             const why = id_taken ? `its id ${msg_id} belongs to` : "its unique name belongs to the open job with";
-            this.#cluster.report(`job ${causes[index].msg_id} is done, but the message that its handler returned `
-                + `was not stored: ${why} seq ${seq}`);
+            this.#cluster.report(
+                `job ${causes[index].msg_id} is done, but the message that its handler returned ` +
+                    `was not stored: ${why} seq ${seq}`,
+            );
         }
     }
 
