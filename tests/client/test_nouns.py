@@ -37,7 +37,7 @@ class NounsTest(TeamsTest):
         port = cls.cluster.nodes[cls.cluster.leading].port
         for name in "n0", "n1":
             for line in ("queue create N", "inbox set N --rewind start", "pub n0 x --id N",
-                         "hook create N --from github --secret-file -",
+                         "hook create N --from github --not-exclusive --secret-file -",
                          "token create N --allow send", "retention set N --max-age 1h",
                          "endpoint create N --url https://shop.example --filter e",
                          "schedule create n0 N --every 1d x",
