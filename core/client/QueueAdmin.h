@@ -64,7 +64,7 @@ public:
     void purgeDead(const QString& reason, Receiver<QueueChange> receiver) const;
     /// Settles every job.
     void purge(Receiver<QueueChange> receiver) const;
-    /// Forgets the queue and its schedules: the next worker begins with the first message that is kept.
+    /// Purges the queue, and removes it with its settings and schedules. None of its jobs runs again.
     void forget(Receiver<QueueChange> receiver) const;
 
     /// Creates the schedule, or replaces the one of its name.

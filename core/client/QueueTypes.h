@@ -28,7 +28,7 @@ struct QueueSettings
     std::optional<double> keepDone{};
     /// The recipients whose messages are the queue's jobs. Empty, which answers leave unset: its own name.
     std::optional<QString> filter{};
-    bool fromFirst = false; ///< a new filter also takes the messages that are stored already
+    bool fromFirst = false; ///< a new filter, or a removed queue, begins with the first stored message
     /// As `concurrency`, `rate` and `ratePeriod`, but for each group by itself. Jobs without a group have no
     /// such limits.
     std::optional<quint64> groupConcurrency{};

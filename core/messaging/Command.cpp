@@ -28,7 +28,8 @@ CommandRules rulesOfVersion(std::uint64_t version)
             version >= formatsOf(Release::V1_1).command,
             version >= formatsOf(Release::V1_2).command,
             version >= formatsOf(Release::V1_2).command,
-            version >= formatsOf(Release::V1_2).command};
+            version >= formatsOf(Release::V1_2).command,
+            version >= formatsOf(Release::V2_0).command};
 }
 
 /// Whether a command of `version` may contain a feature that needs `need.release`.

@@ -42,6 +42,7 @@ struct CommandRules
     bool marksHooks = true;  ///< a new hook gets the keepingHookMark
     bool keepsOwners = true; ///< what a token makes is noted in the OwnerLedger, and charged by it
     bool talliesJobs = true; ///< see queues::JobTallies
+    bool keepsPurges = true; ///< see queues::PurgeTable
 };
 
 struct Batch

@@ -145,10 +145,12 @@ void write(CborWriter& writer, const SetToken& order)
 
 void write(CborWriter& writer, const SetQueue& order)
 {
-    writer.array(3);
+    writer.array(order.dropsPosition ? 4 : 3);
     writer.unsignedInteger(Queueing);
     writer.text(order.queue);
     writeUnlessRemoved(writer, order.rule);
+    if (order.dropsPosition)
+        writer.boolean(true);
 }
 
 void write(CborWriter& writer, const JobChange& order)
@@ -285,9 +287,12 @@ Order readOrderOf(CborReader& reader, std::uint64_t kind, std::uint64_t fields)
         return readSetCursor(reader, fields == 4);
     if (kind == Admit && (fields == 3 || fields == 4))
         return readSetToken(reader, fields == 4);
-    if (kind == Queueing && fields == 3) {
+    if (kind == Queueing && (fields == 3 || fields == 4)) {
         SetQueue order{std::string(reader.text()), std::nullopt};
         readUnlessRemoved(reader, order.rule);
+        order.dropsPosition = fields == 4 && reader.boolean();
+        if (order.dropsPosition && order.rule)
+            reader.fail();
         return order;
     }
     if (kind == Bridging && fields == 3) {
@@ -389,7 +394,7 @@ Need needOfRecord(const Order& order)
         return record ? needOf(RecordView(*record)) : Need();
     };
     if (const auto* set = std::get_if<SetQueue>(&order))
-        return unlessRemoved(set->rule);
+        return set->dropsPosition ? Need{Release::V2_0, "from"} : unlessRemoved(set->rule);
     if (const auto* set = std::get_if<SetToken>(&order))
         return unlessRemoved(set->token);
     if (const auto* set = std::get_if<SetBridge>(&order))

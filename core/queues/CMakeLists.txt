@@ -30,4 +30,5 @@ dsmsg_layer(queues WITHOUT_MOC
           state/JobGraph.h state/Starts.cpp state/Starts.h Linking.h
           state/compat/LegacyQueues.cpp state/compat/LegacyQueues.h
           dispatch/JobSearch.cpp dispatch/JobSearch.h dispatch/QueueFigures.cpp
+          dispatch/QueueRemoval.cpp dispatch/QueueRemoval.h state/JobEnds.cpp state/PurgeTable.cpp state/PurgeTable.h
   DEPENDS dsmsg_base dsmsg_messaging)

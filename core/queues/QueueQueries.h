@@ -235,7 +235,7 @@ struct ShowJob
     std::string queue;
     JobName job;
     messaging::TokenPtr principal{};
-    Milliseconds wait{}; ///< how long to wait for the job to be dead, cancelled or done
+    Milliseconds wait{}; ///< how long to wait for the job to be dead or settled
     Cancellation cancelled{};
     /// Asks only for a page of these, from the place `after` on.
     enum class List : std::uint8_t
@@ -285,6 +285,8 @@ struct ShowJobs
 
     Need need() const
     {
+        if (status == JobStatus::Purged)
+            return {Release::V2_0, "state=purged"};
         return status == JobStatus::Failed ? Need{Release::V1_2, "state=failed"} : labels.need();
     }
 };

@@ -15,6 +15,7 @@
 #include "core/messaging/Message.h"
 #include "core/queues/JobTypes.h"
 #include "core/queues/QueueQueries.h"
+#include "core/queues/QueueTraits.h"
 
 namespace dsmsg::queues {
 
@@ -185,7 +186,7 @@ struct ChangeQueue
     using Answer = messaging::FromLeader<QueueRule>;
     std::string queue;
     messaging::Patch<QueueRule> rule{};
-    bool fromFirst = false; ///< a new filter also takes the messages that are already stored
+    bool fromFirst = false; ///< a new filter, or a removed queue, begins with the first stored message
     messaging::TokenPtr principal{};
     std::optional<EndpointChange> endpoint{};
     Sweep sweep{};
@@ -197,7 +198,7 @@ struct ChangeQueue
     Need need() const { return group ? group->need() : rule.need(); }
 };
 
-/// Settles all messages of a queue, or only the dead ones, or forgets the queue itself.
+/// Settles all messages of a queue, or only the dead ones, or also removes the queue itself.
 struct PurgeQueue
 {
     using Answer = messaging::FromLeader<JobCount>;
@@ -215,7 +216,13 @@ struct PurgeQueue
     messaging::TokenPtr principal{};
     JobLabels labels{}; ///< likewise
 
-    Need need() const { return labels.need(); }
+    Need need() const
+    {
+        // An earlier release would run the jobs of the removed queue again.
+        const bool keepsPosition =
+            what == What::Queue && traitsOf(queue).origin == QueueTraits::Origin::FirstUse;
+        return keepsPosition ? Need{Release::V2_0, "forget"} : labels.need();
+    }
 };
 
 /// Dead messages get all their attempts again. Jobs that await a retry only become due.
@@ -258,7 +265,11 @@ struct ChangeJobs
     Sweep sweep{};
     messaging::TokenPtr principal{};
 
-    static Need need() { return {Release::V1_2, "a change of many jobs"}; }
+    Need need() const
+    {
+        return status == JobStatus::Purged ? Need{Release::V2_0, "state=purged"}
+                                           : Need{Release::V1_2, "a change of many jobs"};
+    }
 };
 
 /// The answer to PurgeQueue, ReviveJobs and ChangeJobs.

@@ -35,18 +35,15 @@ std::optional<FoundMessage::AsJob> stateAsJob(const queues::QueueState& queues, 
     const auto tracked = queues.index().all().find(head.name);
     if (seq <= head.beganAfter || tracked == queues.index().all().end() || !tracked->second.covers(seq))
         return std::nullopt;
-    const messaging::Job job = queues.ledger().job(head, seq).value_or(messaging::Job());
     if (const auto open = queues.index().job(tracked->second, seq)) {
+        const messaging::Job job = queues.ledger().job(head, seq).value_or(messaging::Job());
         // The index of a follower moves on only with the next message.
         const JobStatus status =
             open->status == JobStatus::Delayed && open->due <= now ? JobStatus::Ready : open->status;
         return FoundMessage::AsJob{head.name, status, job.attempts, queues::awaitsRetry(status, job)};
     }
-    if (job.state == messaging::JobState::Cancelled)
-        return FoundMessage::AsJob{head.name, messaging::settledStatusOf(job), job.attempts};
-    return FoundMessage::AsJob{
-        head.name, JobStatus::Done,
-        queues::attemptsOfDone(head, seq, queues.ledger().histories().find(head.name, seq))};
+    const queues::JobEnd end = queues.ledger().endOf(head.name, seq);
+    return FoundMessage::AsJob{head.name, end.status, end.job.attempts};
 }
 
 FoundMessage withItsJobs(const queues::QueueState& queues, const messaging::StoredMessage& stored,

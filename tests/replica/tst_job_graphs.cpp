@@ -72,6 +72,8 @@ class TestJobGraphs : public QObject
     /// Ends the job "a", the only one of the queue "parts", in that way.
     static void endWithoutSuccess(Office& office, const QByteArray& how)
     {
+        if (how == "purged with its queue")
+            office.set("parts");
         if (how == "dead" || how == "purged as dead")
             finish(office, "parts", SettleAction::Dead);
         if (how == "failed")
@@ -131,7 +133,8 @@ private Q_SLOTS:
         for (const char* how :
              {"dead", "failed", "cancelled", "purged", "purged as dead", "purged with its queue", "removed"})
             QTest::newRow(how) << QByteArray(how) << false;
-        for (const char* how : {"dead", "failed", "cancelled", "purged", "purged as dead"})
+        for (const char* how :
+             {"dead", "failed", "cancelled", "purged", "purged as dead", "purged with its queue"})
             QTest::addRow("%s before", how) << QByteArray(how) << true;
     }
     void everyEndWithoutSuccessFollowsTheChoice()

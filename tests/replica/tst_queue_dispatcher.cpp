@@ -298,7 +298,7 @@ private Q_SLOTS:
         QVERIFY(office.news.empty()); // once
     }
 
-    void aPurgedQueueIsEmptyAndAForgottenOneBeginsAnew()
+    void aPurgedQueueIsEmptyAndARemovedOneGoesOnFromThere()
     {
         Office office;
         for (int i = 0; i < 4; ++i)
@@ -310,7 +310,8 @@ private Q_SLOTS:
         QCOMPARE(seqs(office.take("q")), Seqs{5});
         (void)office.ask<JobCount>(PurgeQueue{"q", PurgeQueue::What::Queue});
         QVERIFY(office.ledger().all().empty());
-        QCOMPARE(seqs(office.take("q")), Seqs{1});
+        office.send("q", "k");
+        QCOMPARE(seqs(office.take("q")), Seqs{6});
     }
 
     void whatIsRemovedGoesToNobodyThoughItWasReadAhead()

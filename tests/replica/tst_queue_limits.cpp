@@ -95,7 +95,7 @@ private Q_SLOTS:
         QCOMPARE(office.take("other", 1000).size() + office.take("other").size(), std::size_t(1001));
     }
 
-    void aPurgedQueueGivesItsRowsBack()
+    void aPurgedQueueGivesItsRowsBackWithItsMessages()
     {
         Office office(tiny());
         office.set("q");
@@ -111,6 +111,7 @@ private Q_SLOTS:
         };
         QVERIFY(leaves() > 200);
         QCOMPARE(office.ask<JobCount>(PurgeQueue{"q"})->jobs, std::uint64_t(300));
+        office.commit({}, {messaging::Removal{{{Seq(1), 300}}}});
         office.restart();
         while (office.state().upkeep().value()) {
         }

@@ -55,7 +55,7 @@ class FindTest(TeamsTest):
             return [[(job["state"], job["attempts"], job["retrying"]) for job in one["jobs"]]
                     for one in found]
 
-        expected = [[("done", 1, False)], [("dead", 1, False)], [("done", 0, False)],
+        expected = [[("done", 1, False)], [("dead", 1, False)], [("purged", 1, False)],
                     [("delayed", 1, True)], [("leased", 1, False)], [("cancelled", 0, False)],
                     [("ready", 0, False)], [("delayed", 0, False)], []]
         self.assertEqual(states(self.root), expected)

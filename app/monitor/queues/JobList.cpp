@@ -41,7 +41,7 @@ JobList::Plan JobList::plan() const
         plan.state = QStringLiteral("delayed");
         plan.query.insert(QStringLiteral("retrying"), listsRetries());
     } else if (state_.isEmpty() || state_ == u"dead" || state_ == u"done" || listsFailed() ||
-               state_ == u"cancelled") {
+               state_ == u"cancelled" || state_ == u"purged") {
         plan.query.insert(QStringLiteral("order"), QStringLiteral("newest"));
     }
     return plan;

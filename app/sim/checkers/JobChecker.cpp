@@ -15,7 +15,8 @@ void JobChecker::onStep(const ClusterView& cluster, const NodeView&)
             continue; // another checker's concern
         onCommand(entry, *batch);
         for (const messaging::Order& order : batch->orders) {
-            if (const auto* set = std::get_if<messaging::SetQueue>(&order); set != nullptr && !set->rule)
+            if (const auto* set = std::get_if<messaging::SetQueue>(&order);
+                set != nullptr && !set->rule && !set->dropsPosition)
                 onForget(set->queue);
             if (const auto* change = std::get_if<messaging::JobChange>(&order))
                 show(cluster, entry, *change);

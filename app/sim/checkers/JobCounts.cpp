@@ -59,9 +59,10 @@ bool fitsReport(const ModelQueue& queue, const queues::JobReport& report)
 {
     const ModelJob* job = queue.find(report.message->seq);
     if (const Seq seq = report.message->seq; job == nullptr)
-        return report.status == (!queue.cancelled.contains(seq) ? JobStatus::Done
-                                 : queue.failed.contains(seq)   ? JobStatus::Failed
-                                                                : JobStatus::Cancelled);
+        return report.status == (queue.purged.contains(seq)       ? JobStatus::Purged
+                                 : !queue.cancelled.contains(seq) ? JobStatus::Done
+                                 : queue.failed.contains(seq)     ? JobStatus::Failed
+                                                                  : JobStatus::Cancelled);
     messaging::Job record = job->record ? *job->record : messaging::Job();
     record.suspicion = report.job.suspicion; // clients do not see these, so a forwarded report lacks them
     record.due = report.job.due;

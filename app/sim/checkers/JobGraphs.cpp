@@ -26,7 +26,8 @@ void JobGraphs::onGraphAnswered(const ClusterView&, const std::vector<replica::A
 void JobGraphs::onCommand(const raft::Entry& entry, const messaging::Batch& batch)
 {
     for (const messaging::Order& order : batch.orders) {
-        if (const auto* set = std::get_if<messaging::SetQueue>(&order); set != nullptr && !set->rule)
+        if (const auto* set = std::get_if<messaging::SetQueue>(&order);
+            set != nullptr && !set->rule && !set->dropsPosition)
             forgottenAt_[set->queue] = entry.index;
     }
     std::set<std::string> ids;

@@ -60,6 +60,16 @@ void recordJob(ModelQueue& queue, const messaging::Job& next, queues::JobTotals&
     job.record = std::make_shared<const messaging::Job>(next);
 }
 
+void notePurges(ModelQueue& queue, const messaging::JobChange& change)
+{
+    for (const auto& [seq, job] : queue.open) {
+        if ((change.anew && seq <= change.through) || std::ranges::count(change.dropped, seq) > 0)
+            queue.purged.insert(seq);
+    }
+    if (change.anew)
+        queue.position = change.through;
+}
+
 void changeJobs(ModelQueue& queue, const messaging::JobChange& change)
 {
     queues::JobTotals totals = queue.totals;
@@ -67,6 +77,8 @@ void changeJobs(ModelQueue& queue, const messaging::JobChange& change)
         const std::size_t purged =
             std::erase_if(queue.open, [&](const auto& job) { return job.first <= change.through; });
         totals.dropped += change.sent > 0 ? purged : 0; // a purge from before an upgrade counts none
+    }
+    if (change.anew && change.through > queue.position) {
         std::erase_if(queue.cancelled, [&](Seq seq) { return seq <= change.through; });
         queue.purgedThrough = change.through;
     }
@@ -187,13 +199,35 @@ ModelQueue& JobModel::create(const std::string& name, LogIndex index)
 void JobModel::forget(const std::string& name, LogIndex index)
 {
     ModelQueue& queue = edit(name, index);
-    queue.groups = std::exchange(queue, {}).groups;
+    const ModelQueue former = std::exchange(queue, {});
+    queue.groups = former.groups;
+    if (former.position) {
+        queue.position = former.position;
+        queue.purgedThrough = former.purgedThrough;
+        queue.purged = former.purged;
+        queue.failed = former.failed;
+        queue.cancelled = {former.cancelled.begin(), former.cancelled.upper_bound(former.position)};
+    }
     queue.groups.dropExceptions();
     purgePredecessors(name, lastSeq(), index);
-    for (Seq seq(1); seq <= lastSeq(); ++seq) {
+    for (Seq seq = queue.position.next(); seq <= lastSeq(); ++seq) {
         if (message(seq).recipient == name && !removed_.contains(seq))
             addJob(queue, seq);
     }
+}
+
+void JobModel::dropPosition(const std::string& name, LogIndex index)
+{
+    ModelQueue& queue = edit(name, index);
+    if (queue.exists)
+        return;
+    for (Seq seq(1); seq <= queue.position; ++seq) {
+        if (message(seq).recipient == name && !removed_.contains(seq))
+            addJob(queue, seq);
+    }
+    queue.position = queue.purgedThrough = {};
+    queue.purged.clear();
+    queue.cancelled.clear();
 }
 
 void JobModel::remove(Seq seq, LogIndex index)
@@ -273,7 +307,7 @@ void JobModel::tell(const messaging::JobNote& note, LogIndex index)
         history.attempts.erase(history.attempts.begin() + 1);
 }
 
-void JobModel::change(const messaging::JobChange& change, UnixTime stamp, LogIndex index)
+void JobModel::change(const messaging::JobChange& change, const messaging::Batch& batch, LogIndex index)
 {
     // A job that is open again because its queue was removed does not get its unique name back by the change
     // that creates the queue.
@@ -286,6 +320,7 @@ void JobModel::change(const messaging::JobChange& change, UnixTime stamp, LogInd
         addJob(queue, seq);
         queue.open[seq].isRerun = true;
         queue.cancelled.erase(seq);
+        queue.purged.erase(seq);
         editHistory(seq, index).progress.clear();
     }
     for (const messaging::JobNote& note : change.notes) {
@@ -306,8 +341,10 @@ void JobModel::change(const messaging::JobChange& change, UnixTime stamp, LogInd
         if (job->is(JobState::Leased) && std::ranges::any_of(named, replaces))
             replaced.push_back(next.seq);
     }
+    if (batch.rules.keepsPurges)
+        notePurges(queue, change);
     changeJobs(queue, change);
-    followInGraph(change, stamp, index);
+    followInGraph(change, batch.stamp, index);
     for (const Seq seq : replaced)
         cancel(seq, index, index.next());
 }
@@ -318,10 +355,12 @@ void JobModel::applyOrders(const messaging::Batch& batch, LogIndex index)
         if (const auto* set = std::get_if<messaging::SetQueue>(&order)) {
             if (set->rule)
                 create(set->queue, index).rule = *set->rule;
+            else if (set->dropsPosition)
+                dropPosition(set->queue, index);
             else
                 forget(set->queue, index);
         } else if (const auto* jobs = std::get_if<messaging::JobChange>(&order)) {
-            change(*jobs, batch.stamp, index);
+            change(*jobs, batch, index);
         } else if (const auto* plan = std::get_if<messaging::SetSchedule>(&order)) {
             if (plan->schedule)
                 create(plan->queue, index).schedules[plan->name] = *plan->schedule;

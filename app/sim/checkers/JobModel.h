@@ -67,7 +67,9 @@ struct ModelQueue
     std::map<std::string, std::pair<std::uint64_t, std::uint64_t>> ends;
     std::map<std::string, messaging::Schedule> schedules;
     GroupModel groups;
-    Seq purgedThrough;
+    std::set<Seq> purged;
+    Seq purgedThrough; ///< by a release before 2.0, which notes no purged jobs
+    Seq position;      ///< of the last purge by a later release; it outlasts the queue
 
     GroupRule ruleOf(const std::string& group) const { return groups.ruleOf(group, rule); }
     std::size_t leasedIn(const std::string& group) const;
@@ -120,11 +122,12 @@ private:
     void cancel(Seq seq, LogIndex index, LogIndex from);
     ModelQueue& edit(const std::string& queue, LogIndex index);
     ModelQueue& create(const std::string& queue, LogIndex index);
-    void change(const messaging::JobChange& change, UnixTime stamp, LogIndex index);
+    void change(const messaging::JobChange& change, const messaging::Batch& batch, LogIndex index);
     void tell(const messaging::JobNote& note, LogIndex index);
     messaging::JobHistory& editHistory(Seq seq, LogIndex index);
-    /// Forgets the queue, so that all its kept messages are open again.
+    /// Forgets the queue, so that its kept messages after its position are open again.
     void forget(const std::string& queue, LogIndex index);
+    void dropPosition(const std::string& queue, LogIndex index);
     void remove(Seq seq, LogIndex index);
 
     // --- JobModelGraphs.cpp ---

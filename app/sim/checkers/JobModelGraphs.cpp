@@ -21,7 +21,7 @@ void ModelJob::follow(const ModelWait& next)
     due = changes && !isRetimed ? std::max(due, received) : due;
 }
 
-/// Of a job that is settled, only its history says whether it was done before a purge.
+/// Of a job that is settled, only its history says whether it was done before a purge by an earlier release.
 LinkState JobModel::stateOf(Seq seq, LogIndex index) const
 {
     if (!seq || removed_.contains(seq))
@@ -31,6 +31,8 @@ LinkState JobModel::stateOf(Seq seq, LogIndex index) const
         return job->is(JobState::Dead) ? LinkState::Dead : LinkState::Open;
     if (queue.cancelled.contains(seq))
         return queue.failed.contains(seq) ? LinkState::Failed : LinkState::Cancelled;
+    if (queue.purged.contains(seq))
+        return LinkState::Purged;
     const std::vector<messaging::Attempt>& attempts = history(seq, index).attempts;
     const bool isDone =
         attempts.empty() ? seq > queue.purgedThrough : attempts.back().outcome == messaging::outcomes::done;

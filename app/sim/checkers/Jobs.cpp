@@ -77,11 +77,22 @@ void Jobs::checkOffer(const std::string& queue, LogIndex index)
     }
 }
 
+void Jobs::checkRemoval(const std::string& queue, LogIndex index)
+{
+    for (const auto& [seq, job] : model().at(queue, index).open) {
+        if (settled_.contains({queue, seq}))
+            fail("entry ", index, " removes ", queue, ", so that its settled seq ", seq, " waits again");
+    }
+}
+
 void Jobs::onCommand(const raft::Entry& entry, const messaging::Batch& batch)
 {
     for (const messaging::Order& order : batch.orders) {
         if (const auto* offer = std::get_if<messaging::JobOffer>(&order))
             checkOffer(offer->queue, entry.index);
+        if (const auto* set = std::get_if<messaging::SetQueue>(&order);
+            set != nullptr && !set->rule && batch.rules.keepsPurges)
+            checkRemoval(set->queue, entry.index);
     }
     for (const std::string_view encoded : batch.messages) {
         const std::string msgId(messaging::decodeMessage(encoded)->msgId);

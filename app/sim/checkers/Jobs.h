@@ -40,6 +40,7 @@ private:
     void onChange(const ClusterView& cluster, const Step& step) override;
     void checkSettled(const Step& step);
     void checkOffer(const std::string& queue, LogIndex index);
+    void checkRemoval(const std::string& queue, LogIndex index);
     void checkLeases(const Step& step);
     void checkEnd(const ClusterView& cluster, const LeaseName& lease);
 

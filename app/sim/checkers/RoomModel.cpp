@@ -41,7 +41,7 @@ std::string RoomModel::needOf(Seq seq, LogIndex index, UnixTime latest) const
     if (const auto tenure = retained.find(committed_.idAt(seq));
         tenure != retained.end() && tenure->second.until > index)
         return "it is retained";
-    bool hasConsumer = queue.exists;
+    bool hasConsumer = queue.exists || seq <= queue.position;
     for (const auto& [inbox, cursor] : at(index).cursors) {
         if (message.recipient != inbox && message.recipient != "all")
             continue;

@@ -40,8 +40,10 @@ std::optional<Refusal> readJobName(const JsonValue& id, const JsonValue& idSpace
 
 void writeState(JsonWriter& json, messaging::JobStatus status)
 {
-    json.field("state", statusNames[static_cast<std::size_t>(std::min(status, messaging::JobStatus::Done))]);
-    if (status == messaging::JobStatus::Failed)
+    const bool hasFailed = status == messaging::JobStatus::Failed;
+    json.field("state",
+               statusNames[static_cast<std::size_t>(hasFailed ? messaging::JobStatus::Done : status)]);
+    if (hasFailed)
         json.field("failed", true);
 }
 

@@ -14,14 +14,14 @@ namespace dsmsg::api {
 
 /// The names of the values of messaging::JobStatus, in their order.
 inline constexpr std::array<std::string_view, messaging::allStatuses> statusNames{
-    "ready", "delayed", "blocked", "leased", "dead", "cancelled", "done", "failed"};
+    "ready", "delayed", "blocked", "leased", "dead", "cancelled", "done", "failed", "purged"};
 
 std::optional<Refusal> readJobName(const http::Query& query, queues::JobName& name);
 std::optional<Refusal> readJobName(const JsonValue& id, const JsonValue& idSpace, const JsonValue& seq,
                                    const HttpLimits& limits, queues::JobName& name);
 
 // These write members into an object that is open.
-/// A failed job has the state "done" and a flag, because programs know no further state.
+/// A failed job has the state "done" and a flag.
 void writeState(JsonWriter& json, messaging::JobStatus status);
 void writeCounts(JsonWriter& json, const queues::QueueSummary& queue);
 /// Writes the health of an endpoint. `queue` must be the queue of an endpoint.

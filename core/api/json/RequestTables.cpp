@@ -20,7 +20,7 @@ namespace forms = messaging::forms;
 
 // clang-format off
 constexpr Field ofQueueChange[]{
-    {1, "from", member<&queues::ChangeQueue::fromFirst>, forms::oneOf("now|first"), Give, V1_0, "where a new filter starts: now, or at the first stored message"},
+    {1, "from", member<&queues::ChangeQueue::fromFirst>, forms::oneOf("now|first"), Give, V1_0, "where a new filter starts: now, or at the first stored message. With first, a removed queue runs its stored jobs again"},
 };
 constexpr Field ofScheduleChange[]{
     {1, "name", member<&queues::ChangeSchedule::name>, forms::name, Give, V1_0},

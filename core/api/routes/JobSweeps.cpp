@@ -3,6 +3,7 @@
 // The operators' routes that change many jobs of a queue (QUEUES.md): revive, purge, cancel and rerun them.
 #include <array>
 
+#include "core/api/QueryFlag.h"
 #include "core/api/json/QueueJson.h"
 #include "core/api/routes/Handlers.h"
 #include "core/api/routes/Queue.h"
@@ -96,10 +97,10 @@ std::optional<Refusal> readJobsChange(const Request& request, const Caller& call
         return Refusal{
             400, change.cancels
                      ? "the state of jobs to cancel must be ready, delayed, blocked, leased, dead or failed"
-                     : "the state of jobs to rerun must be dead, failed, cancelled or done"};
+                     : "the state of jobs to rerun must be dead, failed, cancelled, purged or done"};
     if (!change.labels.areGiven() && change.status != JobStatus::Failed)
         return Refusal{400, R"(select the jobs by name, by ref, or by the state "failed")"};
-    return std::nullopt;
+    return change.status ? unlessListed(*change.status, change.labels) : std::nullopt;
 }
 
 } // namespace
@@ -109,6 +110,13 @@ std::optional<Refusal> readLabels(const Query& query, queues::JobLabels& labels)
     labels = {std::string(query.find("name").value_or("")), std::string(query.find("ref").value_or(""))};
     const auto refusal = emptySelector("name", query.find("name").has_value(), labels.name);
     return refusal ? refusal : emptySelector("ref", query.find("ref").has_value(), labels.ref);
+}
+
+std::optional<Refusal> unlessListed(messaging::JobStatus status, const queues::JobLabels& labels)
+{
+    if (status != messaging::JobStatus::Purged || labels.name.empty() || !labels.ref.empty())
+        return std::nullopt;
+    return Refusal{400, "purged jobs are not listed by name; select them by ref, or list all purged jobs"};
 }
 
 void reviveJobs(const Request& request, const Caller& caller)
@@ -146,9 +154,14 @@ void purgeQueue(const Request& request, const Caller& caller)
         return caller.refuse({400, "name and ref select only dead jobs; add only=dead, or cancel the jobs"});
     if (const auto refusal = emptySelector("reason", reason.has_value(), purge.reason))
         return caller.refuse(*refusal);
+    bool removes = false;
+    if (const auto refusal = query ? readQueryFlag(*query, "forget", removes) : std::nullopt)
+        return caller.refuse(*refusal);
+    if (only && removes)
+        return caller.refuse({400, "forget removes the queue with all its jobs; leave only out"});
     if (only)
         purge.what = queues::PurgeQueue::What::Dead;
-    else if (query && query->find("forget") == "true")
+    else if (removes)
         purge.what = queues::PurgeQueue::What::Queue;
     caller.administer(request, std::move(purge), CountedAs{"settled"});
 }

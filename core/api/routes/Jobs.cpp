@@ -103,7 +103,9 @@ std::optional<Refusal> readJobListing(const Request& request, const HttpLimits& 
     if (!status)
         return Refusal{
             400,
-            "state must be ready, delayed, blocked, leased, dead, cancelled, done or failed; with name or ref it may be left out"};
+            "state must be ready, delayed, blocked, leased, dead, cancelled, done, failed or purged; with name or ref it may be left out"};
+    if (auto refusal = unlessListed(*status, asked.labels))
+        return refusal;
     const QByteArray after = QByteArray::fromStdString(std::string(query->find("after").value_or("")));
     if (QByteArray::fromHex(after).toHex() != after)
         return Refusal{400, "after must be next_after from the previous page"};

@@ -72,6 +72,8 @@ inline std::optional<Refusal> readLimit(const Query& query, const HttpLimits& li
 
 /// Reads the parameters `name` and `ref`.
 std::optional<Refusal> readLabels(const Query& query, queues::JobLabels& labels);
+/// Refuses to select jobs of which the queue keeps no list.
+std::optional<Refusal> unlessListed(messaging::JobStatus status, const queues::JobLabels& labels);
 
 /// Reads how a list of queues or of endpoints is searched, sorted and paged.
 std::optional<Refusal> readListing(const Request& request, const HttpLimits& limits,

@@ -86,8 +86,8 @@ std::optional<Refusal> readChange(const Request& request, const Caller& caller, 
     if (!refusal)
         refusal = readRecords(request.body, caller.limits(),
                               {targetOf(change.rule), {{requests::queueChange, &change}, &options}});
-    if (!refusal && options.any() && !change.setsFilter())
-        return Refusal{400, "from sets where a filter starts; give the filter, too"};
+    if (!refusal && options.any() && !change.fromFirst && !change.setsFilter())
+        return Refusal{400, "from: now sets where a filter starts; give the filter, too"};
     return refusal;
 }
 

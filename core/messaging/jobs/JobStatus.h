@@ -16,13 +16,14 @@ enum class JobStatus : std::uint8_t
     Leased,
     Dead,
     Cancelled,
-    Done,  ///< or purged
-    Failed ///< its worker has ended it with a failure
+    Done,
+    Failed, ///< its worker has ended it with a failure
+    Purged  ///< it was open when a purge discarded it
 };
 
 /// The states before this one are those of open jobs.
 inline constexpr std::size_t openStatuses = static_cast<std::size_t>(JobStatus::Cancelled);
-inline constexpr std::size_t allStatuses = static_cast<std::size_t>(JobStatus::Failed) + 1;
+inline constexpr std::size_t allStatuses = static_cast<std::size_t>(JobStatus::Purged) + 1;
 
 /// Bit n stands for the JobStatus with the value n.
 using StatusSet = std::bitset<allStatuses>;

@@ -85,12 +85,15 @@ struct QueueRule
     static const Table table;
 };
 
-/// Replaces the rule of a queue; without one, the cluster forgets the queue, and the next take begins with
-/// the first message that is kept.
+/// Replaces the rule of a queue; without one, the cluster forgets the queue, and the next take begins
+/// after its last purge.
 struct SetQueue
 {
     std::string queue;
     std::optional<QueueRule> rule;
+    /// Without a rule: forgets the purges instead, unless the queue exists. The next take then begins with
+    /// the first message that is kept.
+    bool dropsPosition = false;
     bool operator==(const SetQueue&) const = default;
 };
 

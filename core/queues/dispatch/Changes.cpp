@@ -15,10 +15,12 @@ std::optional<Error> cannotChange(JobStatus status)
                      "(--running)"};
     if (status == JobStatus::Failed)
         return Error{Error::Kind::Refused, "this job has failed; to run it again, use rerun"};
-    if (status == JobStatus::Done || status == JobStatus::Cancelled)
-        return Error{Error::Kind::Refused, std::string("this job is ") +
-                                               (status == JobStatus::Done ? "done" : "cancelled") +
-                                               "; to run it again, use rerun"};
+    if (status > JobStatus::Dead) {
+        const std::string state = status == JobStatus::Done     ? "done"
+                                  : status == JobStatus::Purged ? "purged"
+                                                                : "cancelled";
+        return Error{Error::Kind::Refused, "this job is " + state + "; to run it again, use rerun"};
+    }
     return std::nullopt;
 }
 

@@ -101,23 +101,23 @@ void QueueInspector::addHistory(const std::string& queue, Seq seq, JobReport& re
 {
     report.awaited = awaitedBy(queues_.graph(), report, seq);
     report.history = queues_.ledger().histories().find(queue, seq);
-    if (report.status < JobStatus::Done)
+    if (report.status != JobStatus::Done && report.status != JobStatus::Failed)
         report.history.result.clear(); // of an earlier run
-    if (const QueueHead* head = report.status == JobStatus::Done ? queues_.ledger().find(queue) : nullptr)
-        report.job.attempts = attemptsOfDone(*head, seq, report.history);
 }
 
 /// Fills in everything except the message and the history.
 JobReport QueueInspector::report(const TrackedQueue& queue, Seq seq) const
 {
     JobReport report;
-    if (const QueueHead* head = queues_.ledger().find(queue.name))
-        report.job = queues_.ledger().job(*head, seq).value_or(Job());
     const auto indexed = queues_.index().job(queue, seq);
     if (!indexed) {
-        report.status = messaging::settledStatusOf(report.job);
+        JobEnd end = queues_.ledger().endOf(queue.name, seq);
+        report.status = end.status;
+        report.job = std::move(end.job);
         return report;
     }
+    if (const QueueHead* head = queues_.ledger().find(queue.name))
+        report.job = queues_.ledger().job(*head, seq).value_or(Job());
     report.status = indexed->status;
     if (report.status != JobStatus::Dead)
         report.due = indexed->due;

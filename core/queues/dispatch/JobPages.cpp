@@ -105,7 +105,9 @@ Result<JobPage> QueueInspector::settledPage(const TrackedQueue& queue, const Sho
     std::size_t bytes = 0;
     for (std::size_t budget = queues_.limits().slice / 4 + 1;
          budget > 0 && page.jobs.size() < request.limit;) {
-        const Seq next = request.status == JobStatus::Done
+        const Seq next = request.status == JobStatus::Purged
+                             ? (request.backwards ? place.previous() : place.next())
+                         : request.status == JobStatus::Done
                              ? ledger.nextMaybeDone(*head, place, request.backwards)
                              : ledger.nextMaybeCancelled(*head, place, request.backwards, budget);
         if (isOutside(next))

@@ -51,7 +51,7 @@ std::optional<JobStatus> JobSearch::selected(Seq seq) const
     const auto open = queues_.index().job(queue_, seq);
     if ((!open && (head_ == nullptr || seq <= head_->beganAfter)) || !hasLabels(queues_, seq, labels_))
         return std::nullopt;
-    const JobStatus status = open ? open->status : messaging::settledStatusOf(ledger.job(*head_, seq));
+    const JobStatus status = open ? open->status : ledger.endOf(queue_.name, seq).status;
     return statuses_[static_cast<std::size_t>(status)] ? std::optional(status) : std::nullopt;
 }
 

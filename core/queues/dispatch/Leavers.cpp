@@ -2,8 +2,18 @@
 #include "core/queues/dispatch/Leavers.h"
 
 #include "core/messaging/owners/OwnerNames.h"
+#include "core/queues/dispatch/QueueRemoval.h"
 
 namespace dsmsg::queues {
+
+namespace {
+
+bool hasHadJobs(const QueueHead& queue)
+{
+    return queue.leases != 0 || queue.totals != JobTotals();
+}
+
+} // namespace
 
 bool Leavers::outlastsPurge(const Owner& leaver, const Thing& thing) const
 {
@@ -17,7 +27,7 @@ bool Leavers::outlastsPurge(const Owner& leaver, const Thing& thing) const
         return !cursor || !filter || (!*filter && cursor->value_or(Seq()));
     }
     const QueueHead* queue = batch_.ledger().find(thing.name);
-    return queue != nullptr && !queue->rule.filter && (queue->leases != 0 || queue->totals != JobTotals());
+    return queue != nullptr && !queue->rule.filter && hasHadJobs(*queue);
 }
 
 bool Leavers::decide(const Owner& leaver, const Thing& thing)
@@ -44,11 +54,17 @@ bool Leavers::decide(const Owner& leaver, const Thing& thing)
     Decision& decision = batch_.decision(thing.name);
     if (!decision.isUndisturbed())
         return false;
+    if (isPurged) {
+        // Messages after its reach may be those of the name's next owner.
+        if (const QueueHead* queue = decision.head)
+            removeQueue(batch_, decision, hasHadJobs(*queue) ? queue->reach : Seq());
+        else
+            batch_.setRule(decision, std::nullopt);
+        return true;
+    }
     const messaging::TokenPtr heir = batch_.machine().access()->named(leaver.heir);
-    batch_.setRule(decision, isPurged ? std::nullopt
-                                      : QueueKinds::handedOver(decision.rule(), heir && heir->administers()
-                                                                                    ? std::string()
-                                                                                    : leaver.heir));
+    batch_.setRule(decision, QueueKinds::handedOver(
+                                 decision.rule(), heir && heir->administers() ? std::string() : leaver.heir));
     return true;
 }
 

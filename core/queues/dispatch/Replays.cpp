@@ -67,8 +67,8 @@ Result<void> Replays::replayMessages(Decision& decision, ReviveJobs& request)
             continue;
         if (const auto open = batch_.index().job(*decision.tracked, stored.seq)) {
             replayIfFailed(decision, *open, request);
-        } else if (!batch_.jobOf(decision, stored.seq) &&
-                   batch_.ledger().histories().has(request.queue, stored.seq)) { // it was delivered
+        } else if (batch_.ledger().histories().has(request.queue, stored.seq) &&
+                   batch_.ledger().endOf(request.queue, stored.seq).status == JobStatus::Done) {
             batch_.reopen(decision, stored, batch_.time().stamp);
             ++sweep.jobs;
         }

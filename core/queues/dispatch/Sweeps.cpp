@@ -2,6 +2,7 @@
 #include "core/queues/dispatch/Sweeps.h"
 
 #include "core/queues/dispatch/JobSearch.h"
+#include "core/queues/dispatch/QueueRemoval.h"
 
 namespace dsmsg::queues {
 
@@ -37,12 +38,10 @@ Result<Reply> Sweeps::serve(const PurgeQueue& request)
         return Reply{When::NextBatch};
     if (request.what == PurgeQueue::What::All)
         return purgeAll(decision);
-    if (request.what == PurgeQueue::What::Queue) {
-        batch_.setRule(decision, std::nullopt);
-        return Reply{When::Applied, JobCount{decision.head != nullptr ? 1U : 0U}};
-    }
     if (decision.head == nullptr)
         return Reply{When::Now, JobCount{}};
+    if (request.what == PurgeQueue::What::Queue)
+        return remove(decision);
     return sweepDead(request, [&](const Job& dead) { batch_.drop(decision, dead.seq); });
 }
 
@@ -58,6 +57,16 @@ Result<Reply> Sweeps::purgeAll(Decision& decision)
     decision.isExclusive = decision.change.anew = true;
     decision.change.through = batch_.machine().applied().lastSeq;
     decision.change.sent = totals.done + totals.dropped + decision.tracked->open();
+    return Reply{When::Applied, JobCount{decision.tracked->open()}};
+}
+
+Result<Reply> Sweeps::remove(Decision& decision)
+{
+    if (const auto prepared = batch_.prepare(decision); !prepared)
+        return prepared.error();
+    if (!decision.tracked->current) // the answer needs the exact number of jobs
+        return Reply{When::NextBatch};
+    removeQueue(batch_, decision, batch_.machine().applied().lastSeq);
     return Reply{When::Applied, JobCount{decision.tracked->open()}};
 }
 

@@ -23,6 +23,7 @@ public:
 
 private:
     Result<Reply> purgeAll(Decision& decision);
+    Result<Reply> remove(Decision& decision);
     /// Calls `change` for the dead jobs that the request selects, as many as this batch has room for.
     template <class Request, class Change>
     Result<Reply> sweepDead(Request request, const Change& change);

@@ -3,7 +3,7 @@
 
 namespace dsmsg::queues {
 
-/// A queue that ever had a job stays: forgetting it would run its kept messages again.
+/// A queue that ever had a job stays, with its totals.
 bool UnusedQueues::isUnused(const QueueHead& queue) const
 {
     static const QueueRule defaults;

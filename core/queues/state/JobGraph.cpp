@@ -126,14 +126,14 @@ std::optional<Seq> JobGraph::successorAfter(Seq predecessor, Seq after) const
 LinkState JobGraph::stateIn(const std::string& queue, Seq seq) const
 {
     const QueueHead* head = ledger_.find(queue);
-    if (head == nullptr)
-        return LinkState::Open;
-    if (const auto record = ledger_.job(*head, seq))
+    if (const auto record = head != nullptr ? ledger_.job(*head, seq) : std::nullopt)
         return stateOf(*record);
-    if (ledger_.isOpen(*head, seq, {}))
+    if (head != nullptr ? ledger_.isOpen(*head, seq, {}) : seq > ledger_.removedThrough(queue))
         return LinkState::Open;
-    return attemptsOfDone(*head, seq, ledger_.histories().find(queue, seq)) > 0 ? LinkState::Done
-                                                                                : LinkState::Purged;
+    const JobEnd end = ledger_.endOf(queue, seq);
+    if (end.job.state == JobState::Cancelled)
+        return stateOf(end.job);
+    return end.status == JobStatus::Done && end.job.attempts > 0 ? LinkState::Done : LinkState::Purged;
 }
 
 std::string JobGraph::whyHeld(const Successor& job) const

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // A queue has two lists: its jobs by seq, and its marks, 64 seqs in a row. DoneTimes adds two more,
-// JobOutcomes.cpp one, and QueueTraits::listsAttempts one of the last attempts.
+// JobOutcomes.cpp and JobEnds.cpp one each, and QueueTraits::listsAttempts one of the last attempts.
 #include "core/queues/state/JobLedger.h"
 
 #include <algorithm>
@@ -30,12 +30,15 @@ Result<void> JobLedger::load(const std::vector<messaging::StatePart>& parts)
         follow(heads_.try_emplace(name, QueueHead{name}).first->second);
     auto loaded = rows_.load([this](std::uint64_t number, std::string_view head) {
         CborReader reader(head);
+        if (reader.skipNull()) // the rows belong to the PurgeTable
+            return reader.finished();
         const QueueHead queue = readQueueHead(reader, number);
         const auto [place, isNew] = heads_.try_emplace(queue.name, queue);
         listFilters(place->second);
         return reader.finished() && isNew;
     });
     histories_.load();
+    purges_.load();
     return loaded;
 }
 
@@ -164,6 +167,8 @@ QueueHead* JobLedger::open(const std::string& name, bool paged)
         return nullptr;
     QueueHead& queue = heads_.try_emplace(name, QueueHead{name}).first->second;
     headChanges_ += isNew ? 1U : 0U;
+    if (isNew)
+        queue.through = queue.reach = purges_.position(name);
     if (isNew && !paged)
         legacy_.set({name, queue.rule});
     if (paged && queue.number == 0 && withLines(queue) == nullptr)
@@ -237,6 +242,7 @@ void JobLedger::forget(const std::string& queue)
     else
         rows_.drop(found->second.number);
     tallies_.forget(queue);
+    purges_.keepOnlyOwn(queue);
     unlistFilters(found->second);
     changed_.erase(queue);
     heads_.erase(found);
@@ -274,6 +280,7 @@ bool JobLedger::reopen(QueueHead& queue, Seq seq)
     put(queue, {.seq = seq, .note = {}});
     doneTimes_.erase(queue.number, seq);
     histories_.reopened(queue.name, seq);
+    noteRerun(queue, seq);
     return true;
 }
 
@@ -284,7 +291,11 @@ void JobLedger::beginAnew(QueueHead& queue, const JobChange& change)
         if (job->state == JobState::Cancelled)
             replaced.push_back(*job);
     }
-    rows_.drop(std::exchange(queue.number, rows_.open()));
+    if (rules_.keepsPurges)
+        purges_.add({std::max(queue.through, change.through), 0, queue, takesOwnName(queue)});
+    else
+        rows_.drop(queue.number);
+    queue.number = rows_.open();
     for (const Job& job : replaced)
         put(queue, job);
     if (queue.historiesAfter)
@@ -320,6 +331,8 @@ std::vector<Seq> JobLedger::changeRows(QueueHead& queue, const JobChange& change
             noteDone(seq, {});
             if (seqs == &change.dropped) {
                 ++queue.totals.dropped;
+                if (rules_.keepsPurges)
+                    notePurged(queue, seq);
                 continue;
             }
             if (record && !timed.contains(seq))
@@ -386,10 +399,15 @@ void JobLedger::put(const QueueHead& queue, const Job& job)
     rows_.put(rows_.key(queue.number, recordList, job.seq.value), writer_.buffer());
 }
 
+void JobLedger::eraseRecord(const QueueHead& queue, Seq seq)
+{
+    rows_.erase(rows_.key(queue.number, recordList, seq.value));
+}
+
 void JobLedger::settle(QueueHead& queue, Seq seq, bool recorded)
 {
     if (recorded)
-        rows_.erase(rows_.key(queue.number, recordList, seq.value));
+        eraseRecord(queue, seq);
     if (seq <= queue.through)
         return;
     std::string bits;
@@ -412,6 +430,10 @@ void JobLedger::dropPassedMarks(const QueueHead& queue)
 void JobLedger::removed(const std::string& recipient, Seq seq)
 {
     histories_.removed(seq);
+    if (purges_.wasUsed()) {
+        eraseEnd(recipient, seq);
+        matchOnce(recipient, [&](const QueueHead& queue) { eraseEnd(queue.name, seq); });
+    }
     if (const auto own = heads_.find(recipient); own != heads_.end() && !own->second.rule.filter)
         removed(own->second, seq);
     matchOnce(recipient, [&](QueueHead& queue) { removed(queue, seq); });

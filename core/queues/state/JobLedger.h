@@ -17,11 +17,19 @@
 #include "core/queues/state/JobHistories.h"
 #include "core/queues/state/JobOptionTable.h"
 #include "core/queues/state/JobTallies.h"
+#include "core/queues/state/PurgeTable.h"
 #include "core/queues/state/QueueHead.h"
 #include "core/queues/state/QueueRows.h"
 #include "core/queues/state/compat/LegacyQueues.h"
 
 namespace dsmsg::queues {
+
+/// How a job has ended.
+struct JobEnd
+{
+    JobStatus status = JobStatus::Done;
+    Job job{}; ///< the record of a cancelled or failed job; of a done one, only attemptsOfDone()
+};
 
 class JobLedger
 {
@@ -61,6 +69,13 @@ public:
     std::optional<Job> jobAfter(const QueueHead& queue, Seq after) const;
     /// Whether the message waits, is leased, or is dead. `key`: the message's key.
     bool isOpen(const QueueHead& queue, Seq seq, std::string_view key) const;
+    /// Of a job that is not open, also if its queue was purged or removed.
+    JobEnd endOf(std::string_view queue, Seq seq) const;
+    /// Up to here, the messages to a removed queue are settled. 0: the queue exists, or has no position.
+    Seq removedThrough(std::string_view queue) const;
+    /// Whether the queue's name would have the same jobs after its removal, so that it needs its position.
+    bool takesOwnName(const QueueHead& queue) const;
+    const PurgeTable& purges() const { return purges_; }
     /// The nearest seq after `from`, or before it, that may be a done job; 0: there is none.
     Seq nextMaybeDone(const QueueHead& queue, Seq from, bool backwards) const;
     /// The same for a cancelled job. The search ends where it has used up `budget`, one for each record.
@@ -88,6 +103,7 @@ public:
     /// Makes a settled job wait. False: it is open.
     bool reopen(QueueHead& queue, Seq seq);
     void forget(const std::string& queue);
+    void dropPosition(std::string_view queue) { purges_.erase(queue); }
     void removed(const std::string& recipient, Seq seq);
 
     /// A queue in which a job has expired since the last call; empty: none.
@@ -122,10 +138,20 @@ private:
     /// `record`: the message's Job. `through`: the position before the change that is being applied.
     bool isOpen(const QueueHead& queue, Seq seq, const std::optional<Job>& record, Seq through) const;
     void put(const QueueHead& queue, const Job& job);
+    void eraseRecord(const QueueHead& queue, Seq seq);
     void settle(QueueHead& queue, Seq seq, bool recorded);
     std::uint64_t marks(const QueueHead& queue, Seq seq) const;
     void dropPassedMarks(const QueueHead& queue);
     std::optional<Job> decode(Seq seq, std::string_view value) const;
+
+    // --- JobEnds.cpp ---
+    std::string fateOf(const QueueHead& queue, Seq seq) const;
+    void notePurged(const QueueHead& queue, Seq seq);
+    void noteRerun(const QueueHead& queue, Seq seq);
+    /// As endOf(), by the rows of this head. A job that is open in them is purged.
+    JobEnd endIn(const QueueHead& queue, Seq seq) const;
+    /// Erases what purges have left of a removed message.
+    void eraseEnd(std::string_view queue, Seq seq);
 
     // --- JobOutcomes.cpp ---
     /// An open job gets the record `job`; null: it is done.
@@ -141,8 +167,9 @@ private:
     JobTallies tallies_{rows_};
     DoneTimes doneTimes_{rows_};
     JobHistories histories_{rows_};
+    PurgeTable purges_{rows_};
     /// Those of the command being applied, so an old log replays as it was written.
-    messaging::CommandRules rules_{.keepsHistories = false, .talliesJobs = false};
+    messaging::CommandRules rules_{.keepsHistories = false, .talliesJobs = false, .keepsPurges = false};
     /// The last queue in which an open job has expired, until takeExpiry(). Not replicated.
     std::string expiredIn_;
     LegacyQueues legacy_;

@@ -37,8 +37,8 @@ struct FailureStreak
 struct QueueHead
 {
     std::string name;
-    /// The prefix of its rows; 0: it is in LegacyQueues. A purge of all jobs gives it a new one, which drops
-    /// all rows at once.
+    /// The prefix of its rows; 0: it is in LegacyQueues. A purge of all jobs gives it a new one, and leaves
+    /// the former rows to the PurgeTable.
     std::uint64_t number = 0;
     QueueRule rule{};
     /// The position: up to here, a message without a Job record is settled. It never goes back.

@@ -43,6 +43,7 @@ Result<void> QueueState::load(const std::vector<messaging::StatePart>& parts)
     owners_.load();
     hasLaterMark_ = std::ranges::count(parts, messaging::laterFieldsMark, &messaging::StatePart::key) > 0;
     hasMark12_ = std::ranges::count(parts, messaging::release12Mark, &messaging::StatePart::key) > 0;
+    hasMark20_ = std::ranges::count(parts, messaging::release20Mark, &messaging::StatePart::key) > 0;
     if (hasLaterMark_)
         index_.keepExpiries();
     for (const auto& [name, head] : ledger_.all())
@@ -99,6 +100,13 @@ void QueueState::removed(const messaging::RemovedMessage& message)
 
 bool QueueState::carryOut(const messaging::SetQueue& operation)
 {
+    if (operation.dropsPosition) {
+        if (ledger_.find(operation.queue) == nullptr) {
+            ledger_.dropPosition(operation.queue);
+            index_.drop(operation.queue);
+        }
+        return true;
+    }
     if (!operation.rule) {
         owners_.release(Thing::queue(operation.queue));
         for (const auto& [name, known] : schedules_.of(operation.queue))
@@ -193,6 +201,12 @@ Result<void> QueueState::write()
     if ((options_.hasLabels() || hasOutcomeFlags_ || graph_.wasUsed() || groups_.wasUsed()) &&
         !std::exchange(hasMark12_, true))
         parts.push_back({std::string(messaging::release12Mark), "1"});
+    if (ledger_.purges().wasUsed() && !std::exchange(hasMark20_, true)) {
+        for (const messaging::ReleaseMark& mark : messaging::releaseMarks) {
+            if (mark.release <= Release::V2_0)
+                parts.push_back({std::string(mark.key), "1"});
+        }
+    }
     for (const messaging::StatePart& part : parts) {
         if (auto set = store_.setPart(part); !set)
             return set;

@@ -167,6 +167,7 @@ private:
     /// The same for the release12Mark. `hasOutcomeFlags_`: a job has got a flag that needs it.
     bool hasMark12_ = false;
     bool hasOutcomeFlags_ = false;
+    bool hasMark20_ = false; ///< the same for the release20Mark
 };
 
 /// The IndexedJob::expires of a message that is cancelled instead of handed out: see messaging::Token::reach.

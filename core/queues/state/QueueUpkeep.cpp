@@ -98,6 +98,8 @@ Result<void> QueueState::catchUp(TrackedQueue& queue, messaging::MessageReader& 
         if (auto read = catchUpJobs(queue, *head, through, reader, budget); !read)
             return read;
     }
+    if (const Seq removed = ledger_.removedThrough(queue.name); queue.indexed < removed)
+        index_.indexedThrough(queue, removed, false);
     messaging::PageQuery query;
     query.bytesMax = bytesPerRead;
     if (const QueueHead* head = ledger_.find(queue.name); head != nullptr && head->rule.filter)

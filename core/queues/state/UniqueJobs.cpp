@@ -51,10 +51,12 @@ QueueState::Namesakes QueueState::namesakesOf(const messaging::MessageView& mess
     if (found.queues.empty())
         found.queues.push_back(nullptr);
     const JobOptionTable::Name name = options_.nameOf(unique, message.recipient, message.idSpace);
+    const Seq removed = found.queues.front() == nullptr ? ledger_.removedThrough(message.recipient) : Seq();
     for (auto named = options_.next(name); named && found.jobs.size() < namesakesMax;
          named = options_.next(name, named->seq)) {
-        if (std::ranges::any_of(
-                found.queues, [&](const QueueHead* queue) { return liveJob(queue, named->seq).has_value(); }))
+        if (named->seq > removed && std::ranges::any_of(found.queues, [&](const QueueHead* queue) {
+                return liveJob(queue, named->seq).has_value();
+            }))
             found.jobs.push_back(*named);
         else
             options_.unlist(name, named->seq);

@@ -21,7 +21,9 @@ void QueueReads::await(const queues::ShowJob& request, AnswerTo<queues::ShowJob>
                 {request.queue, {job->job.successor()}, request.principal, request.wait, request.cancelled},
                 answer, end);
         if (job != nullptr && job->status == messaging::JobStatus::Done && job->job.attempts == 0) {
-            job->status = messaging::JobStatus::Cancelled;
+            // An earlier release has purged it, or has done it without a record.
+            job->status = allKnow(Release::V2_0, engine_) ? messaging::JobStatus::Purged
+                                                          : messaging::JobStatus::Cancelled;
             job->job.note = "no attempt is known to have succeeded: the job or its queue was purged";
         }
         if (job == nullptr || job->status >= messaging::JobStatus::Dead || engine_.now() >= end ||

@@ -127,6 +127,7 @@ Hold Holders::bridgeOf(Seq seq, std::string_view recipient) const
 Holders::Claim Holders::ofQueues(const StoredMessage& stored, const Respect& respect) const
 {
     Claim claim;
+    claim.isTaken = stored.seq <= ledger_.removedThrough(stored.message.recipient);
     ledger_.forEachQueueOf(stored.message.recipient, [&](const queues::QueueHead& queue) {
         const bool isLeft = machine_.queues().owners().hasLeavers() && isOrphan(Thing::queue(queue.name));
         claim.isTaken = claim.isTaken || (stored.seq > queue.beganAfter && !isLeft);

@@ -131,7 +131,7 @@ ColumnLayout {
             iconName: "rotate-ccw"
             kind: root.jobState === "failed" ? "primary" : "plain"
             text: qsTr("Run again…")
-            visible: root.mayManage && /^(done|failed|cancelled)$/.test(root.jobState)
+            visible: root.mayManage && /^(done|failed|cancelled|purged)$/.test(root.jobState)
 
             onClicked: root.askToRerun()
         }

@@ -9,11 +9,11 @@ QtObject {
 
     /// The states in which a queue counts its jobs.
     readonly property var states: ["ready", "leased", "delayed", "blocked", "dead"]
-    readonly property var ended: ["done", "failed", "cancelled"]
+    readonly property var ended: ["done", "failed", "cancelled", "purged"]
     /// A queue with ready jobs lacks workers when none has polled it for this long.
     readonly property int idleSeconds: 60
 
-    /// The job's state as in the API, but "failed", "retrying" if it awaits a retry, and "purged" if it is done without an attempt. "": no job.
+    /// The job's state as in the API, but "failed", "retrying" if it awaits a retry, and "purged" also if an earlier release has recorded no success. "": no job.
     function stateOf(job: var): string {
         return job?.failed ? "failed" : job?.retrying ? "retrying" : job?.state === "done" && job.attempts === 0 ? "purged" : job?.state ?? "";
     }

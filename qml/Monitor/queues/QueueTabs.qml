@@ -57,7 +57,7 @@ Item {
                 implicitWidth: implicitContentWidth + leftPadding + rightPadding
                 leftPadding: Theme.s2 + 2
                 rightPadding: Theme.s2 + 2
-                visible: tab.modelData === "all" ? root.named : tab.modelData !== "failed" || tab.open || root.facts.totals?.failed > 0
+                visible: tab.modelData === "all" ? root.named : tab.modelData === "purged" ? tab.open || (!root.named && root.facts.totals?.dropped > 0) : tab.modelData !== "failed" || tab.open || root.facts.totals?.failed > 0
                 text: words.title(tab.modelData) || (tab.modelData === "activity" ? qsTr("Activity") : tab.modelData === "schedules" ? qsTr("Schedules") : qsTr("Settings"))
 
                 Keys.onReturnPressed: tab.clicked()

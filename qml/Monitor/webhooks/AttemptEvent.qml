@@ -109,7 +109,7 @@ ColumnLayout {
 
         ActionButton {
             busy: replay.busy
-            enabled: ["delayed", "dead", "done", "cancelled"].includes(root.attempt.state)
+            enabled: ["delayed", "dead", "done", "cancelled", "purged"].includes(root.attempt.state)
             iconName: "rotate-ccw"
             text: qsTr("Send it again")
 

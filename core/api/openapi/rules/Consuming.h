@@ -41,7 +41,12 @@ Changes the settings that the body names.
 )rules";
 
 inline constexpr std::string_view purge = R"rules(
-Leased jobs are purged too, but their workers are not stopped. `forget` removes the schedules, too.
+Open jobs get the state `purged`, and `settled` counts them. Leased jobs are purged too, but their workers are
+not stopped. Jobs that have ended keep their state through 100 purges of the whole queue. After that, they are
+`purged` unless their history shows a success.
+
+A queue that comes back after `forget` runs only the jobs that were sent since, unless it is created with
+`from: first`.
 )rules";
 
 inline constexpr std::string_view take = R"rules(
@@ -69,8 +74,8 @@ inline constexpr std::string_view settle = R"rules(
 
 inline constexpr std::string_view jobs = R"rules(
 A page may be empty although `more` is true. A failed job has the state `done` and `failed: true`, and is not
-listed with `state=done`. A purge of the whole queue removes its settled jobs from the lists by `name` and by
-`state=failed`.
+listed with `state=done`. A purge of the whole queue removes its jobs from the lists by `name`,
+`state=failed` and `state=cancelled`.
 )rules";
 
 inline constexpr std::string_view jobsChange = R"rules(

@@ -20,7 +20,7 @@ EndpointsQuery = {...Limit, prefix? after?: text, search?: text "a part of the n
     offset?: int "for paging with any sort other than name"}
 Destination = {name url sign: text, secrets: text[] "the current one first", headers: map<text>, pass_headers: text[]}
 AttemptsQuery = {...Limit, after?: text "next of the previous page", failed?: bool, ...JobName}
-EndpointAttempt = {seq: int, msg_id topic: text, id_space: text|null, state: JobState|'cancelled'|'done' "of the event, now",
+EndpointAttempt = {seq: int, msg_id topic: text, id_space: text|null, state: JobState|'cancelled'|'purged'|'done' "of the event, now",
     due: num|null, ...AttemptFacts, answer: ShownAnswer|null}
 Replay = exactly{...JobName, failed?: bool "only the dead events, and those that wait for a retry", since? until?: num}
 )schema";

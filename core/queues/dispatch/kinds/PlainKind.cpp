@@ -2,6 +2,7 @@
 #include "core/queues/dispatch/kinds/PlainKind.h"
 
 #include "core/queues/QueueRights.h"
+#include "core/queues/dispatch/QueueRemoval.h"
 #include "core/queues/dispatch/Transitions.h"
 
 namespace dsmsg::queues {
@@ -24,6 +25,8 @@ Result<Reply> PlainKind::changeRule(Decision& decision, const ChangeQueue& reque
     const QueueRule rule = request.rule.appliedTo(decision.rule());
     if (rule.filter != decision.rule().filter)
         return changeFilter(decision, rule, request.fromFirst);
+    if (request.fromFirst && decision.head == nullptr)
+        dropPosition(batch_, decision);
     batch_.setRule(decision, rule);
     return Reply{When::Applied, rule};
 }
@@ -41,11 +44,13 @@ Result<Reply> PlainKind::changeFilter(Decision& decision, const QueueRule& rule,
                      Error{Error::Kind::Refused,
                            "the queue has jobs or schedules, which a filter change would lose. Settle or "
                            "purge the jobs, and remove the schedules"}};
+    const Seq through = fromFirst ? Seq() : batch_.machine().applied().lastSeq;
     if (decision.head != nullptr)
-        batch_.setRule(decision, std::nullopt);
+        removeQueue(batch_, decision, through);
+    if (fromFirst)
+        dropPosition(batch_, decision);
     batch_.setRule(decision, rule);
-    if (!fromFirst)
-        decision.change.through = batch_.machine().applied().lastSeq;
+    decision.change.through = through;
     return Reply{When::Applied, rule};
 }
 
