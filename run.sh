@@ -128,11 +128,11 @@ first_message() {
     last=$(((follower + 1) % 3))
 
     heading "A first message, sent to a follower, ${cluster_urls[$follower]}"
-    dsmsg send --node "${cluster_urls[$follower]}" --from run.sh --id "$id" --verbose "Hello, cluster!" 2>&1 ||
+    dsmsg send --node "${cluster_urls[$follower]}" --to all --from run.sh --id "$id" --verbose "Hello, cluster!" 2>&1 ||
         fail "the first message was not acknowledged."
 
     heading "The same message again, as after a lost answer, to ${cluster_urls[$last]}"
-    again=$(dsmsg send --node "${cluster_urls[$last]}" --from run.sh --id "$id" --json "Hello, cluster!") ||
+    again=$(dsmsg send --node "${cluster_urls[$last]}" --to all --from run.sh --id "$id" --json "Hello, cluster!") ||
         fail "the repeated message was not answered."
     seq=$(field seq "$again")
     say "seq $seq, duplicate: $(field duplicate "$again")"

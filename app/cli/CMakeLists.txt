@@ -51,6 +51,7 @@ add_library(dsmsg_cli STATIC
   init/Init.cpp init/Machines.cpp init/Machines.h
   messages/GapReport.cpp messages/GapReport.h messages/MessageRemoval.cpp messages/MessageRemoval.h messages/Messages.cpp messages/Tail.cpp
   mqtt/Accounts.cpp mqtt/Accounts.h mqtt/Actions.h mqtt/Admission.cpp mqtt/Admission.h mqtt/BrokerLink.cpp mqtt/BrokerLink.h
+  mqtt/Backlogs.cpp mqtt/Backlogs.h
   mqtt/Changes.cpp mqtt/Configuration.cpp mqtt/Configuration.h mqtt/Import.cpp mqtt/ImportedUsers.cpp mqtt/ImportedUsers.h mqtt/Lists.cpp
   mqtt/DynamicSecurity.cpp mqtt/DynamicSecurity.h mqtt/OrderedRules.cpp mqtt/OrderedRules.h mqtt/Provision.cpp mqtt/FleetFile.cpp mqtt/FleetFile.h
   mqtt/Mqtt.cpp mqtt/NodeSettings.cpp mqtt/NodeSettings.h mqtt/Remote.cpp mqtt/Remote.h mqtt/RetainedReader.cpp mqtt/RetainedReader.h

@@ -5,6 +5,33 @@
 
 namespace dsmsg::drafts {
 
+namespace {
+
+void complete(client::JobOptions& job, const client::JobOptions& common)
+{
+    using Options = client::JobOptions;
+    for (QString Options::*label : {&Options::name, &Options::ref, &Options::summary}) {
+        if ((job.*label).isEmpty())
+            job.*label = common.*label;
+    }
+    if (job.unique.isEmpty()) {
+        job.unique = common.unique;
+        job.replace = job.replace || common.replace;
+    }
+    if (job.after.isEmpty() && !common.after.isEmpty()) {
+        job.after = common.after;
+        job.afterFailure = common.afterFailure;
+    }
+    if (!job.attempts)
+        job.attempts = common.attempts;
+    if (!job.backoff)
+        job.backoff = common.backoff;
+    if (!job.maxTime)
+        job.maxTime = common.maxTime;
+}
+
+} // namespace
+
 client::Draft completed(client::Draft draft, const client::Draft& common, const QString& number)
 {
     for (QString client::Draft::*name :
@@ -20,8 +47,7 @@ client::Draft completed(client::Draft draft, const client::Draft& common, const 
         draft.ttl = common.ttl;
     if (!draft.priority)
         draft.priority = common.priority;
-    if (draft.job.isEmpty())
-        draft.job = common.job;
+    complete(draft.job, common.job);
     if (!draft.delay && !draft.at) {
         draft.delay = common.delay;
         draft.at = common.at;

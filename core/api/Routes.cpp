@@ -39,7 +39,7 @@ constexpr Route routes[] = {
     {Method::Get, "/hooks/{name}", op::checkHookAddress, takeSigned, "Answer a source that checks the hook's address with a verify token",
      "query: {hub.verify_token?: text, hub.challenge?: text}, 200: any @*/*, 403 404 405: Refusal"},
     {Method::Get, "/inbox/{recipient}", op::readInbox, readInbox, "Read the unacknowledged messages of an inbox",
-     "query: {...Limit, ...Wait, ...Consistency}, 200: Inbox", rules::inbox},
+     "query: {...InboxQuery, ...Wait, ...Consistency}, 200: Inbox", rules::inbox},
     {Method::Delete, "/inbox/{recipient}", op::manage, removeInboxCursor, "Remove the cursor of an inbox",
      "200: Cursor, 409: Refusal", rules::cursorRemoval},
     {Method::Post, "/inbox/{recipient}/ack", op::consume, acknowledgeInbox, "Acknowledge all messages up to a seq",

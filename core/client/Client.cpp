@@ -150,6 +150,8 @@ void Client::inbox(const QString& recipient, const InboxQuery& query,
 {
     Call::Request request =
         Route("readInbox").request(recipient, QStringLiteral("limit=%1").arg(query.limit));
+    if (query.after > 0)
+        request.query += QStringLiteral("&after=%1").arg(query.after);
     if (query.wait.count() > 0)
         request.query += QStringLiteral("&wait=") + inSeconds(query.wait);
     ask(readers_, std::move(request), waiting(options_.limits, query.wait),

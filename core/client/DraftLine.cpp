@@ -25,9 +25,9 @@ constexpr std::array<std::string_view, 17> storedOnly{
     "lease",     "attempt",      "expires",          "expires_in", "attempts", "died",  "dead_reason",
     "time_left", "predecessors", "more_predecessors"};
 /// Further members of a job that a queue has listed. In any other line they are unknown.
-constexpr std::array<std::string_view, 13> jobOnly{
-    "state",    "reason", "due",    "worker",     "since",           "cancelling", "history",
-    "progress", "result", "awaits", "successors", "more_successors", "group_limit"};
+constexpr std::array<std::string_view, 15> jobOnly{
+    "state",  "reason", "due",        "worker",          "since",       "cancelling", "history", "progress",
+    "result", "awaits", "successors", "more_successors", "group_limit", "retrying",   "failed"};
 
 /// The send times of a stored message.
 struct Times

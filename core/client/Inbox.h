@@ -14,6 +14,7 @@ struct InboxQuery
 {
     quint32 limit = 50;   ///< messages at most
     Milliseconds wait{0}; ///< up to 60 s: an empty inbox waits so long for a first message
+    quint64 after = 0;    ///< only later messages, to read on without acknowledging
 };
 
 struct InboxPage

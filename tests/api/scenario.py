@@ -117,6 +117,7 @@ def inboxes(s: Session) -> None:
     s.ask("POST /inbox/ann/cursor", {"seq": "last"})
     s.ask("POST /inbox/ann/cursor", {"seq": 1}, 415, headers=TEXT)
     s.ask("GET /inbox/ann?wait=0.01&consistency=local")
+    s.ask("GET /inbox/bob?after=1")
     s.ask("GET /inbox/ann?wait=-1", None, 400)
     s.ask("DELETE /inbox/ann")
     s.ask("DELETE /inbox/ann?seq=1", None, 400)
@@ -289,6 +290,7 @@ def single_jobs(s: Session) -> None:
     s.ask("POST /queue/mail/revive", {"which": "retrying"})
     s.ask("POST /queue/mail/revive", {"reason": "revived"})
     s.ask("DELETE /queue/mail?only=dead&reason=purged")
+    s.ask("GET /queue/mail/jobs?state=purged")
     s.ask("GET /queue/mail")
 
 

@@ -83,7 +83,8 @@ class SendingTest(CommandTest):
 
     def test_wrong_options_are_named(self):
         for words, hint in (
-            ("send --to q --after-failure run x", "needs it"), ("send --after a x", "with --to"),
+            ("send --to q --after-failure run x", "needs it"),
+            ("send --to all --after a x", "with --to"),
             ("send --to q --after= x", "takes the ID"),
             ("job q a --predecessors --cancel", "without other actions"),
             ("job q --state ready --successors", "with one job"),

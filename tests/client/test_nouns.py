@@ -6,6 +6,7 @@ import os
 import pty
 import re
 import select
+import shlex
 import shutil
 
 from cluster import PROGRAMS, await_that, environment_in
@@ -181,36 +182,28 @@ class SlipTest(TeamsTest):
         self.assertEqual([payload for _, payload in self.sent()],
                          [{"a": 1}, [1], "21.5", "[sic]", {"b": 2}, "{}"])
 
-    def test_a_known_name_before_a_value_is_refused(self):
-        self.dsmsg("inbox", "set", "ann", "--rewind", "now")
-        for words in (("payroll", '{"a":1}'), ("payroll", "5200"), ("payroll", "[1,", "2]"),
-                      ("ann", '"hello"'), ("payroll", "{}", "--value"), ("payroll",),
-                      ("payroll", "{a:1}")):
-            done = self.root.dsmsg("send", *words, stdin='{"a":1}', code=2)
-            self.assertIn(f"dsmsg send --to {words[0]} --value", done.stderr)
-        self.assertEqual(self.sent(), [])
-
-    def test_a_text_still_goes_to_everybody(self):
-        texts = ("hello", "world"), ("build", "42"), ("new", "{}"), ("payroll", "ran"), ("payroll",)
-        for words in texts:
-            self.dsmsg("send", *words)
-        self.dsmsg("send", "--to", "all", "payroll", "{}")
+    def test_a_message_without_a_recipient_is_refused_with_the_line_to_type(self):
+        for words in (("payroll", '{"a":1}'), ("new", "it's", "late"), ("--from", "a b", "q", "$x"),
+                      ("all", "--", "-1")):
+            said = self.root.dsmsg("send", *words, code=2).stderr
+            self.dsmsg(*shlex.split(said.partition("Type: dsmsg ")[2]))
+        for words in ("payroll",), (), ("--repeat", "2", "x"), ("--file", "-"):
+            self.assertIn("--to NAME", self.root.dsmsg("send", *words, stdin="x", code=2).stderr)
         self.assertEqual(self.sent(),
-                         [("all", " ".join(words)) for words in (*texts, ("payroll", "{}"))])
+                         [("payroll", {"a": 1}), ("new", "it's late"), ("q", "$x"), ("all", "-1")])
 
-    def test_a_token_that_may_not_look_is_refused_an_object_only(self):
-        blind = self.cluster.token("blind", "send")
-        self.assertIn("looks like", blind.dsmsg("send", "payroll", "{}", code=2).stderr)
-        texts = ("hello", "world"), ("build", "42"), ("result:", "{}"), ("the result", "{}")
-        for words in texts:
-            blind.dsmsg("send", *words, code=0)
-        self.assertIn("not stdin", blind.dsmsg("send", "tick", stdin="{}", code=0).stderr)
-        self.assertEqual(self.sent(), [("all", " ".join(words)) for words in (*texts, ("tick",))])
+    def test_lines_and_rows_need_a_recipient(self):
+        lines = '{"payload":1}\n{"payload":2,"recipient":"payroll"}\n'
+        refused = self.root.dsmsg("send", "--import", "-", "--yes", stdin=lines, code=1)
+        self.assertIn("1 of 2 messages name no recipient", refused.stderr)
+        skipped = self.root.dsmsg("send", "--ndjson", stdin=lines, code=1)
+        self.assertIn("line 1: not sent: no recipient", skipped.stderr)
+        self.assertEqual(self.sent(), [("payroll", 2)])
 
     def test_the_input_of_a_loop_is_left_alone(self):
         lines = ['{"n":1}', '{"n":2}']
         (self.cluster.folder / "lines").write_text("\n".join([*lines, ""]))
-        loop = 'while read -r line; do "$0" send "$line"; done'
+        loop = 'while read -r line; do "$0" send --to all "$line"; done'
         env = environment_in(self.cluster.folder) | {
             "DSMSG_NODES": self.cluster.addresses, "DSMSG_TOKEN": self.root.secret}
         for script in f"cat lines | {loop}", f"{loop} <lines":

@@ -62,9 +62,9 @@ class VerbsTest(CommandTest):
         self.dsmsg("queue edit a/ü --attempts 1")
         self.fail_all("a/ü", "no")
         self.fill("a/ü", 1)
-        self.assertEqual(self.objects("queue purge a/ü --dead")[0]["settled"], 2)
-        self.assertEqual(self.objects("queue purge a/ü")[0]["settled"], 1)
-        self.assertIn("gets them all again", self.dsmsg("queue rm a/ü").stderr)
+        self.assertEqual(self.objects("queue purge a/ü --dead --yes")[0]["settled"], 2)
+        self.assertEqual(self.objects("queue purge a/ü --yes")[0]["settled"], 1)
+        self.assertIn("is removed", self.dsmsg("queue rm a/ü").stdout)
         self.assertFalse(self.queue("a/ü")["exists"])
 
     def test_an_inbox_has_its_verbs(self):
@@ -72,9 +72,9 @@ class VerbsTest(CommandTest):
         self.dsmsg("inbox set ann --rewind start")
         self.assertIn("ann", self.dsmsg("inbox list").stdout)
         self.assertEqual(len(self.objects("inbox show ann")), 2)
-        self.dsmsg("inbox purge ann")
+        self.dsmsg("inbox purge ann --yes")
         self.assertEqual(self.objects("inbox show ann"), [])
-        self.dsmsg("inbox delete ann")
+        self.dsmsg("inbox delete ann --yes")
         self.assertNotIn("ann", self.dsmsg("inboxes").stdout)
 
     def test_the_other_nouns_have_them_too(self):
@@ -85,7 +85,7 @@ class VerbsTest(CommandTest):
              "schedules del q n", "x" * 99),
             ("retention set bob --max-age 90", "retention show bob",
              "retention remove bob", "90 s"),
-            ("retention add --filter a/# --max-age 9", "retention show --filter a/#",
+            ("retention add --filter a/# --max-age 9 --yes", "retention show --filter a/#",
              "retention rm --filter a/#", "a/# (filter)"),
             ("endpoint new e --url https://shop.example --filter e", "endpoint get e",
              "endpoints rm e", "shop"),
@@ -185,8 +185,8 @@ class TruthTest(CommandTest):
         self.assertIn("no such message", self.dsmsg("messages --id nothing").stderr)
         self.assertIn("is new; did you mean 'orders'", self.dsmsg("queue odrers --pause").stderr)
         for line in ("queue orders", "queue orders --pause", "inbox orders",
-                     "inbox orders --delete", "retention --to orders --clear",
-                     "queue orders --forget"):
+                     "inbox orders --delete --yes", "retention --to orders --clear",
+                     "queue orders --forget --yes"):
             self.assertEqual(self.dsmsg(line).stderr, "", line)
 
     def test_a_cut_list_says_how_it_goes_on(self):
@@ -230,12 +230,12 @@ class LossTest(CommandTest):
         self.assertRegex(replaced, r"all messages\) +- +999")
         self.assertNotIn("no effect", replaced)
 
-    def test_a_taken_id_is_a_complaint(self):
+    def test_a_taken_id_is_refused(self):
         self.dsmsg("send --to mail --id 12 a")
         self.assertEqual(self.dsmsg("send --to mail --id 12 a").stderr, "")
-        other = self.dsmsg("send --to invoices --id 12 b")
-        self.assertIn("not stored: its id is taken", other.stderr)
-        self.assertNotIn("on disk", other.stdout)
+        self.assertIn("not stored", self.dsmsg("send --to invoices --id 12 b", code=1).stderr)
+        self.dsmsg("send --ndjson --to mail", given='{"msg_id":"12","payload":"b"}', code=1)
+        self.assertNotIn("on disk", self.dsmsg("send --to mail --id 12 --keep-first b").stdout)
 
 
 class TokenTest(CommandTest):
@@ -256,7 +256,7 @@ class TokenTest(CommandTest):
 
 class GuessTest(CommandTest):
     def test_a_topic_in_the_wrong_place_gets_a_hint(self):
-        self.assertIn("--to shop/x", self.dsmsg("send shop/x hello").stderr)
-        self.assertNotIn("--to", self.dsmsg("send --to shop/x a/b c").stderr)
+        self.assertIn("--to shop/x", self.dsmsg("send shop/x hello", code=2).stderr)
+        self.assertIn("in quotes", self.dsmsg("send --to shop/x a/b c", code=2).stderr)
         self.assertIn("--filter", self.dsmsg("messages --recipient shop/#").stderr)
         self.assertIn("'status'", self.dsmsg("health", code=2).stderr)

@@ -34,12 +34,12 @@ private Q_SLOTS:
                                  "send --frobnicate",
                                  "send --node",
                                  "send --node ftp://a x",
-                                 "send --value {",
+                                 "send --to a --value {",
                                  "send --window 0 x",
-                                 "send --ndjson x",
-                                 "send --file a x",
+                                 "send --to a --ndjson x",
+                                 "send --to a --file a x",
                                  "send --ndjson --value",
-                                 "send --file a --file b --id c",
+                                 "send --to a --file a --file b --id c",
                                  "messages --before 3 --after 2",
                                  "messages --since soon",
                                  "messages --since 1797566808500",
@@ -59,7 +59,12 @@ private Q_SLOTS:
                                  "inbox a --rewind yesterday",
                                  "inbox a --list",
                                  "inbox a --reply",
-                                 "send --key k x",
+                                 "send --to all --key k x",
+                                 "send --to a two words",
+                                 "send --to a --to b x",
+                                 "send --to a --id= x",
+                                 "send --to a --yes x",
+                                 "send --ndjson --type text/csv",
                                  "send --to a --delay 1 --at tomorrow x",
                                  "send --to a --at 2h x",
                                  "send --ndjson --key k",
@@ -150,25 +155,25 @@ private Q_SLOTS:
     {
         FakeNode leader(always(acknowledge(12)));
         FakeNode follower(always(redirect(leader.url())));
-        const Ran ran = run({QStringLiteral("send"), QStringLiteral("--from"), QStringLiteral("me"),
-                             QStringLiteral("--id"), QStringLiteral("m"), QStringLiteral("--verbose"),
-                             QStringLiteral("two"), QStringLiteral("words")},
+        const Ran ran = run({QStringLiteral("send"), QStringLiteral("--to=all"), QStringLiteral("--from"),
+                             QStringLiteral("me"), QStringLiteral("--id"), QStringLiteral("m"),
+                             QStringLiteral("--verbose"), QStringLiteral("two words")},
                             {}, follower.url().toString());
         QCOMPARE(ran.code, 0);
         QCOMPARE(ran.out, QStringLiteral("seq 12, to all, on disk at n1, n3 (term 2, index 7), id m\n"));
         QVERIFY2(ran.err.contains(QLatin1String(": 307, ")), qPrintable(ran.err));
         QVERIFY(ran.err.contains(QLatin1String(": 200, ")));
         QCOMPARE(leader.requests.last().body,
-                 QByteArray(json("{'msg_id':'m','sender':'me','payload':'two words'}")));
+                 QByteArray(json("{'msg_id':'m','sender':'me','recipient':'all','payload':'two words'}")));
     }
 
     void sendsStdinAndValues()
     {
         FakeNode node(always(acknowledge(1)));
         const QString url = node.url().toString();
-        QCOMPARE(run({QStringLiteral("send")}, "a\nb\n", url).code, 0);
+        QCOMPARE(run({QStringLiteral("send"), QStringLiteral("--to=all")}, "a\nb\n", url).code, 0);
         QVERIFY(node.requests.last().body.endsWith(json("'payload':'a\\nb'}")));
-        QCOMPARE(run({QStringLiteral("send"), QStringLiteral("--value"),
+        QCOMPARE(run({QStringLiteral("send"), QStringLiteral("--to=all"), QStringLiteral("--value"),
                       QStringLiteral("[1.0, 12345678901234567890]")},
                      {}, url)
                      .code,
@@ -193,7 +198,7 @@ private Q_SLOTS:
         QFETCH(int, code);
         FakeNode node(always(reply));
         for (const bool json : {false, true}) {
-            QStringList arguments = words("send x");
+            QStringList arguments = words("send --to all x");
             if (json)
                 arguments.append(QStringLiteral("--json"));
             const Ran ran = run(arguments, {}, node.url().toString());
@@ -206,14 +211,14 @@ private Q_SLOTS:
     void unreachableIsThree()
     {
         const QString dead = deadUrl().toString();
-        QCOMPARE(run(words("send --timeout 0.7 x"), {}, dead).code, 3);
+        QCOMPARE(run(words("send --to all --timeout 0.7 x"), {}, dead).code, 3);
         QCOMPARE(run(words("messages --timeout 0.7"), {}, dead).code, 3);
         QCOMPARE(run(words("tail --timeout 0.7"), {}, dead).code, 3);
         QCOMPARE(run(words("tail -f -n 0 --timeout 0.7"), {}, dead).code, 3);
         QCOMPARE(run(words("inbox a --timeout 0.7"), {}, dead).code, 3);
         QCOMPARE(run(words("inbox a -f --timeout 0.7"), {}, dead).code, 3);
         QCOMPARE(run(words("request --to a --timeout 0.7 x"), {}, dead).code, 3);
-        QCOMPARE(run(words("send --ndjson --timeout 0.7"), "{\"payload\":1}\n", dead).code, 3);
+        QCOMPARE(run(words("send --to all --ndjson --timeout 0.7"), "{\"payload\":1}\n", dead).code, 3);
         QCOMPARE(run(words("status"), {}, dead).code, 3);
         QCOMPARE(run(words("soak --seconds 1"), {}, dead).code, 3);
         QCOMPARE(run(words("time --timeout 0.7"), {}, dead).code, 3);

@@ -280,7 +280,7 @@ private Q_SLOTS:
         // The lines after the first would be refused like it.
         const QByteArray lines = QByteArray(json("{'payload':1}\n")).repeated(1000);
         node.requests.clear();
-        const Ran sent = run(words("send --ndjson --window 1"), lines, url);
+        const Ran sent = run(words("send --to all --ndjson --window 1"), lines, url);
         QCOMPARE(sent.code, 1);
         QVERIFY2(sent.err.contains(QLatin1String("continue from line 1")), qPrintable(sent.err));
         QVERIFY2(node.requests.size() < 20, QByteArray::number(node.requests.size()));

@@ -34,19 +34,19 @@ private Q_SLOTS:
     {
         QFETCH(QStringList, options);
         QFETCH(QByteArray, sent);
-        QCOMPARE(headersSent(words("send hi") + options), QByteArrayList{sent});
+        QCOMPARE(headersSent(words("send --to all hi") + options), QByteArrayList{sent});
     }
 
     void wrongOnesSendNothing()
     {
         const QStringList most = QStringList(256, QStringLiteral("-Ha:1"));
-        QCOMPARE(headersSent(words("send hi") + most).value(0).count("\"a\""), 256);
+        QCOMPARE(headersSent(words("send --to all hi") + most).value(0).count("\"a\""), 256);
         const std::pair<QStringList, const char*> cases[] = {{words("-H trace"), "not 'trace'"},
                                                              {words("-H {a:1}"), "JSON object"},
                                                              {words("-H :x"), "has 0 bytes"},
                                                              {most + words("-H b:2"), "257 headers"}};
         for (const auto& [options, complaint] : cases)
-            for (const char* command : {"send hi", "request --to a hi"}) {
+            for (const char* command : {"send --to a hi", "request --to a hi"}) {
                 Taker taker;
                 const Ran ran = run(words(command) + options, {}, taker.node.url().toString());
                 QVERIFY2(ran.code == 2 && ran.err.contains(QLatin1String(complaint)), qPrintable(ran.err));
@@ -57,7 +57,7 @@ private Q_SLOTS:
     void theHeadersOfALineWin()
     {
         const QByteArray lines = json("{'payload':1,'headers':{'a':'own'}}\n{'payload':2}\n");
-        for (const char* source : {"send --ndjson", "send --import -"})
+        for (const char* source : {"send --to a --ndjson", "send --to a --import -"})
             QCOMPARE(headersSent(words(source) + words("-H a:1 -H b:2 -H b:3"), lines),
                      QByteArrayList({json("[['a','own'],['b','2'],['b','3']]"),
                                      json("[['a','1'],['b','2'],['b','3']]")}));
@@ -65,7 +65,7 @@ private Q_SLOTS:
 
     void repeatReplacesVariables()
     {
-        QCOMPARE(headersSent(words("send hi --repeat 2 -H n:{{n}}")),
+        QCOMPARE(headersSent(words("send --to all hi --repeat 2 -H n:{{n}}")),
                  QByteArrayList({json("[['n','1']]"), json("[['n','2']]")}));
     }
 

@@ -2,6 +2,7 @@
 //
 // Many messages of one file or one text: what `dsmsg send --import` takes, what it asks before, and --repeat.
 #include <QFile>
+#include <QJsonDocument>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -66,8 +67,8 @@ private Q_SLOTS:
     {
         const QString path = saved(QStringLiteral("x.csv"), "payload\n1st\n2nd\n");
         QList<QStringList> sent;
-        for (const QStringList& options :
-             {QStringList(), QStringList(), words("--to anna"), words("--to bob"), words("--id order")}) {
+        for (const QStringList& options : {words("--to all"), words("--to all"), words("--to anna"),
+                                           words("--to bob"), words("--to all --id order")}) {
             Taker taker;
             QCOMPARE(import(taker, path, options).code, 0);
             sent.append(ids(taker));
@@ -80,9 +81,12 @@ private Q_SLOTS:
     void optionsHoldForMessagesThatSayNothingElse()
     {
         Taker taker;
-        const QString path = saved(QStringLiteral("x.json"),
-                                   json("[{'payload':1,'recipient':'anna','ttl':5,'at':7},{'payload':2}]"));
-        QCOMPARE(import(taker, path, words("--to bob --ttl 60 --key k --delay 10")).code, 0);
+        const QString path =
+            saved(QStringLiteral("x.json"),
+                  json("[{'payload':1,'recipient':'anna','ttl':5,'at':7,'job':{'name':'n'}},{'payload':2}]"));
+        QCOMPARE(import(taker, path, words("--to bob --ttl 60 --key k --delay 10 --attempts 2")).code, 0);
+        QCOMPARE(taker.taken.value(0).value(QLatin1String("job")).toObject(),
+                 QJsonDocument::fromJson(json("{'name':'n','attempts':2}")).object());
         QCOMPARE(members(taker, "recipient"), words("anna bob"));
         QCOMPARE(members(taker, "ttl"), words("5 60"));
         QCOMPARE(members(taker, "key"), words("k k"));
@@ -128,7 +132,7 @@ private Q_SLOTS:
     {
         const QString path = saved(QStringLiteral("x.csv"), "delay,payload\n1,1st\n60,2nd\n");
         Taker taker;
-        for (const char* options : {"--ttl 30", "--ttl 30 --dry-run"}) {
+        for (const char* options : {"--to q --ttl 30", "--to q --ttl 30 --dry-run"}) {
             const Ran ran = import(taker, path, words(options));
             QCOMPARE(ran.code, 1);
             QVERIFY2(ran.err.contains(QLatin1String("line 3: not a message: ttl ends")), qPrintable(ran.err));
@@ -145,7 +149,7 @@ private Q_SLOTS:
         const QString path = saved(QStringLiteral("x.csv"), "payload,ttl\n1st,1\n2nd,soon\n");
         for (const char* reply : {"n\n", "y\n"}) {
             Taker taker;
-            Terminal terminal(words("send --node") +
+            Terminal terminal(words("send --to all --node") +
                               QStringList{taker.node.url().toString(), QStringLiteral("--import"), path});
             QVERIFY2(terminal.awaitText("send them? [y/N]"), terminal.seen);
             terminal.type(reply);
@@ -173,10 +177,10 @@ private Q_SLOTS:
         const QString path = saved(QStringLiteral("x.json"),
                                    json("[{'payload':{\n\t'a': 1,\r\n\t'b': '\u202e'}},{'payload':2}]"));
         Taker taker;
-        const Ran shown = import(taker, path, words("--dry-run"));
+        const Ran shown = import(taker, path, words("--to q --dry-run"));
         QCOMPARE(shown.code, 0);
         QVERIFY(taker.taken.isEmpty());
-        QCOMPARE(import(taker, path).code, 0);
+        QCOMPARE(import(taker, path, words("--to q")).code, 0);
         QCOMPARE(objects(shown.out), taker.taken);
         QVERIFY(shown.out.contains(QLatin1String("\\u202e"))); // control characters do not reach the terminal
     }
@@ -193,12 +197,12 @@ private Q_SLOTS:
         QCOMPARE(members(taker, "recipient"), words("w1 w2 w3"));
         QCOMPARE(members(taker, "key"), words("k1 k2 k3"));
         taker.taken.clear();
-        QCOMPARE(run(words("send --repeat 2 --value {\"a\":{{n}}}"), {}, node).code, 0);
+        QCOMPARE(run(words("send --to all --repeat 2 --value {\"a\":{{n}}}"), {}, node).code, 0);
         QCOMPARE(taker.taken.value(1).value(QLatin1String("payload")),
                  QJsonValue(QJsonObject{{QStringLiteral("a"), 2}}));
         taker.taken.clear();
         // Without --repeat the text is no template: braces are sent as they are.
-        QCOMPARE(run(words("send") + text, {}, node).code, 0);
+        QCOMPARE(run(words("send --to all") + text, {}, node).code, 0);
         QCOMPARE(taker.payloads(), text);
     }
 
@@ -206,13 +210,13 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("arguments");
         QTest::addColumn<QString>("why");
-        QTest::newRow("variable") << "{{who}}"
+        QTest::newRow("variable") << "--to q {{who}}"
                                   << "no variable 'who'";
         QTest::newRow("recipient") << "--to {{who}} x"
                                    << "The recipient: ";
-        QTest::newRow("JSON") << "--value {\"a\":{{n}}"
+        QTest::newRow("JSON") << "--to q --value {\"a\":{{n}}"
                               << "Line 1, column";
-        QTest::newRow("lines") << "--ndjson"
+        QTest::newRow("lines") << "--to q --ndjson"
                                << "--repeat";
     }
     void aWrongTemplateIsNotSent()

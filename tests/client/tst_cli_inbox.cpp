@@ -100,7 +100,7 @@ private Q_SLOTS:
     void whatAReaderNeverTookStays()
     {
         Inbox inbox(40);
-        Shell shell("\"$0\" inbox a -f --json --node \"$1\" | { read -r _; read -r _; }", inbox);
+        Shell shell("\"$0\" inbox a -f --ack --json --node \"$1\" | { read -r _; read -r _; }", inbox);
         QTRY_VERIFY(shell.ended());
         QVERIFY2(inbox.cursor < 2, "the second was taken, and nobody knows what became of it");
     }
@@ -115,7 +115,8 @@ private Q_SLOTS:
         QProcess reader;
         consumer.setStandardOutputProcess(&reader);
         reader.setStandardOutputFile(taken);
-        consumer.start(programPath("dsmsg"), words("inbox a -f --json --node") + QStringList{inbox.url()});
+        consumer.start(programPath("dsmsg"),
+                       words("inbox a -f --ack --json --node") + QStringList{inbox.url()});
         reader.start(QStringLiteral("cat"), QStringList());
         QTRY_COMPARE(inbox.cursor, 120);
         consumer.terminate();
@@ -336,7 +337,7 @@ private Q_SLOTS:
         QFETCH(const QByteArray, options);
         QFETCH(const QByteArray, request);
         const FakeNode node(always(answer(200, json("{'status':'ok','recipient':'a/b','cursor':16}"))));
-        const Ran ran = run(words("inbox a/b") + words(options.constData()), {}, node.url().toString());
+        const Ran ran = run(words("inbox a/b --yes") + words(options.constData()), {}, node.url().toString());
         QCOMPARE(ran.code, 0);
         const FakeRequest& asked = node.requests.last();
         QCOMPARE(asked.method + ' ' + asked.target + ' ' + asked.body, request);

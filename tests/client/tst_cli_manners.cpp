@@ -115,7 +115,7 @@ private Q_SLOTS:
                      .value(QLatin1String("max_age"))
                      .toDouble(),
                  seconds);
-        QCOMPARE(run(words("send x --ttl") + QStringList{said}, {}, url).code, 0);
+        QCOMPARE(run(words("send --to all x --ttl") + QStringList{said}, {}, url).code, 0);
         // The client may compare its clock with the node's at any moment.
         const auto sent = std::find_if(node.requests.crbegin(), node.requests.crend(),
                                        [](const FakeRequest& request) { return !request.body.isEmpty(); });

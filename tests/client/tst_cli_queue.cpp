@@ -78,7 +78,7 @@ private Q_SLOTS:
             "PUT /queue/q {'attempts':3,'backoff':[0.5,300],'lease':120,'on_dead':'hold'}");
         row("queue q --revive 4 5", "POST /queue/q/revive {'seqs':[4,5]}");
         row("queue q --revive --reason 503", "POST /queue/q/revive {'reason':'503'}");
-        row("queue q --purge-dead --reason a&b", "DELETE /queue/q?only=dead&reason=a%26b ");
+        row("queue q --purge-dead --reason a&b --yes", "DELETE /queue/q?only=dead&reason=a%26b ");
         row("queue q --dead --reason x", "GET /queue/q/jobs?limit=50&state=dead&reason=x ");
         row("job q --state blocked --after c", "GET /queue/q/jobs?limit=50&state=blocked&after=c ");
         row("job q 12", "GET /queue/q/job?id=12 ");
@@ -131,7 +131,7 @@ private Q_SLOTS:
                                     "schedule list q --cron @daily",
                                     "schedule remove q",
                                     "send --to q --priority 10 hi",
-                                    "send --group g hi",
+                                    "send --to all --group g hi",
                                     "send --ndjson --priority 1"})
             QVERIFY2(run(words(command), {}, node.url().toString()).code == 2, command);
         QVERIFY(node.requests.isEmpty());
@@ -141,7 +141,7 @@ private Q_SLOTS:
     {
         const FakeNode node(always(answer(200, json("{'status':'ok'}"))));
         for (const char* command :
-             {"queue", "queue q", "queue q --pause", "queue q --purge", "job q m --cancel",
+             {"queue", "queue q", "queue q --pause", "queue q --purge --yes", "job q m --cancel",
               "job q --state dead", "schedule list q", "schedule set q n --cron @daily"})
             QVERIFY2(run(words(command), {}, node.url().toString()).code == 3, command);
     }
@@ -190,7 +190,7 @@ private Q_SLOTS:
         QCOMPARE(node.requests.last().target, "/queue/q/jobs?limit=1&state=dead&after=c");
         QVERIFY2(ran.err.contains("--after c"_L1), qPrintable(ran.err));
         Taker taker;
-        QCOMPARE(run(words("send --ndjson"), ran.out.toUtf8(), taker.node.url().toString()).code, 0);
+        QCOMPARE(run(words("send --to all --ndjson"), ran.out.toUtf8(), taker.node.url().toString()).code, 0);
         QCOMPARE(taker.taken.size(), 2);
         QCOMPARE(taker.taken.last()["priority"_L1].toInt(), 3);
         QCOMPARE(taker.taken.last()["group"_L1].toString(), u"g"_s);

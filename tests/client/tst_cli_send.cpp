@@ -55,7 +55,7 @@ private Q_SLOTS:
     void readsAPipeToItsEnd()
     {
         FakeNode node(always(acknowledge(1)));
-        Running sending(words("send"), node.url().toString());
+        Running sending(words("send --to all"), node.url().toString());
         const QByteArray large(3'000'000, 'x'); // many times what a pipe holds
         sending.write("one\ntwo\n" + large);
         sending.writeEnd();
@@ -90,10 +90,14 @@ private Q_SLOTS:
         QTemporaryDir folder;
         QFile file(folder.filePath(QStringLiteral("text")));
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.flush());
-        QCOMPARE(run(words("send"), bytes, url).code, 0);
+        QCOMPARE(run(words("send --to all"), bytes, url).code, 0);
         QCOMPARE(payloadOf(node), payload);
         node.requests.clear();
-        QCOMPARE(run({QStringLiteral("send"), QStringLiteral("--file"), file.fileName()}, {}, url).code, 0);
+        QCOMPARE(run({QStringLiteral("send"), QStringLiteral("--to=all"), QStringLiteral("--file"),
+                      file.fileName()},
+                     {}, url)
+                     .code,
+                 0);
         QCOMPARE(payloadOf(node), payload);
     }
 
@@ -103,7 +107,7 @@ private Q_SLOTS:
         const QString url = node.url().toString();
         const QByteArray latin = "one\nGr\xfc\xdf"
                                  "e\n";
-        const Ran piped = run(words("send"), latin, url);
+        const Ran piped = run(words("send --to all"), latin, url);
         QCOMPARE(piped.code, 2);
         QVERIFY2(piped.err.contains(QLatin1String("line 2 is not UTF-8")), qPrintable(piped.err));
         QVERIFY2(piped.err.contains(QLatin1String("iconv")) && piped.err.contains(QLatin1String("--type")),
@@ -111,7 +115,9 @@ private Q_SLOTS:
         QTemporaryDir folder;
         QFile file(folder.filePath(QStringLiteral("text")));
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write(latin) == latin.size() && file.flush());
-        const Ran saved = run({QStringLiteral("send"), QStringLiteral("--file"), file.fileName()}, {}, url);
+        const Ran saved = run(
+            {QStringLiteral("send"), QStringLiteral("--to=all"), QStringLiteral("--file"), file.fileName()},
+            {}, url);
         QCOMPARE(saved.code, 1);
         QVERIFY2(saved.err.contains(QLatin1String("line 2 is not UTF-8")), qPrintable(saved.err));
         // A file that is clearly binary is sent as bytes.
@@ -119,7 +125,10 @@ private Q_SLOTS:
         const QByteArray dot = QByteArray::fromBase64("iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptV");
         QVERIFY(picture.open(QIODevice::WriteOnly) && picture.write(dot) == dot.size() && picture.flush());
         node.requests.clear();
-        QCOMPARE(run({QStringLiteral("send"), QStringLiteral("--file"), picture.fileName()}, {}, url).code,
+        QCOMPARE(run({QStringLiteral("send"), QStringLiteral("--to=all"), QStringLiteral("--file"),
+                      picture.fileName()},
+                     {}, url)
+                     .code,
                  0);
         QVERIFY(lastSent(node).target.startsWith("/in/all?"));
         QCOMPARE(lastSent(node).body, dot);
@@ -127,7 +136,11 @@ private Q_SLOTS:
         QFile record(folder.filePath(QStringLiteral("record.bin")));
         const QByteArray protobuf = QByteArray::fromHex("08001000");
         QVERIFY(record.open(QIODevice::WriteOnly) && record.write(protobuf) == 4 && record.flush());
-        QCOMPARE(run({QStringLiteral("send"), QStringLiteral("--file"), record.fileName()}, {}, url).code, 0);
+        QCOMPARE(run({QStringLiteral("send"), QStringLiteral("--to=all"), QStringLiteral("--file"),
+                      record.fileName()},
+                     {}, url)
+                     .code,
+                 0);
         QCOMPARE(lastSent(node).body, protobuf);
         node.requests.clear();
         // QProcess cannot pass an argument that is not valid text.
@@ -147,26 +160,26 @@ private Q_SLOTS:
     {
         FakeNode node(always(acknowledge(1)));
         const QString url = node.url().toString();
-        const Ran empty = run(words("send"), {}, url);
+        const Ran empty = run(words("send --to all"), {}, url);
         QCOMPARE(empty.code, 2);
         QVERIFY2(empty.err.contains(QLatin1String("stdin is empty")), qPrintable(empty.err));
         const Ran toNobody = run(
             {QStringLiteral("send"), QStringLiteral("--to"), QString(), QStringLiteral("secret")}, {}, url);
         QCOMPARE(toNobody.code, 2);
         QVERIFY2(toNobody.err.contains(QLatin1String("--to takes a NAME")), qPrintable(toNobody.err));
-        QCOMPARE(run(words("send --value 1 2"), {}, url).code, 2);
+        QCOMPARE(run(words("send --to all --value 1 2"), {}, url).code, 2);
         QVERIFY(sentNothing(node));
-        QCOMPARE(run({QStringLiteral("send"), QString()}, {}, url).code, 0);
+        QCOMPARE(run({QStringLiteral("send"), QStringLiteral("--to=all"), QString()}, {}, url).code, 0);
         QCOMPARE(payloadOf(node), QString());
     }
 
-    // A user who types `send bob Hello` means to send to bob, not to all.
-    void aPersonPutsSeveralWordsInQuotes()
+    // A user who types `send bob Hello` means to send to bob.
+    void aPersonIsToldTheLineToType()
     {
         FakeNode node(always(acknowledge(1)));
         Terminal terminal(words("send bob Hello --node") + QStringList{node.url().toString()});
         QCOMPARE(terminal.awaitEnd(), 2);
-        QVERIFY2(terminal.seen.contains("in quotes"), terminal.seen);
+        QVERIFY2(terminal.seen.contains("Type: dsmsg send --to bob "), terminal.seen);
         QVERIFY(sentNothing(node));
     }
 
@@ -175,7 +188,7 @@ private Q_SLOTS:
         FakeNode node(always(acknowledge(1)));
         const QString url = node.url().toString();
         QVERIFY(run(words("send --to bob x"), {}, url).out.startsWith(QLatin1String("seq 1, to bob, ")));
-        QVERIFY(run(words("send x"), {}, url).out.startsWith(QLatin1String("seq 1, to all, ")));
+        QVERIFY(run(words("send --to all x"), {}, url).out.startsWith(QLatin1String("seq 1, to all, ")));
     }
 
     void linesAreReadAsPeopleSaveThem_data()
@@ -196,7 +209,7 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, input);
         Taker taker;
-        const Ran ran = run(words("send --ndjson"), input, taker.node.url().toString());
+        const Ran ran = run(words("send --to all --ndjson"), input, taker.node.url().toString());
         QVERIFY2(ran.code == 0, qPrintable(ran.err));
         QCOMPARE(taker.payloads(), words("1st 2nd"));
     }
@@ -204,7 +217,7 @@ private Q_SLOTS:
     void whatIsMeantIsTaken()
     {
         Taker taker;
-        const Ran ran = run(words("send --ndjson"),
+        const Ran ran = run(words("send --to all --ndjson"),
                             json("{'payload':1,'recipient':7,'sender':12345678901234567890,'msg_id':1.50,"
                                  "'ts':'1797566808.5','ttl':'60'}\n"),
                             taker.node.url().toString());
@@ -223,7 +236,7 @@ private Q_SLOTS:
         const QString node = taker.node.url().toString();
         QCOMPARE(run(words("send --to q --key k --delay 10m x"), {}, node).code, 0);
         QCOMPARE(run(words("send --to q --at 4102444800 x"), {}, node).code, 0);
-        QCOMPARE(run(words("send --ndjson"),
+        QCOMPARE(run(words("send --to all --ndjson"),
                      json("{'payload':1,'key':'k','delay':'2'}\n{'payload':2,'at':5}\n"), node)
                      .code,
                  0);
@@ -275,7 +288,7 @@ private Q_SLOTS:
         QFETCH(QString, why);
         Taker taker;
         const Ran ran =
-            run(words("send --ndjson"), json("{'payload':1}\n") + line + json("\n{'payload':3}\n"),
+            run(words("send --to all --ndjson"), json("{'payload':1}\n") + line + json("\n{'payload':3}\n"),
                 taker.node.url().toString());
         QCOMPARE(ran.code, 1);
         QVERIFY2(ran.err.contains(why), qPrintable(ran.err));
@@ -288,7 +301,7 @@ private Q_SLOTS:
         Taker taker;
         for (const char* document :
              {"[\n {\"payload\":1},\n {\"payload\":2}\n]\n", "{\n \"payload\":1\n}\n"}) {
-            const Ran ran = run(words("send --ndjson"), document, taker.node.url().toString());
+            const Ran ran = run(words("send --to all --ndjson"), document, taker.node.url().toString());
             QCOMPARE(ran.code, 1);
             QCOMPARE(ran.err.count(QLatin1Char('\n')), 1);
             QVERIFY2(ran.err.contains(QLatin1String("line 1: ")) && ran.err.contains(QLatin1String("jq -c")),
@@ -307,7 +320,7 @@ private Q_SLOTS:
             input += "{\"payload\":" + QByteArray::number(i) + "}\n";
             wanted.append(QString::number(i));
         }
-        const Ran ran = run(words("send --ndjson"), input, taker.node.url().toString());
+        const Ran ran = run(words("send --to all --ndjson"), input, taker.node.url().toString());
         QVERIFY2(ran.code == 0 && ran.out.startsWith(QLatin1String("5 000 acknowledged")),
                  qPrintable(ran.err));
         QCOMPARE(taker.payloads(), wanted);

@@ -124,8 +124,8 @@ private Q_SLOTS:
         for (int i = 1; i <= 100; ++i)
             input += json("{'payload':{'n':") + QByteArray::number(i) + json("},'recipient':'r'}\n") +
                      (i % 10 == 0 ? "\n" : "");
-        const Ran ran =
-            run(words("send --ndjson --json --from me --id batch"), input, store.node.url().toString());
+        const Ran ran = run(words("send --to all --ndjson --json --from me --id batch"), input,
+                            store.node.url().toString());
         QCOMPARE(ran.code, 0);
         QCOMPARE(store.stored.size(), 100);
         QSet<int> lines;
@@ -150,7 +150,7 @@ private Q_SLOTS:
         QByteArray input;
         for (int i = 0; i < 50; ++i)
             input += json("{'payload':") + QByteArray::number(i) + "}\n";
-        QCOMPARE(run(words("send --ndjson --window 1"), input, store.node.url().toString()).code, 0);
+        QCOMPARE(run(words("send --to all --ndjson --window 1"), input, store.node.url().toString()).code, 0);
         QCOMPARE(store.stored.size(), 50);
         for (int i = 0; i < 50; ++i)
             QCOMPARE(store.stored[i].value(QLatin1String("payload")).toInt(), i);
@@ -162,7 +162,7 @@ private Q_SLOTS:
         const QByteArray input = json("{'payload':1}\n{'payload':2,'recipent':'alice'}\n{\n"
                                       "{'sender':'s'}\n{'payload':1}{}\n{'payload':3,'ts':'now'}\n"
                                       "{'payload':tru}\n{'payload':null,'msg_id':null,'ttl':60}\n");
-        const Ran ran = run(words("send --ndjson"), input, store.node.url().toString());
+        const Ran ran = run(words("send --to all --ndjson"), input, store.node.url().toString());
         QCOMPARE(ran.code, 1);
         QCOMPARE(store.stored.size(), 2);
         QCOMPARE(store.stored.last().value(QLatin1String("ttl")).toDouble(), 60.0);
@@ -180,8 +180,8 @@ private Q_SLOTS:
         QByteArray input;
         for (int line = 1; line <= 1000; ++line)
             input += "{\"payload\":" + QByteArray::number(line) + "}\n";
-        const Ran ran =
-            run(words("send --ndjson --window 2 --timeout 10m --id x"), input, store.node.url().toString());
+        const Ran ran = run(words("send --to all --ndjson --window 2 --timeout 10m --id x"), input,
+                            store.node.url().toString());
         QCOMPARE(ran.code, 3);
         QCOMPARE(store.stored.size(), 20);
         QVERIFY2(ran.err.contains(QLatin1String("continue from line 21")), qPrintable(ran.err));
@@ -192,7 +192,7 @@ private Q_SLOTS:
     void sendsWhatComesAndEndsByCtrlC()
     {
         Store store;
-        Running sending(words("send --ndjson --id x"), store.node.url().toString());
+        Running sending(words("send --to all --ndjson --id x"), store.node.url().toString());
         sending.write("{\"payload\":1}\n{\"payl");
         QTRY_COMPARE(store.stored.size(), 1);
         sending.write("oad\":2}\n");
@@ -217,8 +217,8 @@ private Q_SLOTS:
         const QString b = fill("b", "second");
         const QString url = store.node.url().toString();
         const QString option = QStringLiteral("--file");
-        QCOMPARE(run({QStringLiteral("send"), option, a, option, b, QStringLiteral("--window"),
-                      QStringLiteral("1")},
+        QCOMPARE(run({QStringLiteral("send"), QStringLiteral("--to=all"), option, a, option, b,
+                      QStringLiteral("--window"), QStringLiteral("1")},
                      {}, url)
                      .code,
                  0);
@@ -226,13 +226,15 @@ private Q_SLOTS:
         QCOMPARE(store.stored[0].value(QLatin1String("payload")).toString(), QStringLiteral("first\nfile"));
         QCOMPARE(store.stored[1].value(QLatin1String("payload")).toString(), QStringLiteral("second"));
         const QString lines = fill("c", "{\"payload\":1}\n{\"payload\":2}");
-        QCOMPARE(
-            run({QStringLiteral("send"), QStringLiteral("--ndjson"), option, lines, option, lines}, {}, url)
-                .code,
-            0);
+        QCOMPARE(run({QStringLiteral("send"), QStringLiteral("--to=all"), QStringLiteral("--ndjson"), option,
+                      lines, option, lines},
+                     {}, url)
+                     .code,
+                 0);
         QCOMPARE(store.stored.size(), 6);
-        const Ran missing =
-            run({QStringLiteral("send"), option, folder.filePath(QStringLiteral("d"))}, {}, url);
+        const Ran missing = run({QStringLiteral("send"), QStringLiteral("--to=all"), option,
+                                 folder.filePath(QStringLiteral("d"))},
+                                {}, url);
         QCOMPARE(missing.code, 1);
         QVERIFY(missing.err.contains(QLatin1String("cannot open")));
     }
@@ -383,7 +385,7 @@ private Q_SLOTS:
         const QString url = node.url().toString();
         held = true;
         {
-            Running killed(words("inbox a -f"), url);
+            Running killed(words("inbox a -f --ack"), url);
             QTRY_COMPARE(seqsOf(killed.out()), range(1, 3));
             QTRY_VERIFY(node.requests.last().method == "POST");
             killed.signal(SIGKILL);
@@ -391,7 +393,7 @@ private Q_SLOTS:
         }
         QCOMPARE(cursor, 0);
         held = false;
-        Running consumer(words("inbox a -f"), url);
+        Running consumer(words("inbox a -f --ack"), url);
         QTRY_COMPARE(seqsOf(consumer.out()), range(1, 9));
         QTRY_COMPARE(cursor, 50);
         consumer.signal(SIGTERM);

@@ -275,6 +275,8 @@ private Q_SLOTS:
     void aMessageIsShownBeforeItIsRemoved()
     {
         FakeNode leader([](const FakeRequest& request) {
+            if (request.target.startsWith("/find"))
+                return answer(200, json("{'messages':[{'seq':7,'jobs':[{'queue':'bob','state':'dead'}]}]}"));
             return request.method == "GET"
                        ? answer(200,
                                 json("{'messages':[{'seq':7,'delivery_seq':7,'msg_id':'i','sender':'eve',"
@@ -289,16 +291,16 @@ private Q_SLOTS:
             terminal.type("n\n");
             QCOMPARE(terminal.awaitEnd(), 1);
         }
-        QCOMPARE(leader.requests.size(), 1);
+        QCOMPARE(run(remove).code, 2);
+        QCOMPARE(leader.requests.size(), 3);
         Terminal terminal(remove + QStringList{QStringLiteral("--yes")});
         QCOMPARE(terminal.awaitEnd(), 0);
-        QCOMPARE(run(remove).code, 0);
-        QCOMPARE(leader.requests.size(), 3);
+        QCOMPARE(leader.requests.size(), 4);
         QCOMPARE(leader.requests.last().method + ' ' + leader.requests.last().target,
                  QByteArray("DELETE /messages/7"));
     }
 
-    /// Removal by a rule is final, so a user at a terminal gets a preview first. A script is not asked.
+    /// Removal by a rule is final, so a user at a terminal gets a preview first. A script needs --yes.
     void aRuleOfRetentionIsAskedAboutOnATerminal()
     {
         FakeNode leader([](const FakeRequest& request) {
@@ -328,6 +330,8 @@ private Q_SLOTS:
         QCOMPARE(dry.code, 0);
         QCOMPARE(objects(dry.out).value(0)[QLatin1String("removes")][QLatin1String("messages")].toInt(),
                  1234);
+        const Ran refused = run(rule);
+        QVERIFY2(refused.code == 2 && refused.err.contains(u"1 234 messages"), qPrintable(refused.err));
         QVERIFY(!isSet());
         {
             Terminal terminal(rule);
@@ -336,10 +340,11 @@ private Q_SLOTS:
             QCOMPARE(terminal.awaitEnd(), 0);
             QVERIFY(isSet());
         }
-        for (const QStringList& more : {QStringList{}, QStringList{QStringLiteral("--yes")}}) {
+        const QStringList more{QStringLiteral("--yes")};
+        for (const bool isScript : {true, false}) {
             leader.requests.clear();
-            if (more.isEmpty()) {
-                QCOMPARE(run(rule).code, 0);
+            if (isScript) {
+                QCOMPARE(run(rule + more).code, 0);
             } else {
                 Terminal terminal(rule + more);
                 QCOMPARE(terminal.awaitEnd(), 0);

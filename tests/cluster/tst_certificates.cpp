@@ -251,7 +251,7 @@ void TestCertificates::anEndIsToldEverywhere()
 
     files_.copyPair("expired", "live");
     QVERIFY(await([&] { return get("/status").contains("not used: the certificate"); }));
-    QVERIFY(overTls(0, "send hello --ca @fading.pem").ok());
+    QVERIFY(overTls(0, "send --to all hello --ca @fading.pem").ok());
 }
 
 void TestCertificates::onlyAdministratorsLearnWhichTokenEnds()
@@ -292,7 +292,8 @@ void TestCertificates::anIntermediateAuthorityIsAnAnchor()
     const int leader = cluster().awaitLeader();
     QVERIFY(leader >= 0);
     QVERIFY(!cluster().logged("not encrypted") && !cluster().logged("would be refused"));
-    for (const char* line : {"send hello --ca @nodes.pem", "bench --quiet --messages 10 --ca @nodes.pem"}) {
+    for (const char* line :
+         {"send --to all hello --ca @nodes.pem", "bench --quiet --messages 10 --ca @nodes.pem"}) {
         const ClientRun run = overTls(leader, line);
         QVERIFY2(run.ok(), run.text());
     }
@@ -327,7 +328,7 @@ void TestCertificates::clientsAndNodesGetDifferentCertificates()
     QVERIFY(startWith(2, "--tls-cert @foreign.pem --tls-key @foreign.key --tls-peer-cert @locked.pem "
                          "--tls-peer-key @locked.key --tls-passphrase-file @passphrase --tls-ca @root.pem"));
     QVERIFY(cluster().awaitLeader() >= 0);
-    QVERIFY(overTls(0, "send hello --ca @other.pem").ok());
+    QVERIFY(overTls(0, "send --to all hello --ca @other.pem").ok());
     QVERIFY(!overTls(0, "status --ca @root.pem").ok());
     QVERIFY(cluster().join() >= 0);
     QVERIFY(cluster().awaitVoters(2, {ProcessCluster::id(0), ProcessCluster::id(1), ProcessCluster::id(2)}));

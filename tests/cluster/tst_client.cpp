@@ -246,8 +246,9 @@ void TestClient::everySendIsStoredOnce()
         const QString id = QStringLiteral("m-%1").arg(ids.size());
         ids.insert(id);
         took.start();
-        send.start(clientProgram(), {QStringLiteral("send"), QStringLiteral("--node"), nodes,
-                                     QStringLiteral("--id"), id, QStringLiteral("hello")});
+        send.start(clientProgram(),
+                   {QStringLiteral("send"), QStringLiteral("--to=all"), QStringLiteral("--node"), nodes,
+                    QStringLiteral("--id"), id, QStringLiteral("hello")});
     };
     connect(&send, &QProcess::finished, &send, [&](int code, QProcess::ExitStatus status) {
         slowest = std::max(slowest, took.elapsed());
@@ -281,9 +282,9 @@ void TestClient::linesGoThroughAKill()
     QVERIFY(cluster().awaitLeader() >= 0);
     QSet<QString> ids;
     QProcess send;
-    send.start(clientProgram(),
-               {QStringLiteral("send"), QStringLiteral("--ndjson"), QStringLiteral("--id"),
-                QStringLiteral("line"), QStringLiteral("--node"), cluster().urls().join(QLatin1Char(','))});
+    send.start(clientProgram(), {QStringLiteral("send"), QStringLiteral("--to=all"),
+                                 QStringLiteral("--ndjson"), QStringLiteral("--id"), QStringLiteral("line"),
+                                 QStringLiteral("--node"), cluster().urls().join(QLatin1Char(','))});
     const auto write = [&](int first, int last) {
         for (int i = first; i <= last; ++i) {
             send.write("{\"payload\":" + QByteArray::number(i) + "}\n");
@@ -372,8 +373,8 @@ void TestClient::theClockIsStated()
     QVERIFY2(sent->body.contains("verified") && !sent->body.contains("unverified"), sent->body);
 }
 
-/// `dsmsg inbox -f` killed at any moment, again and again: its successors see everything, in order, and again
-/// only what was printed and not acknowledged.
+/// `dsmsg inbox -f --ack` killed at any moment, again and again: its successors see everything, in order, and
+/// again only what was printed and not acknowledged.
 void TestClient::aKilledConsumerLosesNothing()
 {
     constexpr int messages = 800;
@@ -410,8 +411,9 @@ void TestClient::aKilledConsumerLosesNothing()
         QProcess consumer;
         consumer.start(clientProgram(),
                        {QStringLiteral("inbox"), QStringLiteral("alice"), QStringLiteral("-f"),
-                        QStringLiteral("--json"), QStringLiteral("--limit"), QString::number(page),
-                        QStringLiteral("--node"), cluster().urls().join(QLatin1Char(','))});
+                        QStringLiteral("--ack"), QStringLiteral("--json"), QStringLiteral("--limit"),
+                        QString::number(page), QStringLiteral("--node"),
+                        cluster().urls().join(QLatin1Char(','))});
         QByteArray printed;
         // The consumer is killed sometimes within a page, and sometimes after several.
         const qsizetype lines = 1 + consumers * 5 % 23;

@@ -48,11 +48,11 @@ void TestDaily::aMessageIsRemovedEverywhere()
             dsmsg("send --to bob --id", {QLatin1String(id), QStringLiteral("text of ") + QLatin1String(id)})
                 .ok());
 
-    const ClientRun early = dsmsg("messages --remove 2");
+    const ClientRun early = dsmsg("messages --remove 2 --yes");
     QCOMPARE(early.exitCode, 1);
     QVERIFY2(early.errors.contains("dsmsg ordering force"), early.text().constData());
     QVERIFY(dsmsg("ordering force").ok());
-    QVERIFY(dsmsg("messages --remove 2").ok());
+    QVERIFY(dsmsg("messages --remove 2 --yes").ok());
     QVERIFY(dsmsg("messages --remove 2").output.contains("was removed before"));
     QCOMPARE(dsmsg("messages --remove 9").exitCode, 1);
 
@@ -83,7 +83,7 @@ void TestDaily::anInboxIsPurged()
     const double age = before[QLatin1String("oldest_age")].toDouble(-1);
     QVERIFY2(age >= 0 && age < patienceMs / 1000.0, qPrintable(QString::number(age)));
 
-    QVERIFY(dsmsg("inbox bob --rewind now").ok());
+    QVERIFY(dsmsg("inbox bob --rewind now --yes").ok());
     QVERIFY(dsmsg("inbox bob").output.isEmpty());
     QVERIFY(await([&] { return bobs()[QLatin1String("lag")] == QJsonValue(0); }));
     QVERIFY(bobs()[QLatin1String("oldest_age")].isNull());

@@ -97,8 +97,8 @@ void TestSecured::everyCommandShowsItsToken()
         QVERIFY2(run.ok(), line.join(QLatin1Char(' ')).toUtf8() + ": " + run.text());
     }
     QVERIFY(as("admin.token", words("ordering force")).ok());
-    QCOMPARE(as(nullptr, words("messages --remove 1")).exitCode, 1);
-    QVERIFY(as("admin.token", words("messages --remove 1")).ok());
+    QCOMPARE(as(nullptr, words("messages --remove 1 --yes")).exitCode, 1);
+    QVERIFY(as("admin.token", words("messages --remove 1 --yes")).ok());
     QFile secret(file("admin.token"));
     QVERIFY(secret.open(QIODevice::ReadOnly));
     const QByteArray token = secret.readAll().trimmed();
@@ -163,7 +163,7 @@ void TestSecured::aRevokedTokenIsRefused()
     // Revoking the last administrator's token needs --open: no lockout, and no opening by mistake.
     QCOMPARE(as("admin.token", words("token revoke admin")).exitCode, 1);
     QVERIFY(as("admin.token", words("token revoke admin --open")).ok());
-    QTRY_VERIFY(as(nullptr, words("send hello")).ok());
+    QTRY_VERIFY(as(nullptr, words("send --to all hello")).ok());
 }
 
 void TestSecured::theLibraryOutlivesTheLeader()

@@ -116,8 +116,8 @@ void TestTls::clientsChooseByHowTheyBegin()
     QVERIFY(startWithTls(3));
     QVERIFY(cluster().awaitLeader() >= 0);
     for (const int node : cluster().members()) { // a follower names the leader's https address
-        const QStringList send{QStringLiteral("send"), QStringLiteral("hello"), QStringLiteral("--node"),
-                               secureUrl(node)};
+        const QStringList send{QStringLiteral("send"), QStringLiteral("--to=all"), QStringLiteral("hello"),
+                               QStringLiteral("--node"), secureUrl(node)};
         const ClientRun sent = runClient(send + QStringList{QStringLiteral("--ca"), file("ca.pem")});
         QVERIFY2(sent.ok(), sent.text());
         const ClientRun stranger =
@@ -232,8 +232,9 @@ void TestTls::aClusterChangesOver()
             if (!cluster().change(node, arguments) || !await([&] { return !serialOf(node).isEmpty(); }))
                 return false;
             for (int i = 0; i < 3; ++i, ++sent) {
-                const ClientRun run =
-                    runClient(QStringList{QStringLiteral("send"), QStringLiteral("x")} + reach);
+                const ClientRun run = runClient(
+                    QStringList{QStringLiteral("send"), QStringLiteral("--to=all"), QStringLiteral("x")} +
+                    reach);
                 if (!run.ok())
                     return qWarning("%s", run.text().constData()), false;
             }

@@ -85,7 +85,7 @@ private Q_SLOTS:
         const QTemporaryDir folder; // for the files that examples write
         qputenv("DSMSG_NODES", cluster().urls().join(QLatin1Char(',')).toUtf8());
         if (document == QLatin1String("TUTORIAL.md")) // as ./run.sh does
-            QVERIFY(shellOutput(QStringLiteral("dsmsg send --from run.sh 'Hello, cluster!'"))
+            QVERIFY(shellOutput(QStringLiteral("dsmsg send --to all --from run.sh 'Hello, cluster!'"))
                         .startsWith(u"seq 1,"));
         for (const Example& example : examples) {
             const int leader = cluster().awaitLeader();

@@ -183,7 +183,7 @@ class Running(InFolder):
         self.assertIn("make a new backup", rotated.stderr)
         refused = self.cli("token", "revoke", "root", "--open", code=1)
         self.assertIn("always needs authentication", refused.stderr)
-        self.cli("token", "revoke", "root", "--purge", code=1)
+        self.cli("token", "revoke", "root", "--purge", "--yes", code=1)
         nodes[0].kill()
         nodes[0].wait()
         shutil.rmtree(self.home / f"state/dsmsg/n1-{ports[0]}")

@@ -32,7 +32,7 @@ class Founders(unittest.TestCase):
 
     def begin(self, *nodes):
         self.start(*nodes)
-        self.dsmsg(nodes[0], "send", "kept")
+        self.dsmsg(nodes[0], "send", "--to", "all", "kept")
         self.assert_kept(*nodes)
 
     def empty(self, *nodes):

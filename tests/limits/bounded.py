@@ -96,11 +96,12 @@ class LimitTest(unittest.TestCase):
         return run_cli(self.cluster.folder, *words, "--timeout", TIMEOUT_SECONDS, timeout=None,
                        nodes=self.cluster.addresses, token=self.token).stdout
 
-    def follow(self, reason, command, name):
+    def follow(self, reason, command, name, *more):
         """Runs the command, which the reason of a refusal must advise."""
         for word in command.split():
             self.assertIn(word, reason.replace(name, "NAME") + " NAME")
-        return self.dsmsg(*(name if word == "NAME" else word for word in command.split()[1:]))
+        words = (name if word == "NAME" else word for word in command.split()[1:])
+        return self.dsmsg(*words, *more)
 
     def take(self, queue, **asked):
         return self.ok("POST", f"/queue/{queue}/take", {"lease": 3600, **asked})["messages"]

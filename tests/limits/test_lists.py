@@ -43,7 +43,7 @@ class Lists(LimitTest):
         self.ok(*ack("i1", 2))
         self.assertEqual(len(self.ok("GET", "/inbox/new")["messages"]), 2)
         self.assertIn("i0", self.follow(reason, "dsmsg inbox list", "i0"))
-        self.follow(reason, "dsmsg inbox remove NAME", "i0")
+        self.follow(reason, "dsmsg inbox remove NAME", "i0", "--yes")
         self.ok(*ack("new"))
 
     @big

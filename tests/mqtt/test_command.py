@@ -154,7 +154,9 @@ class ActionsTest(ClusterCommandTest):
             self.admin(1).publish("news/1", "1")
         await_that(lambda: not self.objects("sessions", "a tablet")[0]["connected"])
         self.assertRegex(self.mqtt("sessions").stdout, "a tablet +root +no .* 3 +news/#")
-        self.mqtt("delete-session", "a tablet")
+        refused = self.mqtt("session", "remove", "a tablet", code=2)
+        self.assertIn("backlog of 3 messages", refused.stderr)
+        self.mqtt("delete-session", "a tablet", "--yes")
         self.mqtt("delete-session", "a tablet", code=1)
         self.assertFalse(self.admin(2, "a tablet", lasts=600).resumed)
 

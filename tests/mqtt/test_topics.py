@@ -115,7 +115,7 @@ class TopicsTest(TeamsTest):
         self.root.ok("PUT", "/queue/r%2Fa", {"keep_done": 0})
         self.send("r/a", "r/b", "r/c", "r/d", "rr")
         self.finish("r%2Fa", 1)
-        self.dsmsg("retention", "--filter", "r/#", "--max-messages", "1")
+        self.dsmsg("retention", "--filter", "r/#", "--max-messages", "1", "--yes")
         await_that(lambda: self.recipients("/messages?filter=r/%23") == ["r/a", "r/d"])
         rules = self.root.ok("GET", "/cluster/retention")
         self.assertEqual((rules["rules"], rules["filter_rules"][0]["filter"]), ([], "r/#"))

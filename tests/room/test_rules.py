@@ -56,7 +56,7 @@ class RulesTest(TeamsTest):
         self.dsmsg("retention", "set", "it's.*", "--max-messages", "5", "--quota")
         self.addCleanup(self.dsmsg, "retention", "remove", "it's.*")
         self.send("it's.a", 5)
-        self.dsmsg(*shlex.split(await_that(advice)[0].partition(": dsmsg ")[2]))
+        self.dsmsg(*shlex.split(await_that(advice)[0].partition(": dsmsg ")[2]), "--yes")
         await_that(lambda: "lower --max-age" in "".join(advice()))
         self.assertIn("--max-age 7d --max-messages 5 --quota", advice()[0])
 

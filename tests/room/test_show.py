@@ -18,7 +18,8 @@ class Shown(RoomTest):
 
     def follow(self, concern: Json) -> None:
         """Runs the command at the end of its advice, and awaits the end of the concern."""
-        self.dsmsg(*shlex.split(concern["advice"].rpartition(": dsmsg ")[2]))
+        command, *words = shlex.split(concern["advice"].rpartition(": dsmsg ")[2])
+        self.dsmsg(command, "--yes", *words)
         await_that(lambda: not self.concern(concern["kind"]), lambda: str(self.report()))
 
 
@@ -48,7 +49,7 @@ class WithoutRoom(Shown):
 
     def test_a_wrong_size_leaves_the_room_alone(self) -> None:
         for size in "20M", "20m", "20MB", "20Mi", "20.0 MiB", "20971520":
-            self.assertIn("20.0 MiB", self.dsmsg("room", size))
+            self.assertIn("20.0 MiB", self.dsmsg("room", size, "--yes"))
         for words in "20", "0", "nan", "1G 2G", "--dry-run", "none --dry-run":
             self.root.dsmsg("room", *words.split(), code=2)
         for size in None, 0, MIB - 1, "1G":

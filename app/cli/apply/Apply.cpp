@@ -44,7 +44,8 @@ CommandLine commandLine()
         {"check", "", "like --dry-run, with exit code 1 if anything would change"},
         {"rotate", "", "apply the file's secrets, even if the cluster has since replaced or revoked them"},
         {"prune", "", "also remove everything that is not in the file"},
-        {"yes", "", "remove without asking"},
+        {"yes", "",
+         "prune, or remove messages by a rule or the room, without asking; a script needs it for that"},
     };
     return CommandLine(page, {options});
 }
@@ -108,20 +109,14 @@ void show(const Step& step, const Target& target, const CommandLine& line)
               .toUtf8());
 }
 
-/// The exit code if the steps may not be taken.
-std::optional<int> withoutConsent(const Steps& steps, const Target& target, const CommandLine& line)
+Impact impactOf(const Steps& steps, const Target& target)
 {
     QStringList removals;
     for (const Step& step : steps) {
-        if (step.prunes || (step.losesMessages && canAsk()))
+        if (step.prunes || step.losesMessages)
             removals.append(inWords(step, target));
     }
-    if (removals.isEmpty() || line.isSet("yes"))
-        return std::nullopt;
-    if (!canAsk())
-        return line.wrongUsage(
-            u"--prune would remove something; review the changes with --dry-run, then add --yes"_s);
-    return confirm(removals.join(u'\n'), u"go on?"_s) ? std::nullopt : std::optional<int>(ExitCode::Refused);
+    return {removals.join(u'\n'), removals.isEmpty() ? Impact::Consent::None : Impact::Consent::Always};
 }
 
 /// The secret is in its file before the cluster has it, so that a repeated command finds it there.
@@ -222,7 +217,7 @@ int run(const CommandLine& line)
         complain(u"nothing was changed"_s);
         return ExitCode::Refused;
     }
-    const auto refused = withoutConsent(steps, target, line);
+    const auto refused = withoutConsent(line, [&] { return impactOf(steps, target); });
     return refused ? *refused : take(steps, target, line);
 }
 

@@ -342,7 +342,7 @@ private:
                            at.key())));
                 continue;
             }
-            // A queue that is removed would hand out its done jobs again.
+            // A removal would purge the jobs of the queue.
             if (kind.is("group") || (kind.is("queue") && ((*at)["totals.sent"] != u"0" ||
                                                           usedQueues_.contains(at->names.first()))))
                 change({&kind, at->names}, *at);

@@ -98,15 +98,16 @@ public:
 
     int remove()
     {
-        if (!line_.isSet("yes") && canAsk()) {
-            endpoint_.status(receiver_);
-            if (!await())
-                return exitCode_;
-            const QString what =
-                filled("removes the endpoint %1: its waiting events will never be delivered", name_);
-            if (!confirm(what + countsNow(answer_), u"go on?"_s))
-                return ExitCode::Refused;
-        }
+        const auto ended = withoutConsent(line_, [this]() -> Result<Impact> {
+            const auto status = lookAhead(line_, "/endpoints/"_L1 + encoded(words_.value(1)));
+            if (!status)
+                return status.error();
+            return impactOnJobs(
+                filled("removes the endpoint %1: its waiting events will never be delivered", name_),
+                *status);
+        });
+        if (ended)
+            return *ended;
         endpoint_.remove(receiver_);
         return await() ? tell(filled("the endpoint %1 is removed", name_)) : exitCode_;
     }

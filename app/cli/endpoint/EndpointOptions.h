@@ -41,7 +41,7 @@ inline constexpr CommandLine::Option endpointOptions[] = {
     {"after", "PLACE", "attempts: continue an earlier list from this place"},
     {"since", "TIME", "replay: the events since this time, such as 2h or yesterday"},
     {"until", "TIME", "replay: with --since, only those before this time"},
-    {"yes", "", "remove: do not ask"},
+    {"yes", "", "remove: go on without asking, even if events wait"},
 };
 
 /// The options that are given, as members of a request. Complains and returns nothing if one is wrong, or

@@ -54,13 +54,34 @@ QByteArray placeOf(const QString& target)
     return isNumber && seq > 0 ? "{\"seq\":" + QByteArray::number(seq - 1) + '}' : QByteArray();
 }
 
-bool confirmPurge(const CommandLine& line, const QString& recipient)
+/// What a new cursor would skip, or what a reader without a cursor would get again.
+Result<Impact> impactOfCursor(const CommandLine& line, const QString& recipient)
 {
-    const auto page = lookUp(line, "/inbox/"_L1 + encoded(recipient), u"limit=1"_s);
-    return confirm(filled("acknowledges all messages in the inbox %1; it has %2 waiting",
-                          printable(recipient),
-                          page ? grouped(quint64(integerAt(*page, "lag"))) : u"an unknown number"_s),
-                   u"go on?"_s);
+    const auto page = lookAhead(line, "/inbox/"_L1 + encoded(recipient), u"limit=1"_s);
+    if (!page)
+        return page.error();
+    const QString name = printable(recipient);
+    const auto cursor = quint64(integerAt(*page, "cursor"));
+    const QJsonArray first = arrayAt(*page, "messages");
+    const auto lag = quint64(integerAt(*page, "lag"));
+    if (line.isSet("delete"))
+        return Impact{
+            filled(
+                "deletes the cursor of the inbox %1, which has %2 waiting. Its next reader begins with the "
+                "first stored message, and gets those up to seq %3 again",
+                name, grouped(lag), cursor),
+            cursor >= quint64(integerAt(*page, "first_seq")) && cursor > 0 ? Impact::Consent::Always
+                                                                           : Impact::Consent::None};
+    const bool purges = line.text("rewind") == "now"_L1;
+    const quint64 target = purges ? numberMax : line.text("rewind").toULongLong();
+    const bool isNew = cursor == 0 && line.isSet("filter"); // it has never had those messages
+    const bool skips = !isNew && lag > 0 &&
+                       (first.isEmpty() || quint64(integerAt(first.first().toObject(), "seq")) < target);
+    return Impact{filled("acknowledges all messages%1 in the inbox %2; it has %3 waiting",
+                         purges ? QString() : filled(" before seq %1", target), name, grouped(lag)),
+                  skips                       ? Impact::Consent::Always
+                  : line.verb() == "purge"_L1 ? Impact::Consent::AtTerminal
+                                              : Impact::Consent::None};
 }
 
 } // namespace
@@ -112,8 +133,10 @@ int setCursor(client::Client& client, const CommandLine& line)
         !mayCreate && tellIfMissing(line, purges ? nouns::inbox : nouns::cursor, recipient);
     if (isMissing && !line.verb().isEmpty())
         return ExitCode::Refused;
-    if (purges && !line.isSet("yes") && canAsk() && !confirmPurge(line, recipient))
-        return ExitCode::Refused;
+    const bool isHarmless = isMissing || line.text("rewind") == "start"_L1;
+    if (const auto ended =
+            isHarmless ? std::nullopt : withoutConsent(line, [&] { return impactOfCursor(line, recipient); }))
+        return *ended;
     return runOneRequest(client, request, client::Client::To::Leader, [&](const QByteArray& answer) {
         if (line.isSet("json"))
             return print(answer);

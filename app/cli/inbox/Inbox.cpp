@@ -27,7 +27,7 @@ CommandLine commandLine()
         "inbox", "[ACTION] RECIPIENT [OPTIONS]",
         "Prints the messages to RECIPIENT, and to \"all\", that RECIPIENT has not acknowledged. The cluster stores a\n"
         "cursor for each recipient: the last message that it has acknowledged. --ack acknowledges the printed messages.\n"
-        "-f does so too, and follows new messages until Ctrl+C. If dsmsg is killed, no message is lost: the next run\n"
+        "-f follows new messages until Ctrl+C. Only --ack and --exec acknowledge. If dsmsg is killed, the next run\n"
         "prints the unacknowledged messages again.\n\n"
         "--exec runs a command for each message, one at a time and in order. The message is acknowledged when the command\n"
         "ends with exit code 0. A command that fails is run again, after a pause of up to a minute. The command reads the\n"
@@ -36,10 +36,11 @@ CommandLine commandLine()
         "JSON object). If dsmsg is killed, the command is killed too.\n\n"
         "With --reply, what the command prints is the answer to the message (dsmsg request). The message is acknowledged\n"
         "when the answer is stored. Output for a message that expects no answer is printed.\n\n"
-        "When stdout is a pipe, a message is acknowledged when the reader of the pipe has taken the next one, and\n"
+        "With --ack into a pipe, a message is acknowledged when the reader of the pipe has taken the next one, and\n"
         "the last message as soon as the reader has taken it. A reader that crashes can lose that last message. Use\n"
         "--exec where every message matters.\n\n"
-        "purge empties the inbox. The messages stay stored, and set --rewind SEQ goes back to them.\n\n"
+        "purge empties the inbox. The messages stay stored, and set --rewind SEQ goes back to them. A script needs\n"
+        "--yes to skip waiting messages, or to remove a cursor so that the next reader gets acknowledged ones again.\n\n"
         "Edge cases:\n"
         "- A single word is a RECIPIENT, even if it is spelt like an action. The exception is list, which is the action\n"
         "  unless an inbox of that name has a cursor or messages, or an option such as --ack, --wait or -f reads it.\n"
@@ -55,13 +56,13 @@ CommandLine commandLine()
         "  dsmsg inbox alice --wait 10 --ack --json\n"
         "  dsmsg inbox alice -f --exec ./work\n"
         "  dsmsg inbox prices -f --exec ./price --reply\n"
-        "  dsmsg inbox alice -f --json | ./work\n"
+        "  dsmsg inbox alice -f --ack --json | ./work\n"
         "  dsmsg inbox alice --ack-through 4711\n"
         "  dsmsg inbox set alice --rewind 4000\n"
         "  dsmsg inbox purge alice\n"
         "  dsmsg inbox list --search shop --sort name"};
     static constexpr CommandLine::Option options[] = {
-        {"f", "", "follow: print and acknowledge messages as they arrive"},
+        {"f", "", "follow: print messages as they arrive"},
         {"ack", "", "acknowledge what was printed"},
         {"exec", "COMMAND", "run COMMAND with /bin/sh for each message instead of printing it"},
         {"retries", "N", "retry a failing command at most N times, then exit with code 1"},
@@ -81,7 +82,7 @@ CommandLine commandLine()
         searchOption,
         {"sort", "ORDER", "order of the list: worst, name (worst)", "worst name"},
         offsetOption,
-        {"yes", "", "purge: do not ask"},
+        {"yes", "", "purge, set, remove: go on without asking, even if messages are skipped or read again"},
     };
     return CommandLine(page, {options});
 }
@@ -191,7 +192,7 @@ int run(const CommandLine& line)
     settings.wait = *wait;
     settings.json = line.isSet("json");
     settings.follows = line.isSet("f");
-    settings.acknowledges = line.isSet("ack") || line.isSet("exec") || settings.follows;
+    settings.acknowledges = line.isSet("ack") || line.isSet("exec");
     settings.patience = options->limits.total;
 
     InboxRun inbox(

@@ -46,10 +46,14 @@ void InboxRun::read()
     const Milliseconds left = settings_.follows ? (answered_ ? longPoll : Milliseconds(0))
                                                 : settings_.wait - Milliseconds(waited_.elapsed());
     const Milliseconds wait = std::clamp(left, Milliseconds(0), longPoll);
-    client_.inbox(settings_.recipient, {settings_.limit, wait},
+    client_.inbox(settings_.recipient, {settings_.limit, wait, printed_},
                   [this](const Result<client::InboxPage>& page) {
                       if (!page)
                           return fail(page.error(), &InboxRun::read);
+                      if (!page->messages.isEmpty() && page->messages.first().seq <= printed_)
+                          return fail({Error::Kind::Busy, "this node cannot follow an inbox without --ack; "
+                                                          "upgrade it"},
+                                      &InboxRun::read);
                       answered_ = true;
                       if (follow_)
                           follow_->worked({});
@@ -63,6 +67,10 @@ void InboxRun::show(const client::InboxPage& page)
         complain(filled("the cluster was restored: its seqs start again, and the inbox continues after %1",
                         page.cursor));
         done_ = acknowledged_ = page.cursor; // both were seqs of the former cluster
+        if (std::exchange(printed_, 0) > 0) {
+            page_ = {};
+            return read();
+        }
     }
     // The cursor was rewound, so the messages that are shown again must be acknowledged again.
     if (page.cursor < acknowledged_)
@@ -106,7 +114,9 @@ void InboxRun::pageDone()
 {
     const bool any = !page_.messages.isEmpty();
     // A consumer also moves its cursor past messages for other recipients, or the nodes would rescan them.
-    if (settings_.follows)
+    if (settings_.follows && !settings_.acknowledges)
+        printed_ = std::max(printed_, page_.through);
+    else if (settings_.follows)
         done_ = std::max(done_, page_.through > page_.cursor ? page_.through : 0);
     else if (any && settings_.acknowledges)
         done_ = page_.messages.last().seq;

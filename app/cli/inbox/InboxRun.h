@@ -65,6 +65,7 @@ private:
     bool readerEnded_ = false; ///< the reader takes no more, and has not processed the last message
     quint64 done_ = 0;         ///< all messages through this seq are processed
     quint64 acknowledged_ = 0; ///< the cluster has confirmed the cursor up to this seq
+    quint64 printed_ = 0;      ///< a run that follows without acknowledging goes on after this seq
     bool acknowledging_ = false;
     QElapsedTimer lastAcknowledgement_;
     QTimer nextAcknowledgement_;

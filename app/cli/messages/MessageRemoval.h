@@ -9,6 +9,6 @@ namespace dsmsg::cli {
 
 /// Both run until the cluster answers, and return the exit code.
 int showMessage(client::Client& client, const CommandLine& line);
-int removeMessage(client::Client& client, quint64 seq, bool asks, bool json);
+int removeMessage(client::Client& client, const CommandLine& line, quint64 seq);
 
 } // namespace dsmsg::cli

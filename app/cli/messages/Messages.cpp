@@ -14,7 +14,6 @@
 #include "app/cli/calls/OneRequest.h"
 #include "app/cli/messages/GapReport.h"
 #include "app/cli/messages/MessageRemoval.h"
-#include "app/cli/output/Confirm.h"
 #include "app/cli/output/Console.h"
 #include "app/cli/output/MessageText.h"
 #include "app/cli/output/Texts.h"
@@ -37,7 +36,8 @@ CommandLine commandLine()
         "--after then use the delivery seq, and messages that have none yet are left out. With --json each message is one\n"
         "line, with its payload exactly as it was sent.\n\n"
         "The action remove deletes one message from all nodes. No other message gets its seq, and its id stays known. On\n"
-        "a terminal dsmsg shows the message first and asks you to confirm.",
+        "a terminal dsmsg shows the message first and asks you to confirm. A script needs --yes if the message is an\n"
+        "unfinished job, or has not been acknowledged.",
         "  dsmsg messages --limit 10\n"
         "  dsmsg messages --recipient alice --after 4711\n"
         "  dsmsg messages --order delivery --limit 10\n"
@@ -256,7 +256,7 @@ int run(const CommandLine& line)
 
     client::Client client(*options);
     if (line.isSet("remove"))
-        return removeMessage(client, *removed, !line.isSet("yes") && canAsk(), line.isSet("json"));
+        return removeMessage(client, line, *removed);
     if (line.verb() == "show"_L1)
         return showMessage(client, line);
     Reader reader(client, query, line.isSet("json"), line.isSet("all") ? numberMax : *limit, *wait);

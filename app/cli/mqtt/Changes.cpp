@@ -5,6 +5,7 @@
 
 #include "app/cli/calls/Members.h"
 #include "app/cli/mqtt/Actions.h"
+#include "app/cli/mqtt/Backlogs.h"
 #include "app/cli/mqtt/Text.h"
 #include "app/cli/mqtt/TextFile.h"
 #include "app/cli/output/Console.h"
@@ -105,6 +106,8 @@ void setUser(const CommandLine& line, const QStringList& words, Remote& remote)
 
 void removeUsers(const CommandLine& line, const QStringList& words, Remote& remote)
 {
+    if (!mayDeleteUsers(line, words, remote))
+        return;
     QJsonArray users;
     for (const QString& name : words) {
         QJsonObject user;
@@ -132,6 +135,8 @@ void closeClient(const CommandLine& line, const QStringList& words, Remote& remo
 
 void deleteSession(const CommandLine& line, const QStringList& words, Remote& remote)
 {
+    if (!mayDeleteSession(line, words.first(), remote))
+        return;
     const QJsonObject answer = remote.ask(Method::Delete, sessionsRoute.path, parameter("id", words.first()));
     confirmDone(line, remote, answer, "the session of '%1' is deleted", words.first());
 }

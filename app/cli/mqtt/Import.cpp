@@ -4,6 +4,7 @@
 // configuration file, because all but the settings are comments.
 #include "app/cli/calls/Members.h"
 #include "app/cli/mqtt/Actions.h"
+#include "app/cli/mqtt/Backlogs.h"
 #include "app/cli/mqtt/ImportedUsers.h"
 #include "app/cli/mqtt/NodeSettings.h"
 #include "app/cli/mqtt/RetainedReader.h"
@@ -97,7 +98,7 @@ void Import::writeUsers(Remote& remote)
             removals.append(objectWith({{"name", name}, {"remove", true}}));
         }
     }
-    if (line.isSet("dry-run"))
+    if (line.isSet("dry-run") || !mayDeleteUsers(line, deletedUsers, remote))
         return;
     usersChanged = uploadUsers(users, remote);
     uploadUsers(removals, remote);

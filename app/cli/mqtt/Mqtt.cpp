@@ -54,6 +54,8 @@ constexpr CommandLine::Option optionRows[] = {
     {"dry-run", "", "import: show the users, the settings and what would be removed, and change nothing"},
     {"delete-other-users", "",
      "import: delete every user that this import lacks, even users that were never imported"},
+    {"yes", "",
+     "delete-session, delete-user, import: end sessions without asking, even if they have a backlog"},
     {"keep", "NAME", "import: do not delete this user; may be given several times"},
     {"listener", "PORT[,PORT...]",
      "import: import only these listeners, and all clients that one of them admits"},

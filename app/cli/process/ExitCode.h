@@ -14,7 +14,7 @@ enum ExitCode : int
 {
     Ok = 0,
     Refused = 1,       ///< refused for good; soak, verify, doctor, bench: a verdict that is not clean
-    Usage = 2,         ///< wrong command line
+    Usage = 2,         ///< wrong command line, or one that lacks --yes
     Unreachable = 3,   ///< no usable answer in time; nothing is stored, except the question of `request`
     Undecided = 4,     ///< a message may or may not be stored; send it again with the same --id
     BelowQuorum = 5,   ///< stored on a majority, but on fewer nodes than the cluster's --quorum asks for

@@ -33,7 +33,8 @@ CommandLine commandLine()
         "until that predecessor is revived or rerun. run releases the job without its unsuccessful predecessors.\n\n"
         "cancel --all cancels the waiting jobs with a --name or --ref, and rerun --all reruns the matching dead and\n"
         "failed jobs. --state selects another state. rerun --all --state failed needs no name.\n\n"
-        "With --wait the exit code is 0 if the job is done, 1 if it is dead, failed or cancelled, and 3 if it has not ended.",
+        "With --wait the exit code is 0 if the job is done, 1 if it is dead, failed, cancelled or purged, and 3 if it has\n"
+        "not ended.",
         "  dsmsg job list orders\n"
         "  dsmsg job list orders --state delayed\n"
         "  dsmsg job list orders --state dead --reason timeout\n"
@@ -47,8 +48,8 @@ CommandLine commandLine()
         "  dsmsg job rerun orders --all --name refund"};
     static constexpr CommandLine::Option options[] = {
         {"state", "STATE",
-         "list the jobs that are ready, delayed, blocked (by a key or predecessors), leased, dead, cancelled, done or failed",
-         "ready delayed blocked leased dead cancelled done failed"},
+         "list the jobs that are ready, delayed, blocked (by a key or predecessors), leased, dead, cancelled, purged, done or failed",
+         "ready delayed blocked leased dead cancelled purged done failed"},
         {"name", "NAME", "list or change only jobs with this name"},
         {"ref", "TEXT", "list or change only jobs with this reference"},
         {"reason", "TEXT", "list or change only jobs whose reason contains TEXT"},
@@ -62,12 +63,12 @@ CommandLine commandLine()
          "same as the action cancel: no worker gets the job, and its key is free. The message "
          "stays readable"},
         {"running", "", "cancel: if a worker has the job, tell the worker to stop"},
-        {"wait", "DURATION", "wait up to this long until the job is done, dead or cancelled"},
+        {"wait", "DURATION", "wait up to this long until the job has ended or is dead"},
         {"rerun", "",
-         "same as the action rerun: run a done, failed, cancelled or dead job again, with all its attempts"},
+         "same as the action rerun: run a done, failed, cancelled, purged or dead job again, with all its attempts"},
         {"run", "", "same as the action run: make the job due now"},
         {"all", "", "instead of ID. run: every job that awaits a retry; cancel, rerun: all selected jobs"},
-        {"yes", "", "do not ask before many jobs are cancelled or run again"},
+        {"yes", "", "cancel --all, rerun --all: do not ask. A script needs it to cancel unfinished jobs"},
         {"delay", "DURATION", "make it due after this long"},
         {"at", "TIME", "make it due at this time"},
     };
@@ -139,15 +140,24 @@ int runRetrying(const CommandLine& line, client::Client& client)
                          });
 }
 
+Result<Impact> impactOfChange(const CommandLine& line)
+{
+    const bool cancels = line.isSet("cancel");
+    const QString what = filled(cancels ? "cancels all matching jobs of the queue %1"
+                                        : "runs all matching jobs of the queue %1 again",
+                                printable(line.positional().first()));
+    static const QStringList open{u"ready"_s, u"delayed"_s, u"blocked"_s, u"leased"_s, u"dead"_s};
+    const QString state = line.choice("state", "");
+    if (!cancels || (!state.isEmpty() && !open.contains(state)))
+        return Impact{what, Impact::Consent::AtTerminal};
+    return impactOnSelected(line, what, state.isEmpty() ? open.first(3) : QStringList{state});
+}
+
 int changeAll(const CommandLine& line, const client::QueueAdmin& queue)
 {
     const bool cancels = line.isSet("cancel");
-    if (!line.isSet("yes") && canAsk() &&
-        !confirm(filled(cancels ? "cancels all matching jobs of the queue %1"
-                                : "runs all matching jobs of the queue %1 again",
-                        printable(line.positional().first())),
-                 u"go on?"_s))
-        return ExitCode::Refused;
+    if (const auto ended = withoutConsent(line, [&] { return impactOfChange(line); }))
+        return *ended;
     const client::JobSelection which{line.text("name"), line.text("ref"), line.choice("state", ""),
                                      line.text("reason")};
     const auto show = showAndExit([&](const client::QueueChange& changed) {
@@ -177,8 +187,12 @@ QStringList statesIn(const CommandLine& line)
     QStringList states;
     for (const char* state : client::jobStateNames)
         states.append(QLatin1String(state));
-    // An earlier node knows no such state.
-    const auto queue = lookUp(line, "/queue/"_L1 + encoded(line.positional().first()));
+    // An earlier node does not know these states, and a list of purged jobs may read all messages.
+    const QString path = "/queue/"_L1 + encoded(line.positional().first());
+    const auto queue = lookUp(line, path);
+    if (!queue || integerAt(objectAt(*queue, "totals"), "dropped") == 0 ||
+        !lookUp(line, path + "/jobs"_L1, u"state=purged&limit=1&brief=true"_s))
+        states.removeOne(u"purged"_s);
     if (queue && integerAt(objectAt(*queue, "totals"), "failed") > 0)
         states.append(u"failed"_s);
     return states;

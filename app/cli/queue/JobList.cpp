@@ -4,14 +4,17 @@
 #include <algorithm>
 
 #include <QCoreApplication>
+#include <QJsonArray>
 
 #include "app/cli/arguments/ListOptions.h"
+#include "app/cli/calls/Members.h"
 #include "app/cli/calls/OneRequest.h"
 #include "app/cli/output/Console.h"
 #include "app/cli/output/MessageText.h"
 #include "app/cli/output/Texts.h"
 #include "app/cli/process/ExitCode.h"
 #include "app/cli/queue/JobText.h"
+#include "app/cli/words/Names.h"
 
 namespace dsmsg::cli {
 
@@ -27,6 +30,31 @@ QString emptyLabel(const CommandLine& line)
             return filled("--%1 takes a text; leave it out for all jobs", QLatin1String(option));
     }
     return {};
+}
+
+Result<Impact> impactOnSelected(const CommandLine& line, const QString& what, const QStringList& states)
+{
+    constexpr qsizetype countedMax = 10'000;
+    const QString path = filled("/queue/%1/jobs", encoded(line.positional().first()));
+    QString selection = u"brief=true&limit=1000"_s;
+    for (const char* option : {"name", "ref", "reason"}) {
+        if (!line.text(option).isEmpty())
+            selection += filled("&%1=%2", option, encoded(line.text(option)));
+    }
+    qsizetype jobs = 0;
+    for (const QString& state : states) {
+        QString after;
+        do {
+            const auto page = lookAhead(line, path, filled("%1&state=%2%3", selection, state, after));
+            if (!page)
+                return page.error();
+            jobs += arrayAt(*page, "jobs").size();
+            after = flagAt(*page, "more") ? "&after="_L1 + textAt(*page, "next_after") : QString();
+        } while (!after.isEmpty() && jobs < countedMax);
+    }
+    return Impact{filled("%1\nthat is %2%3 %4", what, jobs >= countedMax ? "at least " : "",
+                         grouped(quint64(jobs)), jobs == 1 ? "job" : "jobs"),
+                  Impact::alwaysIf(jobs > 0)};
 }
 
 int listJobs(const CommandLine& line, const client::QueueAdmin& queue, const QStringList& states)

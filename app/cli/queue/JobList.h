@@ -5,6 +5,7 @@
 #pragma once
 
 #include "app/cli/arguments/CommandLine.h"
+#include "app/cli/output/Confirm.h"
 #include "core/client/QueueAdmin.h"
 
 namespace dsmsg::cli {
@@ -18,5 +19,8 @@ int listRelated(const CommandLine& line, const client::QueueAdmin& queue, const 
 bool hasLabels(const CommandLine& line);
 /// Describes an empty --name or --ref, which may come from an unset variable; empty: there is none.
 QString emptyLabel(const CommandLine& line);
+
+/// What it means to discard the jobs of QUEUE in these states that --name, --ref and --reason select.
+Result<Impact> impactOnSelected(const CommandLine& line, const QString& what, const QStringList& states);
 
 } // namespace dsmsg::cli

@@ -8,6 +8,7 @@
 
 #include "app/cli/Commands.h"
 #include "app/cli/arguments/ListOptions.h"
+#include "app/cli/calls/Members.h"
 #include "app/cli/calls/OneRequest.h"
 #include "app/cli/output/Confirm.h"
 #include "app/cli/output/Console.h"
@@ -37,6 +38,8 @@ CommandLine commandLine()
         "as a worker takes from it (dsmsg work). For single jobs, see dsmsg job.\n\n"
         "A job is dead (dead-lettered) when its last attempt has failed. show --dead lists dead jobs with their reasons,\n"
         "and revive gives them all their attempts again. --reason and --name select among them.\n\n"
+        "purge and remove discard the unfinished jobs. They ask first; a script needs --yes if there are such jobs. A\n"
+        "removed queue that comes back runs only new jobs, unless you create it with --from-first.\n\n"
         "create and set accept the options from --pause on. Settings that you leave out do not change.\n\n"
         "--group makes an exception for one group, with pause, resume, --concurrency or --rate. The group's limits\n"
         "replace --group-concurrency and --group-rate. resume also ends a delay from dsmsg work --postpone-group.\n\n"
@@ -69,13 +72,13 @@ CommandLine commandLine()
         {"after", "SEQ", "--dead: only those with a greater seq; --names: only those after this name"},
         {"revive", "", "same as the action revive"},
         {"purge", "",
-         "same as the action purge. Purged jobs do not run again; they stay readable, in the state done"},
+         "same as the action purge. Purged jobs do not run again; they stay readable, in the state purged"},
         {"purge-dead", "", "same as purge --dead"},
         {"forget", "", "same as the action remove"},
         {"reason", "TEXT", "--dead, revive: only jobs whose reason contains TEXT"},
         {"name", "NAME", "--dead, revive: only jobs with this name"},
         {"ref", "TEXT", "--dead, revive: only jobs with this reference"},
-        {"yes", "", "do not ask before jobs are purged"},
+        {"yes", "", "purge, remove: go on without asking, even if unfinished work is lost"},
     };
     return CommandLine(page, {options, settingOptions});
 }
@@ -197,34 +200,58 @@ int revive(const CommandLine& line, const client::QueueAdmin& queue, const QList
     return QCoreApplication::exec();
 }
 
-int purge(const CommandLine& line, const client::QueueAdmin& queue, bool isMissing)
+/// Whether QUEUE has had a worker or a setting. None: that is not known.
+std::optional<bool> isCreated(const CommandLine& line)
+{
+    const auto status = lookUp(line, "/queue/"_L1 + encoded(line.positional().first()));
+    return status ? std::optional(flagAt(*status, "exists")) : std::nullopt;
+}
+
+Result<Impact> impactOfPurge(const CommandLine& line)
 {
     const QString name = printable(line.positional().first());
-    const bool forgets = line.isSet("forget");
-    const QString which = line.isSet("reason")
-                              ? filled("dead jobs with '%1' in their reason", printable(line.text("reason")))
-                          : line.isSet("purge-dead") ? u"dead jobs"_s
-                                                     : u"jobs"_s;
-    const QString what =
-        forgets
-            ? filled("forgets the queue %1, its dead jobs, settings and schedules. The next worker "
-                     "begins with the first message to %1, even if that job is done",
-                     name)
-            : filled("purges all %2 of the queue %1: they are discarded, and do not run again", name, which);
-    if (!isMissing && !line.isSet("yes") && canAsk() &&
-        !confirm(what + countsNow(lookUp(line, "/queue/"_L1 + encoded(line.positional().first()))),
-                 u"go on?"_s))
+    if (line.isSet("reason"))
+        return impactOnSelected(line,
+                                filled("purges the dead jobs of the queue %1 with '%2' in their reason", name,
+                                       printable(line.text("reason"))),
+                                {u"dead"_s});
+    const auto status = lookAhead(line, "/queue/"_L1 + encoded(line.positional().first()));
+    if (!status)
+        return status.error();
+    Impact impact = impactOnJobs(
+        filled(line.isSet("forget")
+                   ? "removes the queue %1 with its settings and schedules, and purges its jobs"
+               : line.isSet("purge-dead")
+                   ? "purges all dead jobs of the queue %1: they are discarded, and do not run again"
+                   : "purges all jobs of the queue %1: they are discarded, and do not run again",
+               name),
+        *status);
+    if (line.isSet("purge-dead"))
+        impact.consent =
+            Impact::alwaysIf(integerAt(*status, "dead") > 0 || !flagAt(*status, "ready_counted"));
+    return impact;
+}
+
+int purge(const CommandLine& line, const client::QueueAdmin& queue, bool isMissing)
+{
+    if (line.isSet("forget") && !isMissing && !isCreated(line).value_or(true)) {
+        complain(filled("%1 has had no worker or setting, so there is no queue to remove. To discard its "
+                        "jobs, type: dsmsg queue purge %1",
+                        printable(line.positional().first())));
         return ExitCode::Refused;
+    }
+    if (const auto ended =
+            isMissing ? std::nullopt : withoutConsent(line, [&] { return impactOfPurge(line); }))
+        return *ended;
+    const bool forgets = line.isSet("forget");
     const auto show = showAndExit([&](const client::QueueChange& settled) {
+        const QString purged = messagesAre(settled.count) + " purged"_L1;
         if (line.isSet("json"))
             print(settled.json);
         else if (!forgets)
-            print(messagesAre(settled.count) + " settled"_L1);
+            print(purged);
         else if (!isMissing)
-            print(filled("the queue %1 is forgotten", name));
-        if (line.verb() == "remove"_L1)
-            complain(
-                u"its stored messages stay, and a later worker gets them all again, even finished jobs"_s);
+            print(filled("the queue %1 is removed; %2", printable(line.positional().first()), purged));
     });
     if (forgets)
         queue.forget(show);
@@ -233,6 +260,20 @@ int purge(const CommandLine& line, const client::QueueAdmin& queue, bool isMissi
     else
         queue.purge(show);
     return QCoreApplication::exec();
+}
+
+/// A node ignores --from-first for a queue that exists, unless the filter changes.
+bool cannotReplay(const CommandLine& line, const QString& name)
+{
+    if (!line.isSet("from-first") || line.isSet("filter"))
+        return false;
+    const bool isThere = isCreated(line).value_or(false);
+    if (isThere)
+        complain(
+            filled("--from-first needs a new --filter, or a queue that does not exist. To run all stored "
+                   "jobs again, first type: dsmsg queue remove %1",
+                   printable(name)));
+    return isThere;
 }
 
 int showQueue(const CommandLine& line, const client::QueueAdmin& queue)
@@ -287,6 +328,8 @@ int run(const CommandLine& line)
         return revive(line, queue, *seqs);
     if (!setsUp(line))
         return purge(line, queue, isMissing);
+    if (cannotReplay(line, name))
+        return ExitCode::Refused;
     queue.configure(settings, printAndExit(line, &settingsInWords));
     return QCoreApplication::exec();
 }

@@ -2,6 +2,7 @@
 #include "app/cli/queue/QueueText.h"
 
 #include <algorithm>
+#include <array>
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -152,15 +153,16 @@ QStringList queueInWords(const client::QueueStatus& queue)
     return lines + workersIn(answer) + settingsInWords(queue.settings);
 }
 
-QString countsNow(const Result<QJsonObject>& status)
+Impact impactOnJobs(const QString& what, const QJsonObject& status)
 {
-    if (!status)
-        return filled("\nits counts are not known: %1",
-                      printable(QString::fromStdString(status.error().text)));
-    return filled("\nit has %1%2 ready, %3 leased, %4 delayed, %5 blocked and %6 dead",
-                  status->value(u"ready_counted").toBool(true) ? QString() : u"at least "_s,
-                  numberIn(*status, "ready"), numberIn(*status, "leased"), numberIn(*status, "delayed"),
-                  numberIn(*status, "blocked"), numberIn(*status, "dead"));
+    const bool isCounted = status.value(u"ready_counted").toBool(true);
+    const bool hasJobs = std::ranges::any_of(std::array{"ready", "leased", "delayed", "blocked", "dead"},
+                                             [&](const char* state) { return integerAt(status, state) > 0; });
+    return {filled("%1\nit has %2%3 ready, %4 leased, %5 delayed, %6 blocked and %7 dead", what,
+                   isCounted ? QString() : u"at least "_s, numberIn(status, "ready"),
+                   numberIn(status, "leased"), numberIn(status, "delayed"), numberIn(status, "blocked"),
+                   numberIn(status, "dead")),
+            Impact::alwaysIf(hasJobs || !isCounted)};
 }
 
 QStringList settingsInWords(const client::QueueSettings& settings)

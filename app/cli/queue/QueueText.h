@@ -6,7 +6,7 @@
 #include <QJsonObject>
 #include <QStringList>
 
-#include "core/base/Result.h"
+#include "app/cli/output/Confirm.h"
 #include "core/client/QueueTypes.h"
 
 namespace dsmsg::cli {
@@ -16,7 +16,7 @@ QStringList queuesInWords(const QList<client::QueueStatus>& queues);
 /// Waiting messages and why they wait, totals, workers, and settings.
 QStringList queueInWords(const client::QueueStatus& queue);
 QStringList settingsInWords(const client::QueueSettings& settings);
-/// A line for a confirmation prompt: the counts by state in the `status` of a queue or an endpoint.
-QString countsNow(const Result<QJsonObject>& status);
+/// Of an action that discards all open jobs in the `status` of a queue or an endpoint. `what` describes it.
+Impact impactOnJobs(const QString& what, const QJsonObject& status);
 
 } // namespace dsmsg::cli

@@ -7,6 +7,7 @@
 #include "app/cli/queue/JobText.h"
 #include "app/cli/send/HeaderOption.h"
 #include "app/cli/send/QueueOptions.h"
+#include "app/cli/send/Slip.h"
 #include "app/cli/send/TextInput.h"
 #include "app/cli/words/Names.h"
 #include "app/cli/words/Suggest.h"
@@ -73,6 +74,8 @@ int set(const CommandLine& line, const client::QueueAdmin& queue)
         !line.duration("ttl", message.ttl) || !line.duration("every", schedule.every) ||
         !readJobOptions(line, message.job))
         return ExitCode::Usage;
+    if (const QString ignored = ignoredOption(line); !ignored.isEmpty())
+        return line.wrongUsage(ignored);
     message.sender = line.text("from");
     message.recipient = line.text("to");
     schedule.skipsOverlap = line.choice("overlap", "allow") == "skip"_L1;
@@ -115,9 +118,9 @@ int run(const CommandLine& line)
         return line.wrongUsage(u"the form is: dsmsg schedule list QUEUE"_s);
     if (!(sets || lists || shows || removes) || words.mid(0, 3).contains(QString()))
         return line.wrongAction();
-    for (const char* option :
-         {"cron", "timezone", "missed", "value", "from", "ttl", "key", "priority", "group", "header", "every",
-          "overlap", "to", "unique", "replace", "attempts", "backoff", "max-time"})
+    for (const char* option : {"cron",     "timezone", "missed",  "value",    "from",    "ttl", "key",
+                               "priority", "group",    "header",  "every",    "overlap", "to",  "unique",
+                               "replace",  "attempts", "backoff", "max-time", "name",    "ref", "summary"})
         if (!sets && line.isSet(option))
             return line.wrongUsage(filled("--%1 is for set", option));
     const auto options = line.clientOptions();

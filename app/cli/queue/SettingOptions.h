@@ -27,7 +27,8 @@ inline constexpr CommandLine::Option settingOptions[] = {
      "remove a job this long after it is done or cancelled; 0: immediately; forever: keep it"},
     {"filter", "FILTER",
      "from now on, queue the messages of all recipients that match; \"\": only the queue's own name"},
-    {"from-first", "", "with a new --filter: also queue the messages that are already stored"},
+    {"from-first", "",
+     "with a new --filter, or for a removed queue: also queue the messages that are already stored"},
 };
 bool hasSettingOptions(const CommandLine& line);
 /// Reads the options above into `settings`. Complains and returns false when one is wrong.

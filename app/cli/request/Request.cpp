@@ -20,6 +20,7 @@
 #include "app/cli/request/Replies.h"
 #include "app/cli/send/HeaderOption.h"
 #include "app/cli/send/Receipt.h"
+#include "app/cli/send/Slip.h"
 #include "app/cli/send/TextInput.h"
 
 namespace dsmsg::cli {
@@ -214,6 +215,8 @@ int run(const CommandLine& line)
         return line.wrongUsage(filled("--id takes 1 to %1 bytes", questionIdBytesMax));
     if (ttl->count() == 0)
         return line.wrongUsage(u"--ttl takes a duration over 0"_s);
+    if (const QString ignored = ignoredOption(line); !ignored.isEmpty())
+        return line.wrongUsage(ignored);
     if (!readHeaderOptions(line, question.headers))
         return ExitCode::Usage;
     Result<Input> input = givenText(line.positional(), {});

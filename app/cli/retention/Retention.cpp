@@ -47,9 +47,9 @@ CommandLine commandLine()
         "their queue has had a worker or settings. The ids of removed messages still deduplicate retries until\n"
         "--forget-ids-after has passed. By default that is a day with a room (dsmsg room), and forever without one.\n\n"
         "set replaces all limits of the rule, but keeps its --forget-ids-after. That option alone leaves the limits\n"
-        "unchanged. On a terminal, dsmsg shows what the new rule would remove and asks you to confirm; otherwise it sets\n"
-        "the rule immediately.\n\n"
-        "Exit codes: 0 done; 1 refused, or not confirmed; 2 wrong usage; 3 no answer in time.",
+        "unchanged. On a terminal, dsmsg shows what the new rule would remove and asks you to confirm. A script needs\n"
+        "--yes if the rule would remove messages now.\n\n"
+        "Exit codes: 0 done; 1 refused, or not confirmed; 2 wrong usage, or --yes is missing; 3 no answer in time.",
         "  dsmsg retention list\n"
         "  dsmsg retention set --max-age 7d --max-bytes 10G\n"
         "  dsmsg retention set --max-age 7d --dry-run\n"
@@ -282,8 +282,8 @@ int run(const CommandLine& line)
     const Request request = requestFor(line, body);
     if (line.isSet("dry-run"))
         return showEffect(client, request, line.isSet("json"));
-    const bool asks = request.method == Method::Post && !line.isSet("yes") && canAsk();
-    if (const auto ended = asks ? confirmRule(client, request) : std::nullopt)
+    const auto foresee = [&] { return impactOfRule(line, request); };
+    if (const auto ended = request.method == Method::Post ? withoutConsent(line, foresee) : std::nullopt)
         return *ended;
     const int ended = runOneRequest(
         client, request, shows ? client::Client::To::AnyNode : client::Client::To::Leader,

@@ -14,7 +14,6 @@
 #include "app/cli/output/Confirm.h"
 #include "app/cli/output/Console.h"
 #include "app/cli/output/Texts.h"
-#include "app/cli/process/ExitCode.h"
 
 namespace dsmsg::cli {
 
@@ -84,20 +83,16 @@ int showEffect(client::Client& client, const client::Call::Request& rule, bool a
         });
 }
 
-std::optional<int> confirmRule(client::Client& client, const client::Call::Request& rule)
+Result<Impact> impactOfRule(const CommandLine& line, const client::Call::Request& rule)
 {
-    QStringList effect;
-    const int asked =
-        runOneRequest(client, previewOf(rule), client::Client::To::Leader, [&](const QByteArray& answer) {
-            effect = effectOf(QJsonDocument::fromJson(answer).object());
-        });
-    if (asked == ExitCode::Unreachable)
-        return asked;
-    if (asked != ExitCode::Ok)
-        effect = {u"the leader cannot tell what this rule removes"_s};
-    if (confirm(effect.join(QLatin1Char('\n')), u"set it?"_s))
-        return std::nullopt;
-    return ExitCode::Refused;
+    const auto preview = lookAhead(line, previewOf(rule));
+    if (!preview)
+        return preview.error();
+    // A rule does not spare unread messages, so any that it removes may be unfinished.
+    const QJsonObject removes = objectAt(*preview, "removes");
+    return Impact{effectOf(*preview).join(u'\n'),
+                  Impact::alwaysIf(integerAt(removes, "messages") > 0 || !flagAt(removes, "complete")),
+                  u"set it?"_s};
 }
 
 } // namespace dsmsg::cli

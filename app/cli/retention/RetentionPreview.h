@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Shows what a rule of retention would remove now: on request, and to a person before the rule is set.
+// Shows what a rule of retention would remove now: on request, and before the rule is set.
 #pragma once
-
-#include <optional>
 
 #include <QJsonObject>
 #include <QStringList>
 
+#include "app/cli/output/Confirm.h"
 #include "core/client/Client.h"
 
 namespace dsmsg::cli {
@@ -17,7 +16,6 @@ QStringList warningsAbout(const QJsonObject& rule);
 
 /// `rule` is the request that would set the rule; it is not sent. Returns the exit code.
 int showEffect(client::Client& client, const client::Call::Request& rule, bool asJson);
-/// Shows the effect on stderr and reads the answer from stdin. None: confirmed; else the exit code.
-std::optional<int> confirmRule(client::Client& client, const client::Call::Request& rule);
+Result<Impact> impactOfRule(const CommandLine& line, const client::Call::Request& rule);
 
 } // namespace dsmsg::cli

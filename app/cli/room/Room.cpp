@@ -27,8 +27,8 @@ CommandLine commandLine()
         "stay; if they fill the room, their senders are refused. With a room, the id of a removed message is forgotten\n"
         "after a day, unless a retention rule says otherwise.\n\n"
         "SIZE is at least 1M. Use a quarter of the smallest disk. On a terminal dsmsg shows what that size would remove\n"
-        "and asks you to confirm; otherwise it sets the room immediately.\n\n"
-        "Exit codes: 0 done; 1 refused, or not confirmed; 2 wrong usage; 3 no answer in time.",
+        "and asks you to confirm. A script needs --yes if the room would remove messages now.\n\n"
+        "Exit codes: 0 done; 1 refused, or not confirmed; 2 wrong usage, or --yes is missing; 3 no answer in time.",
         "  dsmsg room\n"
         "  dsmsg room 20G --dry-run\n"
         "  dsmsg room 20G\n"
@@ -62,19 +62,17 @@ int resize(const CommandLine& line, client::Client& client, qint64 bytes)
     preview.body = change.body = compact(objectWith({{"bytes", bytes}}));
     if (line.isSet("dry-run"))
         return askAndPrint(line, client, preview, roomInWords);
-    if (!line.isSet("yes") && canAsk()) {
-        QString effect;
-        const int asked =
-            runOneRequest(client, preview, client::Client::To::Leader, [&](const QByteArray& answer) {
-                effect = roomInWords(QJsonDocument::fromJson(answer).object());
-            });
-        if (asked != ExitCode::Ok)
-            return asked;
-        effect +=
-            "\nwith a room, the ids of removed messages are forgotten after a day, unless a rule keeps them"_L1;
-        if (!confirm(effect, u"set it?"_s))
-            return ExitCode::Refused;
-    }
+    const auto ended = withoutConsent(line, [&]() -> Result<Impact> {
+        const auto report = lookAhead(line, preview);
+        if (!report)
+            return report.error();
+        return Impact{
+            roomInWords(*report) +
+                "\nwith a room, the ids of removed messages are forgotten after a day, unless a rule keeps them"_L1,
+            Impact::alwaysIf(numberAt(*report, "removes") > 0 || !flagAt(*report, "counted")), u"set it?"_s};
+    });
+    if (ended)
+        return *ended;
     return askAndPrint(line, client, change, changeInWords);
 }
 

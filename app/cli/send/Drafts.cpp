@@ -116,7 +116,10 @@ Drafts::Next LineDrafts::next(client::Draft& draft)
             return Next::Bad;
         }
         draft = drafts::completed(std::move(*read), common_, QString::number(taken_));
-        return Next::Draft;
+        if (!draft.recipient.isEmpty())
+            return Next::Draft;
+        problem_ = u"no recipient: add one to the line, or give --to NAME; a broadcast names all"_s;
+        return Next::Bad;
     }
 }
 

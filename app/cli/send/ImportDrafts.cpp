@@ -59,7 +59,7 @@ bool isDoubtful(const drafts::ImportedFile& file)
 }
 
 /// Prints notes about a file before its messages are sent.
-void tellAbout(const drafts::ImportedFile& file, bool toAll)
+void tellAbout(const drafts::ImportedFile& file)
 {
     for (const drafts::BadLine& bad : file.bad)
         complain(filled("line %1: not a message: %2", bad.line, printable(bad.text)));
@@ -67,9 +67,6 @@ void tellAbout(const drafts::ImportedFile& file, bool toAll)
         complain(filled("%1 more lines are not messages", file.badCount - file.bad.size()));
     for (const QString& note : file.notes + file.doubts)
         complain(printable(note));
-    if (toAll && file.toAll > 0)
-        complain(filled("%1 of %2 messages name no recipient and go to all; --to NAME gives them a recipient",
-                        grouped(quint64(file.toAll)), grouped(file.drafts.size())));
 }
 
 /// Asks whether to send the readable messages of a file that has doubtful lines.
@@ -110,7 +107,14 @@ std::unique_ptr<Drafts> ImportDrafts::read(const QString& path, client::Draft co
         common.msgId = idFor(file.common.msgId, common);
     checkCompleted(file, common);
     noteOtherRecipients(file, common.recipient);
-    tellAbout(file, common.recipient.isEmpty());
+    tellAbout(file);
+    if (common.recipient.isEmpty() && file.toAll > 0) {
+        complain(
+            filled("nothing was sent: %1 of %2 messages name no recipient. Give them one with --to NAME, "
+                   "or --to all for everybody",
+                   grouped(quint64(file.toAll)), grouped(file.drafts.size())));
+        return nullptr;
+    }
     if (file.drafts.empty() || (isDoubtful(file) && doubt == Doubt::Ask && !isWanted(file)))
         return nullptr;
     return std::make_unique<ImportDrafts>(std::move(file), std::move(common), doubt);

@@ -61,7 +61,7 @@ QString receiptInWords(const SendResult& result, const QString& recipient)
                      ? u", another message was stored before under this id; this one is not stored"_s
                      : u", stored before under this id"_s;
     else
-        words += filled(", to %1", recipient.isEmpty() ? u"all"_s : printable(recipient));
+        words += filled(", to %1", printable(recipient));
     if (result.expired)
         words += u", and removed since"_s;
     else if (result.receipt && !result.differs)

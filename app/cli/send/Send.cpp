@@ -14,7 +14,6 @@
 #include "app/cli/send/HeaderOption.h"
 #include "app/cli/send/QueueOptions.h"
 #include "app/cli/send/SendRun.h"
-#include "app/cli/send/Slip.h"
 #include "app/cli/send/Source.h"
 #include "core/client/DraftBody.h"
 
@@ -48,10 +47,10 @@ constexpr CommandLine::Option messageOptions[] = {
 CommandLine commandLine()
 {
     static constexpr CommandLine::Page page{
-        "send", "[OPTIONS] [TEXT...]",
+        "send", "--to NAME [TEXT] [OPTIONS]",
         "Sends TEXT as one message. Without TEXT it sends all of stdin, except the last newline. It retries with the same\n"
-        "message id until the cluster answers or --timeout expires. The cluster deduplicates by id. Without --to, the\n"
-        "message goes to every inbox, so 'dsmsg send NAME JSON' is refused as a likely mistake.\n\n"
+        "message id until the cluster answers or --timeout expires. The cluster deduplicates by id, and refuses\n"
+        "another message with a known id. Every message needs a recipient; --to all sends it to every inbox.\n\n"
         "With --ndjson each line is one message {payload, sender?, recipient?, msg_id?, ts?, ttl?, headers?, key?,\n"
         "priority?, group?, delay?, at?, job?}, or a line that dsmsg messages --json has printed. Lines are stored in\n"
         "their order. With --json or --window each line is sent in its own request, several at a time; then only\n"
@@ -89,16 +88,17 @@ CommandLine commandLine()
         "  file has new ids.\n"
         "- --dry-run asks no node, and assumes the default limits. It does not know your rights, or which ids are stored.",
         "  dsmsg send --to alice \"Hello, Alice\"\n"
-        "  dsmsg send --value '{\"temperature\": 21.50}'\n"
-        "  git log -1 | dsmsg send --from build --id build-4711\n"
-        "  dsmsg send --file report.txt --file picture.png\n"
+        "  dsmsg send --to sensors --value '{\"temperature\": 21.50}'\n"
+        "  git log -1 | dsmsg send --to builds --from build --id build-4711\n"
+        "  dsmsg send --to reports --file report.txt --file picture.png\n"
         "  dsmsg send --to orders --header trace:4711 -H 'Reply-To: shop' \"12 apples\"\n"
         "  dsmsg send --to mails --key alice --delay 10m \"Your cart waits\"\n"
         "  dsmsg send --to albums --after resize-1 --after resize-2 holiday\n"
         "  dsmsg send --ndjson --file orders.ndjson --id orders-2026-11 --json\n"
         "  dsmsg send --import orders.csv --to orders --dry-run\n"
         "  dsmsg send --repeat 1000 --to orders --value '{\"order\": {{n}}, \"item\": \"{{pick nut|bolt}}\"}'"};
-    static constexpr CommandLine::Option to[] = {{"to", "NAME", "recipient (all)"}};
+    static constexpr CommandLine::Option to[] = {
+        {"to", "NAME", "recipient, or all; with --ndjson and --import, for the messages that name none"}};
     return CommandLine(page, {to, messageOptions, jobOptions, afterOptions});
 }
 
@@ -138,8 +138,7 @@ bool readForQueue(const CommandLine& line, client::Draft& draft)
         line.wrongUsage(u"--unique names one job; give each its own name in its line of JSON"_s);
         return false;
     }
-    const bool lacksQueue = client::isForQueue(draft) && draft.recipient.isEmpty() && !line.isSet("ndjson") &&
-                            !line.isSet("import");
+    const bool lacksQueue = client::isForQueue(draft) && draft.recipient == "all"_L1;
     if (lacksQueue)
         line.wrongUsage(
             u"--key, --priority, --group, --delay, --at and the options of a job apply only in a queue: name "
@@ -184,8 +183,6 @@ int run(const CommandLine& line)
     if (common.ttl == 0.0)
         return line.wrongUsage(u"--ttl takes a duration over 0"_s);
     if (!readForQueue(line, common) || !readHeaderOptions(line, common.headers))
-        return ExitCode::Usage;
-    if (refuseSlip(line))
         return ExitCode::Usage;
     ExitCode whyNot{};
     auto source = sourceOf(line, common, whyNot);

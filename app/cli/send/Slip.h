@@ -1,15 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// `dsmsg send NAME PAYLOAD` looks like the command of other systems, but all its words are the text, and a
-// message without --to goes to every reader. This tells such a slip from a text of several words.
+// Mistakes in the command line of a message that would lose something that the user has written, or send it
+// to the wrong readers.
 #pragma once
 
 #include "app/cli/arguments/CommandLine.h"
 
 namespace dsmsg::cli {
 
-/// Prints the right form and returns true if the first word is meant as the recipient of a JSON value. It
-/// may ask the cluster for that name, so `line` needs valid clientOptions().
-bool refuseSlip(const CommandLine& line);
+/// Complains that `dsmsg send` lacks --to, with the line to type. `dsmsg send NAME TEXT` is the form of other
+/// systems.
+void refuseWithoutRecipient(const CommandLine& line);
+/// Describes an option whose value would be ignored, because it is empty or given twice; empty: there is
+/// none.
+QString ignoredOption(const CommandLine& line);
 
 } // namespace dsmsg::cli

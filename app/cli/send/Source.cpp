@@ -3,6 +3,7 @@
 
 #include "app/cli/output/Texts.h"
 #include "app/cli/send/ImportDrafts.h"
+#include "app/cli/send/Slip.h"
 #include "app/cli/send/TemplateDrafts.h"
 #include "app/cli/send/TextInput.h"
 #include "core/client/DraftBody.h"
@@ -20,7 +21,7 @@ QString wrongOptions(const CommandLine& line, const client::Draft& common)
     const bool isRepeated = line.isSet("repeat");
     const qsizetype files = line.texts("file").size();
     if (line.isSet("to") && common.recipient.isEmpty())
-        return u"--to takes a NAME; leave --to out to send to all"_s;
+        return u"--to takes a NAME, or all"_s;
     if (line.isSet("import") && (isValue || isRepeated || files > 0 || line.isSet("ndjson") ||
                                  line.isSet("type") || !line.positional().isEmpty()))
         return u"--import reads all messages from its FILE: it cannot be used with TEXT, --file, "
@@ -38,13 +39,15 @@ QString wrongOptions(const CommandLine& line, const client::Draft& common)
         return u"--ndjson cannot be used with --value or --ttl; set payload and ttl in each line"_s;
     if (line.isSet("ndjson") && client::isForQueue(common))
         return u"--ndjson cannot be used with --key, --priority, --group, --delay or --at, or the options of a job; set them in each line"_s;
-    if (line.isSet("ndjson"))
-        return {};
+    if (line.isSet("ndjson") && line.isSet("type"))
+        return u"--ndjson cannot be used with --type; its payloads are JSON"_s;
+    if (line.isSet("yes") && !line.isSet("import"))
+        return u"--yes is for --import"_s;
     if (line.isSet("type") && (isValue || !line.text("type").contains(QLatin1Char('/'))))
         return u"--type takes a content type, such as text/csv, and cannot be used with --value"_s;
-    if (files > 1 && line.isSet("id"))
+    if (files > 1 && line.isSet("id") && !line.isSet("ndjson"))
         return filled("--id names one message, not %1", files);
-    return {};
+    return ignoredOption(line);
 }
 
 } // namespace
@@ -56,6 +59,10 @@ std::unique_ptr<Drafts> sourceOf(const CommandLine& line, const client::Draft& c
         line.wrongUsage(what);
         return nullptr;
     };
+    if (!line.isSet("to") && !line.isSet("ndjson") && !line.isSet("import")) {
+        refuseWithoutRecipient(line);
+        return nullptr;
+    }
     if (const QString what = wrongOptions(line, common); !what.isEmpty())
         return wrong(what);
     if (line.isSet("import")) {

@@ -7,7 +7,6 @@
 #include <QMimeDatabase>
 #include <algorithm>
 
-#include "app/cli/output/Confirm.h"
 #include "app/cli/output/Console.h"
 #include "app/cli/output/Texts.h"
 #include "app/drafts/ReadToEnd.h"
@@ -75,12 +74,11 @@ Result<Input> readInput(const QString& path, const QByteArray& type)
 Result<Input> givenText(const QStringList& words, const QByteArray& type)
 {
     // The shell has already changed blanks and wildcards, and the first word may be meant as the recipient.
-    // Only interactive use is refused, so that existing scripts keep working.
-    if (words.size() > 1 && canAsk())
+    if (words.size() > 1)
         return unreadable(
             u"a message is one TEXT; put several words in quotes, and name the recipient with --to NAME"_s);
     if (!words.isEmpty())
-        return Input{words.join(QLatin1Char(' ')).toUtf8(), type};
+        return Input{words.first().toUtf8(), type};
     if (isTerminal(STDIN_FILENO))
         return unreadable(u"nothing to send: give TEXT, or a message on stdin"_s);
     return readInput(u"-"_s, type);

@@ -120,16 +120,24 @@ std::optional<QString> limitQuery(const CommandLine& line)
     return limit ? std::optional(filled("limit=%1", qint64(*limit))) : std::nullopt;
 }
 
-/// Revokes the token or takes up the orphans at `path`. Asks a person before a purge.
+/// Revokes the token or takes up the orphans at `path`. A purge needs consent.
 int removeOwner(const CommandLine& line, client::Client& client, const QString& path, const QString& done)
 {
     if (line.isSet("to") && line.isSet("purge"))
         return line.wrongUsage(u"give --to or --purge, not both"_s);
     const QJsonObject owner = lookAt(client, path, u"limit=20"_s);
-    if (line.isSet("purge") && canAsk() && !owner.isEmpty() &&
-        !confirm(printable(textAt(owner, "name")) + ownedInWords(owner),
-                 u"Remove all that, apart from what others use?"_s))
-        return ExitCode::Refused;
+    const auto foresee = [&]() -> Result<Impact> {
+        const auto purged =
+            owner.isEmpty() ? lookAhead(line, path, u"limit=20"_s) : Result<QJsonObject>(owner);
+        if (!purged)
+            return purged.error();
+        return Impact{
+            printable(textAt(*purged, "name")) + ownedInWords(*purged),
+            Impact::alwaysIf(!countsOf(*purged).isEmpty() || !namesIn(*purged, "own_names").isEmpty()),
+            u"Remove all that, apart from what others use?"_s};
+    };
+    if (const auto ended = line.isSet("purge") ? withoutConsent(line, foresee) : std::nullopt)
+        return *ended;
     QStringList query;
     for (const char* flag : {"open", "purge"}) {
         if (line.isSet(flag))

@@ -10,6 +10,7 @@ namespace dsmsg::cli {
 inline constexpr CommandLine::Option leavingOptions[] = {
     {"to", "TOKEN", "revoke, orphans: hand everything it owns over to this token"},
     {"purge", "", "revoke, orphans: remove everything it owns, and the messages to its own names"},
+    {"yes", "", "revoke, orphans: --purge without asking; a script needs it if there is anything to remove"},
     {"open", "", "revoke: even the last token, which turns authentication off"},
     {"limit", "N", "show, orphans: list up to N resources of each kind (20)"},
 };

@@ -178,7 +178,7 @@ int run(const CommandLine& line)
         (words.size() != (lists ? 1 : 2) && words != QStringList{u"orphans"_s}))
         return line.wrongAction();
     // Earlier releases have ignored --open with other actions.
-    if (!line.fitsAction(std::span(leavingOptions).first(2)))
+    if (!line.fitsAction(std::span(leavingOptions).first(3)))
         return ExitCode::Usage;
     if (action == "create"_L1 || action == "set"_L1 || action == "rotate"_L1)
         return describe(line, action);

@@ -16,7 +16,7 @@ constexpr Form formRows[] = {
 
     {"inbox", "list", "", "--list", "search sort offset limit", "list the inboxes that have a cursor"},
     {"inbox", "show", "RECIPIENT", "", "limit", "print the waiting messages, and acknowledge nothing"},
-    {"inbox", "set", "RECIPIENT", "", "rewind filter", "create or move its cursor with --rewind"},
+    {"inbox", "set", "RECIPIENT", "", "rewind filter yes", "create or move its cursor with --rewind"},
     {"inbox", "purge", "RECIPIENT", "--rewind=now", "yes", "acknowledge all waiting messages"},
     {"inbox", "remove", "RECIPIENT", "--delete", "yes", "delete its cursor; the messages stay"},
 
@@ -33,7 +33,7 @@ constexpr Form formRows[] = {
     {"queue", "purge", "QUEUE", "--purge", "yes",
      "discard every job, including delayed, leased and dead jobs"},
     {"queue", "remove", "QUEUE", "--forget", "yes",
-     "forget the queue; a later worker gets all stored messages again, even finished jobs"},
+     "purge it, and remove it with its settings and schedules"},
 
     {"job", "list", "QUEUE", "", "state name ref reason limit after",
      "list the jobs of every state, or of --state"},
@@ -73,13 +73,13 @@ constexpr Form formRows[] = {
     {"mqtt user", "show", "NAME", "users", "", "show one user"},
     {"mqtt user", "create", "NAME", "user", "*", "the same as user"},
     {"mqtt user", "set", "NAME", "user", "*", "the same as user"},
-    {"mqtt user", "remove", "NAME...", "delete-user", "", "the same as delete-user"},
+    {"mqtt user", "remove", "NAME...", "delete-user", "yes", "the same as delete-user"},
     {"mqtt client", "list", "[TEXT]", "clients", "", "the same as clients"},
     {"mqtt client", "show", "ID", "clients", "", "the same as clients"},
     {"mqtt client", "remove", "ID", "close", "", "the same as close"},
     {"mqtt session", "list", "", "sessions", "", "the same as sessions"},
     {"mqtt session", "show", "ID", "sessions", "", "the same as sessions"},
-    {"mqtt session", "remove", "ID", "delete-session", "", "the same as delete-session"},
+    {"mqtt session", "remove", "ID", "delete-session", "yes", "the same as delete-session"},
     {"mqtt retained", "list", "[FILTER]", "retained", "", "the same as retained"},
     {"mqtt retained", "show", "TOPIC", "retained", "", "show it with its whole payload"},
     {"mqtt retained", "remove", "TOPIC", "clear", "all", "the same as clear"},

@@ -44,7 +44,7 @@ struct Look
         , asked(std::move(request))
         , state(std::move(applied))
         , from(cursor)
-        , walk(caller.reader(), asked.recipient, cursor)
+        , walk(caller.reader(), asked.recipient, std::max(cursor, asked.query.page.after.value_or(Seq())))
     {
         json.beginObject().field("recipient", asked.recipient);
         if (asked.filter)
@@ -89,8 +89,9 @@ void finish(Look& look)
     const Seq last = std::max(look.state.lastSeq, through);
     // A page that reaches the end has counted all waiting messages.
     const bool atEnd = through >= look.state.lastSeq;
-    const auto waiting = atEnd ? Result<std::uint64_t>(look.written)
-                               : look.caller.client.lags().waiting({look.asked.recipient, look.from});
+    const bool hasAll = atEnd && look.asked.query.page.after.value_or(Seq()) <= look.from;
+    const auto waiting = hasAll ? Result<std::uint64_t>(look.written)
+                                : look.caller.client.lags().waiting({look.asked.recipient, look.from});
     look.json.endArray()
         .field("next", through)
         .field("last_seq", last)

@@ -74,12 +74,12 @@ first_steps() {
     leader=$(client "${nodes[0]}" status --role leader --urls)
     leader=${leader#*://} leader=${leader%:8000}
     for node in "${nodes[@]}"; do [ "$node" = "$leader" ] || other=$node; done
-    must "a message is sent" client "$other" send --id pay-7 "10 EUR"
-    must "a repeated one is recognised" has "stored before under this id" client "$leader" send --id pay-7 "10 EUR"
+    must "a message is sent" client "$other" send --to pay --id pay-7 "10 EUR"
+    must "a repeated one is recognised" has "stored before under this id" client "$leader" send --to pay --id pay-7 "10 EUR"
     must "a follower has it" has "10 EUR" client "$other" messages --node "$scheme://$other:8000" --after 0 --wait 10
     must "the bridge has its libraries" has "dsmsg-bridge " inside_container "$other" dsmsg-bridge --version
     stop_container "$leader" KILL >/dev/null
-    must "the others go on when the leader is killed" client "$other" send "still here"
+    must "the others go on when the leader is killed" client "$other" send --to pay "still here"
     place "$leader" 10.89.0.99
     start "$leader"
     must "it comes back at another address" client "$other" status --all --wait 30

@@ -102,7 +102,7 @@ class TestEndpoints(ClosedTest):
         self.assertRegex(self.dsmsg("endpoint list").stdout, r"shop +paused +1 +0 +1 +200 +https")
         self.dsmsg("endpoint change shop --filter d", code=1)
         self.dsmsg("endpoint change shop --filter d --drop-unmatched")
-        self.dsmsg("endpoint remove shop")
+        self.dsmsg("endpoint remove shop --yes")
         self.dsmsg("endpoint show shop", code=1)
 
     def test_the_command_shows_attempts_harmlessly_and_replays(self) -> None:

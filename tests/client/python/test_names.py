@@ -93,7 +93,7 @@ class TestNames(ClusterTest):
         self.assertRegex(self.dsmsg("queue", "--workers"), r" q +.* ago +0 +idle")
         self.assertEqual(self.dsmsg("job", "rerun", "q", "--all", "--ref", "7", "--state", "done"),
                          "1 job is run again\n")
-        self.assertEqual(self.dsmsg("job", "cancel", "q", "--all", "--name", "resize"),
+        self.assertEqual(self.dsmsg("job", "cancel", "q", "--all", "--name", "resize", "--yes"),
                          "1 job is cancelled\n")
         self.send("held")
         self.client.request("POST", "/queue/q/take")

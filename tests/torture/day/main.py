@@ -54,10 +54,11 @@ def prepare_neighbours():
 
 
 def prepare_retention():
-    dsmsg("retention", "--forget-ids-after", "2m")
-    dsmsg("retention", "--filter", "devices/#", "--max-messages", 2 * scene.WINDOW * scene.SENDERS)
-    dsmsg("retention", "--recipient", "journal", "--max-messages", 10 * journal.BACKED_UP)
-    dsmsg("retention", "--recipient", "dsmsg.audit", "--max-messages", 100)
+    for rule in (("--forget-ids-after", "2m"),
+                 ("--filter", "devices/#", "--max-messages", 2 * scene.WINDOW * scene.SENDERS),
+                 ("--recipient", "journal", "--max-messages", 10 * journal.BACKED_UP),
+                 ("--recipient", "dsmsg.audit", "--max-messages", 100)):
+        dsmsg("retention", *rule, "--yes")
 
 
 def open_endpoint():

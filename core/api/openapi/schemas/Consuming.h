@@ -11,6 +11,7 @@ inline constexpr std::string_view consuming = R"schema(
 Inbox = {recipient: text, filter?: text, cursor: int, messages: Message[],
     next: int "the seq to acknowledge after this page; it may lie beyond the last message",
     lag: int "unacknowledged messages; an upper bound at first if there are thousands", last_seq first_seq: int, cluster_id: text}
+InboxQuery = {...Limit, after?: int "only messages after this seq, to read on without acknowledging"}
 InboxAck = exactly{seq: int "the last message that is done", cluster_id?: text "the cluster from which the message was read"}
 Cursor = {...Ok, recipient: text, cursor: int}
 InboxLag = {recipient: text, cursor lag: int}
@@ -92,7 +93,7 @@ Workers = {...Ok, now: num "cluster time", more: bool "some workers or jobs are 
     workers: {worker: text "the name that the worker gave; may be empty", ...LastAsked,
         queues: {queue: text, ...LastAsked, leased: int, jobs: {seq: int, since: num, name?: text}[] "the first 20"}[]}[]}
 JobsChange = exactly{do: 'cancel'|'rerun', ...JobLabels, reason?: text "only jobs whose reason contains this string",
-    state?: JobState|'cancelled'|'done'|'failed' "default: ready, delayed and blocked for cancel; dead and failed for rerun"}
+    state?: JobState|'cancelled'|'purged'|'done'|'failed' "default: ready, delayed and blocked for cancel; dead and failed for rerun"}
 Revival = exactly{seqs?: int[], ...JobLabels, reason?: text "only jobs whose reason contains this string",
     which?: 'dead'|'retrying' "default: dead. Jobs that await a retry become due, and keep their attempt count"}
 JobName = {id?: text "its msg_id, or else the ref of the newest job that has it", ...IdSpace, seq?: int}
@@ -103,11 +104,11 @@ GroupState = {...ShownGroup, leased?: int, limit?: 'paused'|'put_off'|'concurren
 Groups = {...Ok, groups: GroupState[], more: bool, next_after: text|null}
 JobQuery = {...JobName, list?: 'predecessors'|'successors' "only a page of these; fastest by seq",
     after?: int "next_after of the previous page, or the number of predecessors that you have",
-    wait?: num "seconds to wait until the job is done, dead or cancelled, up to 60; then its current state is shown. A wait follows a replaced unique job to its replacement, and shows a purged job as cancelled"}
+    wait?: num "seconds to wait until the job has ended or is dead, up to 60; then its current state is shown. A wait follows a replaced unique job to its replacement"}
 JobChange = exactly{...JobName, do: 'cancel'|'run'|'rerun'|'reschedule', delay?: num "seconds from now", at?: num,
     running?: bool "with cancel: a leased job is cancelled, too"}
 JobState = 'ready'|'delayed'|'blocked'|'leased'|'dead'
-JobFacts = {state: JobState|'cancelled'|'done', attempts: int "of a done job, 0 means that it was purged, or done under release 1.0",
+JobFacts = {state: JobState|'cancelled'|'purged'|'done', attempts: int "of a done job, 0 means that no success is on record: it was done under release 1.0, or is older than a purge before release 2.0. A wait shows it as purged",
     failed?: bool "the state is done, but the job has failed",
     reason: text|null "why its last attempt failed, or why it is held", due: num|null,
     awaits?: {total open unsuccessful: int, held: bool} "its predecessors",
@@ -126,8 +127,8 @@ FoundJob = {...Ok, job: ShownJob}
 FindQuery = {id?: text "a msg_id in the common id space, or in that of MQTT, a token or a hook; @SPACE/ID names another space",
     seqs?: text "up to 100, separated by commas"}
 FoundMessage = {seq: int, msg_id sender recipient: text, id_space?: text, more_jobs: bool "it is a job of over 50 queues",
-    jobs: {queue: text, state: JobState|'cancelled'|'done', failed?: bool, attempts: int, retrying: bool}[] "in the queues whose jobs the token may see"}
-JobsQuery = {state?: JobState|'cancelled'|'done'|'failed' "required unless name or ref is given", ...JobLabels, ...Limit, after?: text "next_after of the previous page",
+    jobs: {queue: text, state: JobState|'cancelled'|'purged'|'done', failed?: bool, attempts: int, retrying: bool}[] "in the queues whose jobs the token may see"}
+JobsQuery = {state?: JobState|'cancelled'|'purged'|'done'|'failed' "required unless name or ref is given", ...JobLabels, ...Limit, after?: text "next_after of the previous page",
     reason?: text "only jobs whose reason contains this string", brief?: bool "only the seq and state of each job",
     retrying?: bool "true: only delayed jobs that await a retry; false: only the others",
     order?: 'oldest'|'newest' "newest: the highest seq first; for ready and delayed jobs only with name or ref"}
@@ -137,7 +138,7 @@ ScheduleRequest = exactly{...ScheduleOptions, ...GivenSchedule,
     job?: JobOptions, recipient?: text "for a queue with a filter: one that matches; default: the name of the queue"}}
 Schedule = {name: text, ...ShownSchedule, message: {sender recipient: text, payload: any, ...ShownProperties}}
 PurgeQuery = {only?: 'dead' "only the dead jobs", reason?: text "only dead jobs whose reason contains this string", ...JobLabels,
-    forget?: bool "remove the queue, too; the next take starts at the first stored job"}
+    forget?: bool "remove the queue, too, with its settings and schedules"}
 DeadMessage = {...Message, attempts: int, died: num, dead_reason: text}
 DeadMessages = {...Ok, messages: DeadMessage[], more: bool, next_after: int|null}
 

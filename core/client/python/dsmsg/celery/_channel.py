@@ -104,7 +104,7 @@ class Channel(base.StdChannel):
                 return
             for binding in declared.bindings:
                 self._router.bindings.remove(binding)
-            self.queue_purge(queue)  # a queue that is forgotten would begin with its first job
+            self.queue_purge(queue)  # unlike a removal, this keeps the queue's settings
         self.connection.forget(queue)
 
     def after_reply_message_received(self, queue: str) -> None:
