@@ -158,7 +158,7 @@ private:
                     tr("line %1 has the same id, and an id is stored once").arg(first->second).toStdString()};
         }
         if (draft) {
-            out_.toAll += draft->recipient.isEmpty() ? 1 : 0;
+            out_.unaddressed += draft->recipient.isEmpty() ? 1 : 0;
             const ImportedDraft* before = out_.drafts.empty() ? nullptr : &out_.drafts.back();
             const int inLine = before && before->line == line ? before->inLine + 1 : 1;
             out_.drafts.push_back({line, std::move(*draft), inLine});

@@ -38,7 +38,7 @@ struct ImportedFile
     std::vector<ImportedDraft> drafts;
     QList<BadLine> bad; ///< the first of them
     qsizetype badCount = 0;
-    qsizetype toAll = 0;  ///< drafts that name no recipient
+    qsizetype unaddressed = 0; ///< drafts that name no recipient
     QStringList notes;    ///< to be shown before sending, a sentence each
     QStringList doubts;   ///< rows that look as if they were no messages, in sentences
     client::Draft common; ///< for completed(): its id depends only on the file's contents

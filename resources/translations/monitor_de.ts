@@ -3815,8 +3815,8 @@
         <translation>Andere Datei</translation>
     </message>
     <message>
-        <source>%1 of %2 messages name no recipient, and are sent to all.</source>
-        <translation>%1 von %2 Nachrichten nennen keinen Empfänger und gehen an all.</translation>
+        <source>%1 of %2 messages name no recipient, and will be refused. Add the recipient to the file.</source>
+        <translation>%1 von %2 Nachrichten nennen keinen Empfänger und werden abgelehnt. Ergänzen Sie den Empfänger in der Datei.</translation>
     </message>
     <message>
         <source>Messages without an id get an id derived from the file. A message whose id the cluster already has is not stored again.</source>

@@ -201,7 +201,7 @@ private Q_SLOTS:
         QCOMPARE(file.drafts.size(), std::size_t(1));
         QCOMPARE(file.drafts[0].draft.recipient, QStringLiteral("bob"));
         QCOMPARE(file.drafts[0].draft.payload, QByteArray("\"hi\""));
-        QCOMPARE(file.toAll, 0);
+        QCOMPARE(file.unaddressed, 0);
         QCOMPARE(file.notes, QStringList());
     }
 
@@ -306,11 +306,11 @@ private Q_SLOTS:
     {
         const ImportedFile file =
             import(QStringLiteral("x.csv"), "recipient,payload,Colour\nbob,a,1\n,b,2\nall,c,3\n");
-        QCOMPARE(file.toAll, 1);
+        QCOMPARE(file.unaddressed, 1);
         QCOMPARE(file.notes.size(), 1);
         QVERIFY(file.notes[0].contains(QStringLiteral("Colour")));
         const ImportedFile table = import(QStringLiteral("x.csv"), "city,pop\nOslo,7\n");
-        QCOMPARE(table.toAll, 1);
+        QCOMPARE(table.unaddressed, 1);
         QVERIFY(table.notes[0].contains(QStringLiteral("city, pop")));
     }
 

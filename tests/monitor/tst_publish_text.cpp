@@ -67,6 +67,7 @@ private Q_SLOTS:
         QFETCH(int, position);
         QFETCH(QString, words);
         MessageForm form;
+        form.setRecipient(QStringLiteral("bob"));
         const bool json = field == QLatin1String("json");
         form.setJson(json);
         QVERIFY(form.setProperty(json ? "text" : qPrintable(field), value));
@@ -81,6 +82,7 @@ private Q_SLOTS:
     void aFormGivesOneMessageAfterAnother()
     {
         MessageForm form;
+        form.setRecipient(QStringLiteral("bob"));
         form.setSender(QStringLiteral("s-{{n}}"));
         form.setText(QStringLiteral("{{n}} of {{total}}"));
         QCOMPARE(form.setVariable(QStringLiteral("total"), QStringLiteral("nine")), QString());
@@ -98,6 +100,7 @@ private Q_SLOTS:
     void thePreviewIsTheNextMessage()
     {
         MessageForm form;
+        form.setRecipient(QStringLiteral("bob"));
         form.setText(QStringLiteral("{{uuid}} {{random 1 1000000}}"));
         form.setNode(QUrl(QStringLiteral("http://127.0.0.1:8000")));
         form.checkNow();
@@ -128,6 +131,7 @@ private Q_SLOTS:
         QFETCH(QByteArray, payload);
         QFETCH(bool, json);
         client::Draft draft;
+        draft.recipient = QStringLiteral("bob");
         draft.payload = payload;
         MessageForm form;
         form.show(draft);
@@ -156,6 +160,7 @@ private Q_SLOTS:
         QFETCH(QString, name);
         QFETCH(QString, text);
         client::Draft draft;
+        draft.recipient = QStringLiteral("bob");
         draft.payload = "1";
         draft.key = text;
         draft.group = QStringLiteral("shop");
@@ -188,7 +193,10 @@ private Q_SLOTS:
         MessageForm form;
         form.setProperty("key", QStringLiteral("of the message before"));
         form.fromMap({{QStringLiteral("text"), QStringLiteral("{{n}}")}, {QStringLiteral("json"), true}});
-        QCOMPARE(sendBody(*form.take()), QByteArray(R"({"payload":1})"));
+        QVERIFY(!form.take().ok()); // a template without a recipient is no broadcast
+        QVERIFY(form.problem().contains(QLatin1String("recipient")));
+        form.setRecipient(QStringLiteral("bob"));
+        QCOMPARE(sendBody(*form.take()), QByteArray(R"({"recipient":"bob","payload":1})"));
     }
 
     /// No program can be started with an argument of that size.

@@ -27,7 +27,7 @@ void checkCompleted(drafts::ImportedFile& file, const client::Draft& common)
         if (checked)
             return false;
         ++file.badCount;
-        file.toAll -= one.draft.recipient.isEmpty() ? 1 : 0;
+        file.unaddressed -= one.draft.recipient.isEmpty() ? 1 : 0;
         if (file.bad.size() < badLinesShown)
             file.bad.insert(
                 std::ranges::upper_bound(std::as_const(file.bad), one.line, {}, &drafts::BadLine::line),
@@ -108,11 +108,11 @@ std::unique_ptr<Drafts> ImportDrafts::read(const QString& path, client::Draft co
     checkCompleted(file, common);
     noteOtherRecipients(file, common.recipient);
     tellAbout(file);
-    if (common.recipient.isEmpty() && file.toAll > 0) {
+    if (common.recipient.isEmpty() && file.unaddressed > 0) {
         complain(
             filled("nothing was sent: %1 of %2 messages name no recipient. Give them one with --to NAME, "
                    "or --to all for everybody",
-                   grouped(quint64(file.toAll)), grouped(file.drafts.size())));
+                   grouped(quint64(file.unaddressed)), grouped(file.drafts.size())));
         return nullptr;
     }
     if (file.drafts.empty() || (isDoubtful(file) && doubt == Doubt::Ask && !isWanted(file)))

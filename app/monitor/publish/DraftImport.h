@@ -51,7 +51,7 @@ class DraftImport : public QObject
     Q_PROPERTY(double progress READ progress NOTIFY progressed) ///< share of 1
     Q_PROPERTY(double messages READ messages NOTIFY changed)    ///< that can be sent
     Q_PROPERTY(double badLines READ badLines NOTIFY changed)
-    Q_PROPERTY(double toAll READ toAll NOTIFY changed)  ///< messages that name no recipient
+    Q_PROPERTY(double unaddressed READ unaddressed NOTIFY changed) ///< messages that name no recipient
     Q_PROPERTY(QString notes READ notes NOTIFY changed) ///< what to know before sending, a sentence a line
     Q_PROPERTY(
         QVariantList samples READ samples NOTIFY changed) ///< the first: {line, sender, recipient, payload}
@@ -90,7 +90,7 @@ public:
     double progress() const { return progress_; }
     double messages() const { return file_ ? double(file_->drafts.size()) : 0; }
     double badLines() const { return file_ ? double(file_->badCount) : 0; }
-    double toAll() const { return file_ ? double(file_->toAll) : 0; }
+    double unaddressed() const { return file_ ? double(file_->unaddressed) : 0; }
     QString notes() const
     {
         return file_ ? (file_->notes + file_->doubts).join(QLatin1Char('\n')) : QString();

@@ -84,7 +84,12 @@ std::variant<client::Draft, drafts::MessageProblem> MessageForm::make(Random& ra
         return *problem;
     const auto& maker = std::get<drafts::DraftMaker>(written);
     hasVariables_ = maker.hasVariables();
-    return maker.makeChecked({next_, SystemClock().wall(), random});
+    auto made = maker.makeChecked({next_, SystemClock().wall(), random});
+    if (const auto* draft = std::get_if<client::Draft>(&made); draft != nullptr && draft->recipient.isEmpty())
+        return drafts::MessageProblem{
+            drafts::MessageProblem::Part::Names,
+            tr("Enter a recipient: a queue, an inbox or a topic. \"all\" is every inbox.")};
+    return made;
 }
 
 drafts::DraftMaker MessageForm::maker() const

@@ -29,6 +29,8 @@ Publisher::Publisher(ClusterMonitor& cluster, PublishStore& store, QObject* pare
     connect(&cluster_, &ClusterMonitor::changed, this, &Publisher::updateNode);
     connect(&cluster_, &ClusterMonitor::targetChanged, this, &Publisher::updateNode);
     quickForm_.setText(tr("Hello, number {{n}}"));
+    for (MessageForm* form : {&form_, &quickForm_})
+        form->setRecipient(QStringLiteral("greetings"));
     updateNode();
 }
 

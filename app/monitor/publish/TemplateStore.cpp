@@ -27,7 +27,7 @@ Template example(const QString& name, const char* sender, const char* recipient,
 QList<Template> examples()
 {
     return {
-        example(TemplateStore::tr("Greeting"), "monitor", "all", "Hello, number {{n}}"),
+        example(TemplateStore::tr("Greeting"), "monitor", "greetings", "Hello, number {{n}}"),
         example(TemplateStore::tr("Order"), "shop-{{random 1 4}}", "billing",
                 "{\n  \"order\": {{random 1000 9999}},\n  \"item\": \"{{pick bolt|nut|washer}}\",\n  "
                 "\"amount\": {{random 1 12}},\n  \"key\": \"{{uuid}}\"\n}"),

@@ -48,7 +48,7 @@ ColumnLayout {
             Label {
                 Layout.preferredWidth: Theme.control * 4
                 kind: "small"
-                text: Format.route(sample.modelData.sender || qsTr("unknown"), sample.modelData.recipient || qsTr("all"))
+                text: Format.route(sample.modelData.sender || qsTr("unknown"), sample.modelData.recipient || qsTr("no recipient"))
             }
             Label {
                 Layout.fillWidth: true

@@ -125,11 +125,11 @@ ColumnLayout {
             samples: root.file.samples
         }
         Notice {
-            id: toAll
+            id: unaddressed
 
             severity: "warning"
-            text: qsTr("%1 of %2 messages name no recipient, and are sent to all.").arg(Format.count(root.file.toAll)).arg(Format.count(root.file.messages))
-            visible: root.file.state === DraftImport.Ready && root.file.toAll > 0
+            text: qsTr("%1 of %2 messages name no recipient, and will be refused. Add the recipient to the file.").arg(Format.count(root.file.unaddressed)).arg(Format.count(root.file.messages))
+            visible: root.file.state === DraftImport.Ready && root.file.unaddressed > 0
         }
         RowLayout {
             Layout.fillWidth: true
@@ -151,7 +151,7 @@ ColumnLayout {
                 onClicked: root.file.cancel()
             }
             ActionButton {
-                Accessible.description: toAll.visible ? toAll.text : ""
+                Accessible.description: unaddressed.visible ? unaddressed.text : ""
                 iconName: "send"
                 enabled: root.publisher.canSend && root.file.messages > 0
                 kind: "primary"

@@ -84,7 +84,7 @@ Panel {
 
             Layout.preferredWidth: 1
             label: qsTr("To")
-            placeholder: qsTr("all")
+            placeholder: qsTr("Recipient")
             text: root.form.recipient
 
             onEdited: root.form.recipient = recipient.text

@@ -37,7 +37,7 @@ ColumnLayout {
             enabled: root.publisher.canSend
             iconName: "user"
             name: qsTr("Recipient")
-            placeholder: qsTr("all")
+            placeholder: qsTr("Recipient")
             text: root.form.recipient
 
             onAccepted: payload.focusInput()

@@ -90,7 +90,7 @@ T.AbstractButton {
             Accessible.ignored: true
             Layout.maximumWidth: root.width / 3
             kind: "small"
-            text: root.recipient === "" ? qsTr("to all") : qsTr("to %1").arg(root.recipient)
+            text: root.recipient === "" ? qsTr("no recipient") : qsTr("to %1").arg(root.recipient)
             visible: !root.renaming
         }
         IconButton {
