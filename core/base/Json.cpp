@@ -120,6 +120,7 @@ Result<void> readMembers(std::string_view text, std::uint32_t depthMax,
     DSMSG_ASSERT(names.size() == values.size(), "readMembers() needs a value for each name");
     if (!isUtf8(text))
         return Error{Error::Kind::Invalid, "bad JSON: the body is not UTF-8"};
+    std::ranges::fill(values, JsonValue());
     MemberScanner scanner(text, depthMax, array);
     if (scanner.object(names, values) && !scanner.atEnd())
         scanner.fail("unexpected data after the object");
@@ -213,7 +214,7 @@ std::optional<double> decodeDouble(std::string_view validNumber)
             return std::nullopt;
         return 0.0;
     }
-    return std::isfinite(value) ? std::optional(value) : std::nullopt;
+    return parsed.ec == std::errc() && std::isfinite(value) ? std::optional(value) : std::nullopt;
 }
 
 std::optional<double> doubleIn(const JsonValue& value)

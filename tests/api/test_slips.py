@@ -2,12 +2,13 @@
 """Every route and frame refuses, by name, a field or parameter that it would otherwise ignore.
 
 The fields come from /openapi.json, so a new one is tried without a line here. DSMSG_SEED chooses
-other typos and values.
+other typos.
 """
 
 import copy
 import os
 import random
+import re
 import unittest
 
 from description import Field
@@ -25,6 +26,10 @@ WRONG_IN_BODY = {"string": (True, [[1]], {"a": 1}), "integer": ("9", True, 1.5, 
                  "number": ("soon", True, [1]), "boolean": ("true", 1, [True]),
                  "array": (7, "a", True), "object": (7, "a", True)}
 WRONG_IN_QUERY = {"integer": ("nine", "1.5"), "number": ("soon", "1,5"), "boolean": ("maybe", "2")}
+# Valid bodies for the nested objects that the usual samples lack.
+BODIES = {"POST /mqtt/users": {"users": [{"name": "lamp", "allow": ["publish:a"]}]},
+          "POST /append_entries": {"term": 1, "leader_id": "n0", "prev_log_index": 0,
+                                   "prev_log_term": 0, "leader_commit": 0, "entries": [{"term": 1}]}}
 
 
 def misspelt(word, rng):
@@ -64,12 +69,16 @@ class Slips(unittest.TestCase):
         cls.run_ = Run(cluster, SEED, Findings())
         cls.samples = [cls.run_.samples.valid(operation, rich=True)
                        for operation in cls.run_.operations if operation.path not in FOREIGN]
+        for sample in cls.samples:
+            sample.body = BODIES.get(sample.operation.name, sample.body)
 
     def setUp(self):
         self.rng, self.faults, self.tried = random.Random(f"{SEED} {self.id()}"), [], 0
 
     def expect_refusal(self, sample, word, *changes):
         request = copy.copy(sample)
+        if sample.operation.frame == "pub" and changes[0][0].steps[0] == "message":
+            request.body = {"type": "pub", "ref": 1, "message": sample.body["messages"][0]}
         for field, value in changes:
             request.put(field, value)
         request = self.run_.addressed(request)
@@ -80,9 +89,9 @@ class Slips(unittest.TestCase):
             answer.json(), *answer.json().get("results", []), *answer.json().get("frames", []))]
         is_refused = answer.status == 400 or '"bad_request"' in answer.body.decode()
         self.tried += 1
-        if not is_refused or not any(word in reason for reason in reasons):
-            self.faults.append(f"{word}: {request.operation} {request.query} "
-                               f"{str(request.body)[:300]}\n    {answer}")
+        if not is_refused or not any(word.lower() in reason.lower() for reason in reasons):
+            self.faults.append(f"{request.operation}, {changes[-1][0]} = {changes[-1][1]!r}: "
+                               f"{answer.status} {' '.join(filter(None, reasons))}")
 
     def assert_all_refused(self, at_least):
         self.assertEqual(len(self.faults), 0, "\n" + "\n".join(self.faults))
@@ -114,8 +123,10 @@ class Slips(unittest.TestCase):
 
     def test_a_value_of_another_type_is_refused(self):
         for sample, field in self.named_fields():
-            if values := wrong_values(field):
-                self.expect_refusal(sample, field.word, (field, self.rng.choice(values)))
+            for value in wrong_values(field):
+                is_element = field.steps[-1] != field.word  # its refusal may use the singular
+                word = re.sub("(ie)?s$", "", field.word) if is_element else field.word
+                self.expect_refusal(sample, word, (field, value))
         self.assert_all_refused(400)
 
     def test_a_second_value_is_refused(self):

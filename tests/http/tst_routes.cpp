@@ -293,9 +293,9 @@ void TestRoutes::sizesOfASend()
     options.limits.bodyBytesMax = 8 << 20;
     const TestServer server(options);
     const auto statusOf = [&server](const char* name, std::size_t bytes) {
-        return ask(server, request("POST", "/send",
-                                   "{\"" + std::string(name) + "\":\"" + std::string(bytes, 'x') + "\"}"))
-            .status;
+        const std::string member = '"' + std::string(name) + "\":\"" + std::string(bytes, 'x') + '"';
+        const char* others = name == std::string_view("recipient") ? "{" : R"({"recipient":"a",)";
+        return ask(server, request("POST", "/send", others + member + "}")).status;
     };
     for (const char* name : {"msg_id", "sender", "recipient"}) {
         QCOMPARE(statusOf(name, 256), 200);
@@ -303,7 +303,7 @@ void TestRoutes::sizesOfASend()
     }
     QCOMPARE(statusOf("payload", (1 << 20) - 2), 200);
     QCOMPARE(statusOf("payload", 1 << 20), 413);
-    QCOMPARE(statusOf("other", 8'000'000), 200);
+    QCOMPARE(statusOf("other", 8'000'000), 400);
     QCOMPARE(statusOf("other", 9'000'000), 413);
 }
 

@@ -134,7 +134,7 @@ class Samples:
         rule = {"recipient": "scratch", "max_age": LONG_SECONDS}
         only = {"recipient": name} if rich else {}
         token = {"name": "scratch", "allow": ["read:scratch"]}
-        hook = {"name": "scratch", "from": "github", "secret": "scratch"}
+        hook = {"name": "scratch", "from": "github", "secret": "scratch", "exclusive": False}
         bridge = {"engine": "test", "direction": "out", "needed": rich}
 
         def near():

@@ -97,7 +97,7 @@ std::optional<Refusal> readField(std::string_view name, const JsonValue& value, 
 {
     if (value.missing())
         return std::nullopt;
-    const auto seconds = doubleIn(value);
+    const auto seconds = name == "ts" ? doubleIn(value) : decodeDouble(value.raw); // ts may be in quotes
     if (!seconds)
         return wrongField(name, " must be a finite number of seconds since the Unix epoch");
     out = timeFromSeconds(*seconds);
@@ -207,7 +207,7 @@ std::optional<Refusal> readProperties(std::span<const JsonValue> values, const H
     });
     if (refusal || values[Delay].missing())
         return refusal;
-    const auto delay = doubleIn(values[Delay]);
+    const auto delay = decodeDouble(values[Delay].raw);
     if (!delay || *delay < 0)
         return Refusal{400, "delay must be a number of seconds, 0 or more"};
     draft.delay = timeFromSeconds(*delay).time_since_epoch();

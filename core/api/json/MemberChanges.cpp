@@ -123,7 +123,6 @@ std::optional<Refusal> readMemberChanges(std::string_view body, const HttpLimits
         return Refusal{400, read.error().text};
     std::optional<Refusal> refusal;
     const auto take = [&](std::string_view object) {
-        values = {};
         refusal = readArguments(object, limits, fieldNames, values);
         if (!refusal)
             refusal =
@@ -136,9 +135,13 @@ std::optional<Refusal> readMemberChanges(std::string_view body, const HttpLimits
     }
     if (auto unknown = readArguments(body, limits, listName, list))
         return unknown;
+    Refusal noList{400, "changes must be an array of objects"};
     if (list[0].kind != JsonKind::Array)
-        return Refusal{400, "changes must be an array of objects"};
-    forEachElement(list[0].raw, [&](const JsonValue& element) { return take(element.raw); });
+        return noList;
+    forEachElement(list[0].raw, [&](const JsonValue& element) {
+        refusal = element.kind == JsonKind::Object ? std::nullopt : std::optional(noList);
+        return !refusal && take(element.raw);
+    });
     if (!refusal && change.changes.empty())
         refusal = Refusal{400, "changes is empty"};
     return refusal;

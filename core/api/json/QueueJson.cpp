@@ -34,7 +34,7 @@ std::optional<Refusal> readJobName(const JsonValue& id, const JsonValue& idSpace
     auto refusal = readText("id", id, widening * limits.nameBytesMax, name.msgId);
     if (!refusal && !idSpace.missing())
         refusal = readText("id_space", idSpace, limits.nameBytesMax, name.idSpace.emplace());
-    name.seq = Seq(decodeCounter(numberIn(seq)).value_or(0));
+    name.seq = Seq(decodeCounter(seq.raw).value_or(0));
     return refusal ? refusal : unlessNamedOnce(!id.missing(), !seq.missing(), name);
 }
 

@@ -49,14 +49,14 @@ struct FieldReader
     template <std::unsigned_integral Number>
     std::optional<Refusal> read(const JsonValue& json, Number& value) const
     {
-        const auto number = decodeCounter(numberIn(json));
+        const auto number = decodeCounter(json.raw);
         value = static_cast<Number>(number.value_or(0));
         return checkRange(number);
     }
     std::optional<Refusal> read(const JsonValue& json, Seq& value) const { return read(json, value.value); }
     std::optional<Refusal> read(const JsonValue& json, Duration& value) const
     {
-        const auto duration = doubleIn(json) == 0.0 ? Duration::zero() : readDuration(json);
+        const auto duration = decodeDouble(json.raw) == 0.0 ? Duration::zero() : readDuration(json);
         value = duration.value_or(Duration());
         return checkRange(duration ? std::optional(static_cast<std::uint64_t>(value.count())) : std::nullopt);
     }
@@ -100,7 +100,9 @@ struct FieldReader
         const auto add = [&](const JsonValue& element) {
             const auto text = element.kind == JsonKind::String ? decodeString(element.raw) : std::nullopt;
             const auto grant = messaging::readGrant(text.value_or(""));
-            if (!grant)
+            if (!text)
+                refusal = mustBe(R"(a list of rights, such as ["send:orders"])");
+            else if (!grant)
                 refusal = Refusal{400, grant.error().text};
             else if (grant->names.size() > limits.nameBytesMax)
                 refusal = Refusal{400, "a name in allow is longer than " +

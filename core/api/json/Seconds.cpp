@@ -35,7 +35,7 @@ std::optional<Duration> durationFromSeconds(double seconds)
 
 std::optional<Duration> readDuration(const JsonValue& value)
 {
-    const auto seconds = doubleIn(value);
+    const auto seconds = decodeDouble(value.raw);
     return seconds ? durationFromSeconds(*seconds) : std::nullopt;
 }
 

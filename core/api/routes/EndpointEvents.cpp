@@ -76,7 +76,7 @@ std::optional<Refusal> readReplayTime(std::string_view name, const JsonValue& va
 {
     if (value.missing())
         return std::nullopt;
-    const auto seconds = doubleIn(value);
+    const auto seconds = decodeDouble(value.raw);
     if (!seconds || *seconds < 0)
         return Refusal{400, std::string(name) + " must be a number of seconds since 1970"};
     const auto failure = front::checkUnit(name, time.emplace(timeFromSeconds(*seconds)));
@@ -140,6 +140,10 @@ void replayEvents(const Request& request, const Caller& caller)
     if (!refusal)
         refusal = readArguments(request.body, caller.limits(), names, values);
     const bool isOne = !id.missing() || !seq.missing();
+    if (!refusal && isOne && !until.missing())
+        refusal = Refusal{400, "until selects among several events; leave it out beside id or seq"};
+    if (!refusal && !isOne && !idSpace.missing())
+        refusal = Refusal{400, "id_space belongs to an id; give id too, or leave it out"};
     const bool onlyFailed = failed.raw == "true";
     if (!refusal && (isOne == (onlyFailed || !since.missing()) ||
                      (!failed.missing() && failed.kind != JsonKind::Boolean)))

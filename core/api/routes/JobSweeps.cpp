@@ -59,7 +59,7 @@ std::optional<Refusal> readRevival(const Request& request, const Caller& caller,
     bool sound = seqs.kind == JsonKind::Array;
     if (sound) {
         forEachElement(seqs.raw, [&](const JsonValue& element) {
-            revive.seqs.emplace_back(decodeCounter(numberIn(element)).value_or(0));
+            revive.seqs.emplace_back(decodeCounter(element.raw).value_or(0));
             sound = revive.seqs.back() && revive.seqs.size() <= messaging::changesMax;
             return sound;
         });

@@ -134,7 +134,7 @@ std::optional<Refusal> readJobListing(const Request& request, const HttpLimits& 
 
 std::optional<Refusal> readNewTime(const JsonValue& delay, const JsonValue& at, queues::ChangeJob& change)
 {
-    const auto seconds = doubleIn(delay.missing() ? at : delay);
+    const auto seconds = decodeDouble(delay.missing() ? at.raw : delay.raw);
     if (delay.missing() == at.missing() || !seconds || *seconds < 0)
         return Refusal{400,
                        "reschedule needs either delay, in seconds from now, or at, in seconds since 1970"};
@@ -238,7 +238,7 @@ void showJob(const Request& request, const Caller& caller)
     const auto list = named<queues::ShowJob::List>(lists, query->find("list").value_or(""));
     const auto after = decodeCounter(query->find("after").value_or("0"));
     const bool isList = list != queues::ShowJob::List::None;
-    if (!list || (isList && (!after || query->find("wait"))))
+    if (!list || !after || query->find(isList ? "wait" : "after"))
         return caller.refuse(
             {400,
              "list must be predecessors or successors, without wait; after is next_after from the previous page"});

@@ -50,7 +50,9 @@ void revokeToken(const Request& request, const Caller& caller)
     std::optional<messaging::Departure> order;
     if (const auto refusal = readDeparture(*query, order))
         return caller.refuse(*refusal);
-    const bool mayOpen = query->find("open") == "true";
+    bool mayOpen = false;
+    if (const auto refusal = readQueryFlag(*query, "open", mayOpen))
+        return caller.refuse(*refusal);
     if (mayOpen && caller.services.front.authenticator().hasFirstTokens())
         return caller.refuse({409,
                               "a cluster with --first-tokens always needs authentication; rotate its last "

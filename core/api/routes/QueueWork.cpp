@@ -28,13 +28,13 @@ std::optional<Refusal> readTaker(std::span<const JsonValue> values, const HttpLi
                                  queues::TakeJobs& call)
 {
     if (!values[0].missing()) {
-        const auto max = decodeCounter(numberIn(values[0]));
+        const auto max = decodeCounter(values[0].raw);
         if (!max || *max == 0 || *max > queues::takenMax)
             return Refusal{400, "max must be a whole number from 1 to " + std::to_string(queues::takenMax)};
         call.max = static_cast<std::uint32_t>(*max);
     }
     if (!values[5].missing()) {
-        const auto ahead = decodeCounter(numberIn(values[5]));
+        const auto ahead = decodeCounter(values[5].raw);
         if (!ahead || *ahead > call.max)
             return Refusal{400, "ahead must be a whole number from 0 to max"};
         call.ahead = static_cast<std::uint32_t>(*ahead);
@@ -69,7 +69,8 @@ std::optional<Refusal> readTake(const Request& request, const Caller& caller, qu
     if (auto refusal = readTaker(values, caller.limits(), call))
         return refusal;
     fitIntoBudget(call, caller);
-    return readLeaderWait(values[4].missing() ? 0.0 : doubleIn(values[4]), caller.limits(), call.wait);
+    return readLeaderWait(values[4].missing() ? 0.0 : decodeDouble(values[4].raw), caller.limits(),
+                          call.wait);
 }
 
 void writeLeft(JsonWriter& json, Instant now, Instant until, UnixTime expires)
@@ -147,14 +148,14 @@ std::optional<Refusal> readResult(const JsonValue& value, const HttpLimits& limi
             R"(do must be "done", "extend", "return", "retry", "dead", "check", "fail", "cancel" or "resent")"};
     result.action = action->second;
     if (!values[2].missing()) {
-        const auto after = doubleIn(values[2]);
+        const auto after = decodeDouble(values[2].raw);
         const bool mayBeNone = result.action != SettleAction::Extend && after && *after == 0;
         result.after = mayBeNone ? std::optional(Duration::zero()) : readLease(values[2]);
         if (!result.after)
             return Refusal{400, "after must be a number of seconds, from 0.1 to a year; 0 for no pause"};
     }
     if (!values[7].missing()) {
-        const auto seconds = doubleIn(values[7]);
+        const auto seconds = decodeDouble(values[7].raw);
         if (!seconds || *seconds < 0 || *seconds > toSeconds(Duration(messaging::forms::leaseMost)))
             return Refusal{400, "ran must be a number of seconds, from 0 to a year"};
         result.ran = timeFromSeconds(*seconds).time_since_epoch();
@@ -178,7 +179,8 @@ std::optional<Refusal> readResult(const JsonValue& value, const HttpLimits& limi
         refusal = readReported("progress", values[5], messaging::progressBytesMax, result.progress);
     if (!refusal && !values[6].missing()) {
         messaging::HttpAnswer& answer = result.answer.emplace();
-        refusal = readRecords(values[6].raw, limits, {{answer}});
+        refusal = values[6].kind == JsonKind::Object ? readRecords(values[6].raw, limits, {{answer}})
+                                                     : Refusal{400, "answer must be an object"};
         answer.duration = std::max(answer.duration, Duration(1));
     }
     return refusal ? refusal : readText("reason", values[3], value.raw.size(), result.reason);
@@ -196,7 +198,11 @@ std::optional<Refusal> readSettle(const Request& request, const Caller& caller, 
     if (!values[2].missing()) {
         std::array<JsonValue, takeNames.size()> taker;
         call.take.emplace().queue = call.queue;
-        refusal = readArguments(values[2].raw, limits, takeNames, taker);
+        refusal = values[2].kind == JsonKind::Object
+                      ? readArguments(values[2].raw, limits, takeNames, taker)
+                      : Refusal{400, R"(take must be an object, such as {"max":1})"};
+        if (!refusal && !taker[4].missing() && decodeDouble(taker[4].raw) != 0.0)
+            refusal = Refusal{400, "a take inside a settlement cannot wait; leave out wait"};
         if (!refusal)
             refusal = readTaker(taker, limits, *call.take);
         if (refusal)
@@ -223,7 +229,7 @@ std::optional<Refusal> readSettle(const Request& request, const Caller& caller, 
         return Refusal{400, "send must be an array of up to " + std::to_string(resultsMax) + " messages"};
     for (DraftOrRefusal& draft : drafts) {
         if (const auto* wrong = std::get_if<Refusal>(&draft))
-            return *wrong;
+            return Refusal{wrong->status, "send: " + wrong->reason};
         call.send.push_back(std::move(std::get<replica::Draft>(draft)));
     }
     return std::nullopt;

@@ -229,6 +229,8 @@ std::optional<Refusal> readRehearsed(Request& request, const HttpLimits& limits,
         refusal = readText(names.at(i), values.at(i), limits.nameBytesMax, *texts.at(i));
     if (refusal)
         return refusal;
+    if (!values.back().missing() && values.back().kind != JsonKind::Object)
+        return Refusal{400, "body must be an object: the body of the request to check"};
     request.body = values.back().missing() ? "{}" : values.back().raw;
     for (const Route& route : allRoutes()) {
         if (std::ranges::count(rehearsable, route.handler) > 0 &&

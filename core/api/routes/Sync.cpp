@@ -19,7 +19,7 @@ std::optional<Refusal> readSince(std::string_view body, const HttpLimits& limits
         return refusal;
     if (values[0].missing())
         return std::nullopt;
-    std::string_view digits = numberIn(values[0]);
+    std::string_view digits = values[0].raw;
     const bool negative = digits.starts_with('-');
     if (negative)
         digits.remove_prefix(1);

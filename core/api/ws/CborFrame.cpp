@@ -2,8 +2,10 @@
 //
 // Reads a client's CBOR frame in one pass. A member of the wrong type is skipped and reported, so that only
 // its message is refused. Malformed CBOR makes the whole frame invalid.
+#include <array>
 #include <cmath>
 
+#include "core/api/json/ArgumentReader.h"
 #include "core/api/json/DraftReader.h"
 #include "core/api/json/Seconds.h"
 #include "core/api/ws/ClientFrame.h"
@@ -128,8 +130,12 @@ void readClock(FieldReader& fields, replica::Draft& draft)
             offset = fields.seconds(name);
         else if (name == "error")
             error = fields.seconds(name);
+        else if (!fields.problem().empty())
+            fields.pass();
         else
-            fields.refuse("clock has only the members offset and error");
+            fields.refuse(
+                "clock: " +
+                unknownName("member", name, std::array<std::string_view, 2>{"offset", "error"}).reason);
     });
     if (offset && error)
         draft.clock = {offset->time_since_epoch(), error->time_since_epoch()};

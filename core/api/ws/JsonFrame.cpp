@@ -83,6 +83,8 @@ void readMessages(const std::array<JsonValue, MemberCount>& values, FieldReader&
                   const HttpLimits& limits, std::vector<DraftOrRefusal>&& many, FrameFields& fields)
 {
     if (!values[Message].missing()) {
+        if (values[Message].kind != JsonKind::Object)
+            return reader.complain(Message, " must be an object");
         replica::Draft draft;
         auto refusal = readDraft(values[Message].raw, DraftForm::Sent, limits, draft);
         auto& one = fields.messages.emplace();
