@@ -25,7 +25,6 @@
 #include "app/program/Printable.h"
 #include "app/program/Process.h"
 #include "app/program/Signals.h"
-#include "core/net/Urls.h"
 #include "core/server/CorruptionRecovery.h"
 #include "core/server/Lockout.h"
 
@@ -190,11 +189,6 @@ int serve(QCoreApplication& application, const dsmsg::app::NodeSettings& setting
         qCInfo(lcNode,
                "Until the cluster has a token, this node serves only programs that connect through loopback. "
                "Create one with \"dsmsg token create root --allow administer\", or set --admin-token-file.");
-    const bool provesNodes = settings.server.tls.use == dsmsg::net::TlsUse::Required;
-    if (!dsmsg::net::isLoopback(options.host) && options.hasOthers() && options.secret.empty() &&
-        !provesNodes && !options.allowsAnonymous)
-        qCWarning(lcNode, "Anybody who knows the id of the cluster can pose as a member: set "
-                          "--cluster-secret-file, or --tls required.");
     QCoreApplication::exec();
     qCInfo(lcNode, startOver ? "Starting over." : "Stopping.");
     const dsmsg::app::LongStep closing("Stopping: finishing writes and closing the databases", stopMax);

@@ -11,7 +11,6 @@
 #include "core/net/LinkSocket.h"
 #include "core/net/Reset.h"
 #include "core/net/SocketNotes.h"
-#include "core/net/Urls.h"
 
 Q_DECLARE_LOGGING_CATEGORY(lcPeers)
 
@@ -166,17 +165,13 @@ void IncomingLink::onHello(const Hello& hello)
     hub_.incomingHello(hello);
 }
 
-/// Whether the peer is of another machine, and has proved nothing. A secret cannot be added node by node, so
-/// in a running cluster without one, the members know each other by their URLs and the id of the cluster.
+/// Whether the peer is of another machine, and has proved nothing.
 bool IncomingLink::isStranger(const Hello& hello) const
 {
     const Self& self = hub_.self_;
     if (!self.secret.empty() || self.allowsAnonymous || comesFromThisMachine(*socket_))
         return false;
-    if (hub_.encrypts() && self.tls->objection(socket_->findChild<QSslSocket*>(), hello.url).empty())
-        return false;
-    return hello.cluster.isZero() || hello.cluster != self.hello.cluster ||
-           !hub_.outgoing_.contains(hello.url) || isLoopbackUrl(hello.url);
+    return !hub_.encrypts() || !self.tls->objection(socket_->findChild<QSslSocket*>(), hello.url).empty();
 }
 
 /// Why the peer is refused for failing to authenticate by TLS. Empty if it authenticated, or need not.

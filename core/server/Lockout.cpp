@@ -45,10 +45,7 @@ bool dependsOnStoredTokens(const ServerOptions& options)
 
 Result<void> checkLockout(const ServerOptions& options)
 {
-    if (!dependsOnStoredTokens(options) && !lacksProofForPeers(options))
-        return {};
-    const storage::StoredTokens stored = storage::storedTokensIn(options.node.dataDirectory);
-    if (stored == storage::StoredTokens::NoState && lacksProofForPeers(options))
+    if (lacksProofForPeers(options))
         return Error{
             Error::Kind::Invalid,
             std::string(
@@ -56,9 +53,11 @@ Result<void> checkLockout(const ServerOptions& options)
                 "nor a certificate. dsmsg init sets up both. Or give every node a file with the same "
                 "random line, and add to its configuration:\n"
                 "    cluster-secret-file = \"FILE\"\n"
-                "To let everybody on the network use the cluster and act as a node, add instead:\n") +
+                "A first secret needs a restart of all nodes together. To let everybody on the network act as "
+                "a node, and use the cluster while it has no tokens, add instead:\n") +
                 lineForAnonymous};
-    if (stored == storage::StoredTokens::None && dependsOnStoredTokens(options) &&
+    if (dependsOnStoredTokens(options) &&
+        storage::storedTokensIn(options.node.dataDirectory) == storage::StoredTokens::None &&
         !QFileInfo::exists(protectedMark(options.node)))
         return Error{
             Error::Kind::Invalid,

@@ -214,15 +214,17 @@ class Starts(OutsideTest):
         node.start_and_wait()
         self.assertEqual(self.ask(FAR, node, "/messages").status, 401)
 
-    def test_members_with_tokens_start_and_find_each_other_without_a_secret(self) -> None:
+    def test_members_with_tokens_need_a_secret_too(self) -> None:
         nodes = self.pair("--allow-anonymous")
         token = bearer(self.first_token(next(node for node in nodes if node.leads())))
         for node in nodes:
             await_that(lambda: self.ask(NEAR, node, "/status").status == 401)
         nodes[0].kill()  # its token may be only in the WAL
         nodes[1].terminate()
+        (nodes[0].folder / "first.secret").write_text("the first secret of this cluster")
         for node in nodes:
-            node.start()
+            self.assertIn('cluster-secret-file = "FILE"', self.refusal(node))
+            node.start("--cluster-secret-file", "first.secret")
         for node in nodes:
             node.await_ready()
         await_that(lambda: self.ask(FAR, nodes[1], "/send", MESSAGE, token).status == 200)
