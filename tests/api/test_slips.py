@@ -29,7 +29,8 @@ WRONG_IN_QUERY = {"integer": ("nine", "1.5"), "number": ("soon", "1,5"), "boolea
 # Valid bodies for the nested objects that the usual samples lack.
 BODIES = {"POST /mqtt/users": {"users": [{"name": "lamp", "allow": ["publish:a"]}]},
           "POST /append_entries": {"term": 1, "leader_id": "n0", "prev_log_index": 0,
-                                   "prev_log_term": 0, "leader_commit": 0, "entries": [{"term": 1}]}}
+                                   "prev_log_term": 0, "leader_commit": 0,
+                                   "entries": [{"term": 1}]}}
 
 
 def misspelt(word, rng):
@@ -108,14 +109,17 @@ class Slips(unittest.TestCase):
             places = [Field("body", (*field.steps, word), {}) for field in bodies
                       if any("properties" in form for form in forms_of(field.schema))]
             if not sample.operation.frame:
-                places += [Field("query", (word,), {})] + [Field("body", (word,), {})] * (not bodies)
+                places.append(Field("query", (word,), {}))
+            if not bodies:
+                places.append(Field("body", (word,), {}))
             for place in places:
                 self.expect_refusal(sample, word, (place, 1))
         self.assert_all_refused(2 * len(self.samples))
 
     def test_a_misspelt_name_is_refused(self):
         for sample, field in self.named_fields():
-            if field.steps[-1] == field.word and not (sample.operation.frame and field.word == "type"):
+            names_the_frame = sample.operation.frame and field.word == "type"
+            if field.steps[-1] == field.word and not names_the_frame:
                 word = misspelt(field.word, self.rng)
                 slip = Field(field.place, (*field.steps[:-1], word), {})
                 self.expect_refusal(sample, word, (field, ABSENT), (slip, value_at(sample, field)))

@@ -146,7 +146,8 @@ class ClusterTroublesTest(TroubleChecks):
         with overview.Overview(self.cluster, self.watcher.secret) as opened_late:
             await_that(lambda: " has no leader" in opened_late.text(), opened_late.text)
         self.assertFalse(self.node.affirms("/readyz"))
-        refusal = self.root.at(self.number).once("POST", "/send", {"recipient": "all", "payload": "x" * 500_000})
+        refusal = self.root.at(self.number).once(
+                "POST", "/send", {"recipient": "all", "payload": "x" * 500_000})
         self.assertEqual((refusal.status, refusal.body["code"]), (503, "damaged"))
         dead.start()
         self.node.await_ready()

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""An acknowledgement means that this very message is stored: a known id is a repeat, or gets 409."""
+"""An acknowledgement means that this very message is stored. Another one gets 409."""
 
 from cluster import await_that
 from teams import TeamsTest

@@ -67,7 +67,8 @@ class TestRecords(KafkaTest):
         self.configure(*self.lines())
         now = time.time()
         times = [now - 600, now - 7200, 0, -5, now + 3600]
-        self.client.request("POST", "/send/batch", {"messages": [{"recipient": "all", "ts": ts} for ts in times]})
+        self.client.request("POST", "/send/batch",
+                            {"messages": [{"recipient": "all", "ts": ts} for ts in times]})
         kept, *replaced = records = self.await_records(len(times))
         stored = [message["corrected_ts"] for message in self.stored("all")]
         self.assertEqual(kept.timestamp, int(stored[0] * 1000))

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Sends COUNT messages to any of URL..., each until it is acknowledged: httpx_sender.py PREFIX COUNT URL...
+# Sends COUNT messages to any of URL..., each until it is acknowledged:
+#   httpx_sender.py PREFIX COUNT URL...
 # DSMSG_TOKEN and DSMSG_CA, where the cluster asks for them.
 import itertools
 import os
@@ -18,7 +19,8 @@ with httpx.Client(timeout=10, trust_env=False, verify=trust, headers=headers) as
         for attempt in itertools.count(number):
             try:
                 status = client.post(nodes[attempt % len(nodes)] + "/send",
-                                     json={"recipient": "all", "msg_id": f"{prefix}-{number}"}).status_code
+                                     json={"recipient": "all",
+                                           "msg_id": f"{prefix}-{number}"}).status_code
             except httpx.TransportError:
                 status = 503
             if status == 200:

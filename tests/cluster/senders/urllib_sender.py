@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Sends COUNT messages to any of URL..., each until it is acknowledged: urllib_sender.py PREFIX COUNT URL...
+# Sends COUNT messages to any of URL..., each until it is acknowledged:
+#   urllib_sender.py PREFIX COUNT URL...
 # DSMSG_TOKEN and DSMSG_CA, where the cluster asks for them.
 import itertools
 import json
@@ -12,7 +13,8 @@ import urllib.error
 import urllib.request
 
 prefix, count, nodes = sys.argv[1], int(sys.argv[2]), sys.argv[3:]
-headers = {"Content-Type": "application/json", "Authorization": f"Bearer {os.environ.get('DSMSG_TOKEN')}"}
+headers = {"Content-Type": "application/json",
+           "Authorization": f"Bearer {os.environ.get('DSMSG_TOKEN')}"}
 trust = ssl.create_default_context(cafile=os.environ.get("DSMSG_CA"))
 for number in range(count):
     body = json.dumps({"recipient": "all", "msg_id": f"{prefix}-{number}"}).encode()
