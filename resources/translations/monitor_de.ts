@@ -2116,12 +2116,12 @@
         <translation>ttl endet, bevor die Nachricht fällig ist; ttl zählt ab der Ankunft, wählen Sie also einen größeren Wert</translation>
     </message>
     <message>
-        <source>the payload is larger than 1 MiB</source>
-        <translation>der Inhalt ist größer als 1 MiB</translation>
-    </message>
-    <message>
         <source>the payload is nested deeper than %1 levels</source>
         <translation>der Inhalt ist tiefer als %1 Ebenen verschachtelt</translation>
+    </message>
+    <message>
+        <source>the payload is larger than 32 MiB</source>
+        <translation>der Inhalt ist größer als 32 MiB</translation>
     </message>
 </context>
 <context>
@@ -2149,10 +2149,6 @@
     <message>
         <source>Line %1, column %2: %3.</source>
         <translation>Zeile %1, Spalte %2: %3.</translation>
-    </message>
-    <message>
-        <source>The payload has %1 bytes; nodes accept %2.</source>
-        <translation>Der Inhalt hat %1 Bytes; Knoten nehmen %2 an.</translation>
     </message>
     <message>
         <source>The timestamp must be a number of seconds since 1970, or nothing.</source>
@@ -2189,6 +2185,10 @@
     <message>
         <source>The content type must be a type such as text/csv, or nothing.</source>
         <translation>Der Inhaltstyp muss ein Typ wie text/csv sein, oder leer.</translation>
+    </message>
+    <message>
+        <source>The payload has %1 bytes; a typed one may have %2.</source>
+        <translation>Der Inhalt hat %1 Bytes; ein eingegebener darf %2 haben.</translation>
     </message>
 </context>
 <context>
@@ -3469,6 +3469,10 @@
         <source>Refuse the previous secret from now on</source>
         <translation>Das vorige Geheimnis ab jetzt abweisen</translation>
     </message>
+    <message>
+        <source>Only hooks may send to the recipient</source>
+        <translation>Nur Hooks dürfen an den Empfänger senden</translation>
+    </message>
 </context>
 <context>
     <name>HookHeader</name>
@@ -3689,10 +3693,6 @@
         <translation>unbekannt</translation>
     </message>
     <message>
-        <source>all</source>
-        <translation>alle</translation>
-    </message>
-    <message>
         <source>Skipped or not stored</source>
         <translation>Übersprungen oder nicht gespeichert</translation>
     </message>
@@ -3703,6 +3703,10 @@
     <message>
         <source>Line %1</source>
         <translation>Zeile %1</translation>
+    </message>
+    <message>
+        <source>no recipient</source>
+        <translation>kein Empfänger</translation>
     </message>
 </context>
 <context>
@@ -5749,10 +5753,6 @@
         <translation>An</translation>
     </message>
     <message>
-        <source>all</source>
-        <translation>alle</translation>
-    </message>
-    <message>
         <source>Payload</source>
         <translation>Inhalt</translation>
     </message>
@@ -5815,6 +5815,10 @@
     <message>
         <source>Sent as %1</source>
         <translation>Wird als %1 gesendet</translation>
+    </message>
+    <message>
+        <source>Recipient</source>
+        <translation>Empfänger</translation>
     </message>
 </context>
 <context>
@@ -9155,10 +9159,6 @@
         <translation>Empfänger</translation>
     </message>
     <message>
-        <source>all</source>
-        <translation>alle</translation>
-    </message>
-    <message>
         <source>Message</source>
         <translation>Nachricht</translation>
     </message>
@@ -10940,10 +10940,6 @@
         <translation>Neuer Name von %1</translation>
     </message>
     <message>
-        <source>to all</source>
-        <translation>an alle</translation>
-    </message>
-    <message>
         <source>to %1</source>
         <translation>an %1</translation>
     </message>
@@ -10954,6 +10950,10 @@
     <message>
         <source>Remove %1</source>
         <translation>%1 entfernen</translation>
+    </message>
+    <message>
+        <source>no recipient</source>
+        <translation>kein Empfänger</translation>
     </message>
 </context>
 <context>
@@ -12202,6 +12202,10 @@
         <source>Save the user</source>
         <translation>Benutzer speichern</translation>
     </message>
+    <message>
+        <source>not decided</source>
+        <translation>nicht entschieden</translation>
+    </message>
 </context>
 <context>
     <name>UsersView</name>
@@ -13264,6 +13268,46 @@
         <source>%1 was stopped</source>
         <translation>%1 wurde angehalten</translation>
     </message>
+    <message>
+        <source>The backups have stopped</source>
+        <translation>Die Sicherungen bleiben aus</translation>
+    </message>
+    <message>
+        <source>Others can add unsigned jobs to the hook %1</source>
+        <translation>Andere können dem Hook %1 unsignierte Aufträge hinzufügen</translation>
+    </message>
+    <message>
+        <source>1 hook that is not exclusive</source>
+        <translation>1 Hook, der nicht exklusiv ist</translation>
+    </message>
+    <message>
+        <source>%1 hooks that are not exclusive</source>
+        <translation>%1 Hooks, die nicht exklusiv sind</translation>
+    </message>
+    <message>
+        <source>Messages of devices are too large or invalid</source>
+        <translation>Nachrichten von Geräten sind zu groß oder ungültig</translation>
+    </message>
+    <message>
+        <source>1 device with rejected messages</source>
+        <translation>1 Gerät mit abgelehnten Nachrichten</translation>
+    </message>
+    <message>
+        <source>%1 devices with rejected messages</source>
+        <translation>%1 Geräte mit abgelehnten Nachrichten</translation>
+    </message>
+    <message>
+        <source>Devices do not get the messages of programs</source>
+        <translation>Geräte erhalten die Nachrichten von Programmen nicht</translation>
+    </message>
+    <message>
+        <source>1 device with withheld messages</source>
+        <translation>1 Gerät mit vorenthaltenen Nachrichten</translation>
+    </message>
+    <message>
+        <source>%1 devices with withheld messages</source>
+        <translation>%1 Geräte mit vorenthaltenen Nachrichten</translation>
+    </message>
 </context>
 <context>
     <name>WorkHealth</name>
@@ -13866,6 +13910,10 @@
     <message>
         <source>A name consists of letters, digits, _ and -. It must begin with a letter, and must not be a built-in name.</source>
         <translation>Ein Name besteht aus Buchstaben, Ziffern, _ und -. Er muss mit einem Buchstaben beginnen und darf kein eingebauter Name sein.</translation>
+    </message>
+    <message>
+        <source>Enter a recipient: a queue, an inbox or a topic. &quot;all&quot; is every inbox.</source>
+        <translation>Geben Sie einen Empfänger ein: eine Warteschlange, einen Posteingang oder ein Topic. „all“ steht für jeden Posteingang.</translation>
     </message>
 </context>
 <context>
