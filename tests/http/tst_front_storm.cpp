@@ -28,7 +28,7 @@ void limitDescriptors()
 
 std::string sendNumbered(int number)
 {
-    return request("POST", "/send", R"({"recipient":"all","msg_id":")" + std::to_string(number) + "\"}");
+    return request("POST", "/send", "{\"recipient\":\"all\",\"msg_id\":\"" + std::to_string(number) + "\"}");
 }
 
 bool answers(const Answer& answer, int number)
@@ -186,7 +186,7 @@ void TestFrontStorm::tooManyPendingWritesAre503()
     server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.hold = true; });
     RawClient client(server);
     const std::string large =
-        request("POST", "/send", R"({"recipient":"all","payload":")" + std::string(900, 'x') + "\"}");
+        request("POST", "/send", "{\"recipient\":\"all\",\"payload\":\"" + std::string(900, 'x') + "\"}");
     client.send(large + large);
     QVERIFY(server.waitFor([](FakeGateway& gateway, api::Api&) { return gateway.held.size() == 1; }));
     server.inHttp([](FakeGateway& gateway, api::Api&) { gateway.release(false); });
@@ -213,10 +213,10 @@ void TestFrontStorm::noMessageOfABatchOvertakesOneThatFindsNoRoom()
     ServerOptions options;
     options.limits.pendingSubmissionBytesMax = 1000;
     TestServer server(options);
-    const std::string large = R"({"recipient":"all","payload":")" + std::string(900, 'x') + "\"},";
+    const std::string large = "{\"recipient\":\"all\",\"payload\":\"" + std::string(900, 'x') + "\"},";
     const Answer answer =
         ask(server, request("POST", "/send/batch",
-                            "{\"messages\":[" + large + large + R"({"recipient":"all","payload":1}]})"));
+                            "{\"messages\":[" + large + large + "{\"recipient\":\"all\",\"payload\":1}]}"));
     QCOMPARE(QByteArray::fromStdString(answer.body).count(R"("outcome":"rejected")"), 2);
     QCOMPARE(ask(server, sendNumbered(1)).status, 200);
 }

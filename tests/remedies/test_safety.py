@@ -131,13 +131,13 @@ class Safety(unittest.TestCase):
         node = self.enterContext(Cluster(size=1)).nodes[0]
         node.await_ready()
         link = self.enterContext(socket.create_connection(("127.0.0.1", node.port), 60))
-        link.sendall(b"POST /send HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 2\r\n\r\n{")
+        link.sendall(b"POST /send HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 17\r\n\r\n{")
         idle = self.link(node)
         self.assertEqual(idle.ask("GET", "/livez").status, 200)
         with ThreadPoolExecutor(1) as pool:
             stopped = pool.submit(node.terminate)
             self.assertEqual(idle.socket.recv(1), b"")
-            link.sendall(b"}")
+            link.sendall(b'"recipient":"a"}')
             self.assertTrue(link.recv(100).startswith(b"HTTP/1.1 200"))
             stopped.result()
 
