@@ -119,7 +119,7 @@ Settings Target::defaultsOf(const Thing& thing) const
 QStringList Target::list(const char* path, const QString& name, const char* members)
 {
     QStringList entries;
-    Request request{filled("GET %1", path), name, u"limit=1000"_s};
+    Request request{filled("GET %1", path), name}; // only a route with further pages takes a limit
     for (;;) {
         const Settings page = ask(request);
         if (page.isEmpty())
