@@ -38,7 +38,7 @@ FakeNode::Script serve(const Stock& stock, const QByteArray& hash = "aa")
             return answer(
                 200, json("{'node_id':'n','consensus':{'role':'Leader','current_term':1},'committed_seq':") +
                          last + json(",'applied_index':9,'state_hash':'") + hash + json("'}"));
-        const int after = request.target.mid(request.target.indexOf("after=") + 6).toInt();
+        const int after = request.target.mid(request.target.indexOf("after=") + 6).split('&').first().toInt();
         QByteArray body;
         for (const Stored& one : stock) {
             if (one.seq > after && body.size() < 300)

@@ -119,9 +119,9 @@ void TestBodies::areRefusedInWords_data()
     add("no recipient", R"({"payload":1})", 400, "recipient is missing");
     add("a null recipient", R"({"recipient":null})", 400, "recipient is missing");
     add("an empty recipient", R"({"recipient":""})", 400, "recipient is missing");
-    add("milliseconds", R"({"ts":1797566808500})", 400,
+    add("milliseconds", R"({"recipient":"a","ts":1797566808500})", 400,
         "ts is in the year 58932: send seconds, not milliseconds");
-    add("microseconds", R"({"ts":1797566808500000})", 400, "send seconds, not");
+    add("microseconds", R"({"recipient":"a","ts":1797566808500000})", 400, "send seconds, not");
     add("a code page", "{\"payload\":\"Gr\xfc\xdf\x65\"}", 400, "not UTF-8");
     add("an unknown encoding", "x", 415, "use gzip, deflate or none", "Content-Encoding: br\r\n");
     add("no gzip at all", "{}", 400, "does not match its Content-Encoding", gzipped);

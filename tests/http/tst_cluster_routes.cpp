@@ -155,10 +155,10 @@ private Q_SLOTS:
     {
         const std::string foreign = std::string(jsonBody) + "Origin: http://evil.example\r\n";
         for (const char* target : {"/cluster/members", "/cluster/transfer", "/cluster/snapshot"}) {
-            QCOMPARE(post(target, R"({"id":"n4","url":"http:\/\/x:1"})", foreign).status, 403);
-            QCOMPARE(
-                post(target, R"({"id":"n4","url":"http:\/\/x:1"})", "Content-Type: text/plain\r\n").status,
-                415);
+            const char* body =
+                target == std::string_view("/cluster/members") ? R"({"id":"n4","url":"http:\/\/x:1"})" : "{}";
+            QCOMPARE(post(target, body, foreign).status, 403);
+            QCOMPARE(post(target, body, "Content-Type: text/plain\r\n").status, 415);
         }
         QVERIFY(changes().empty());
     }

@@ -81,8 +81,8 @@ private Q_SLOTS:
         const Sent sent = sendWith(given.toStdString());
         QCOMPARE(sent.answer.status == 400 ? "!" : listed(sent.draft.headers), expected);
 
-        const auto frame =
-            QJsonDocument::fromJson(R"({"type":"pub","ref":1,"message":{"headers":)" + given + "}}");
+        const auto frame = QJsonDocument::fromJson(
+            R"({"type":"pub","ref":1,"message":{"recipient":"a","headers":)" + given + "}}");
         const auto read =
             api::readCborFrame(QCborValue::fromJsonValue(frame.object()).toCbor().toStdString(), {});
         const auto* draft = std::get_if<replica::Draft>(&std::get<api::PubFrame>(read).messages.at(0));

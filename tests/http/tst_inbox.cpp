@@ -145,11 +145,11 @@ private Q_SLOTS:
         TestServer server(mixed());
         const auto next = [&](std::variant<Seq, replica::Redirected, Error> answer) {
             server.inHttp([&](FakeGateway& gateway, api::Api&) { gateway.acknowledged = answer; });
-            return post(server, "/inbox/a%2Fb/ack?x=1", R"({"seq":3})");
+            return post(server, "/inbox/a%2Fb/ack", R"({"seq":3})");
         };
         const Answer elsewhere = next(replica::Redirected{"http://127.0.0.1:8001"});
         QCOMPARE(elsewhere.status, 307);
-        QCOMPARE(elsewhere.header("location"), std::string("http://127.0.0.1:8001/inbox/a%2Fb/ack?x=1"));
+        QCOMPARE(elsewhere.header("location"), std::string("http://127.0.0.1:8001/inbox/a%2Fb/ack"));
         QCOMPARE(next(Error{Error::Kind::Invalid, "beyond"}).status, 400);
         QCOMPARE(next(Error{Error::Kind::Busy, "unknown"}).status, 503);
         QCOMPARE(next(Error{Error::Kind::LimitReached, "no more inboxes"}).status, 507);

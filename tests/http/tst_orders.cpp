@@ -43,7 +43,7 @@ private Q_SLOTS:
             "max_bytes, forget_ids_after, last_value, unstored, quota, filter and warning.");
         row("POST", "/cluster/retention?recipient=bob", R"({"max_messages":1})", "parameter \"recipient\"");
         row("DELETE", "/cluster/retention?recipent=bob", "", "did you mean recipient?");
-        row("DELETE", "/cluster/retention", R"({"recipient":"bob"})", "in the query");
+        row("DELETE", "/cluster/retention", R"({"recipient":"bob"})", "into the query");
         row("POST", "/cluster/members", R"({"id":"n4","url":"http:\/\/x:1","rol":"learner"})",
             "did you mean role?");
         row("POST", "/cluster/members", R"({"changes":[{"action":"remove","id":"n1","node":"n2"}]})",
@@ -90,18 +90,6 @@ private Q_SLOTS:
         const TestServer server;
         for (const char* body : {"", "{}", "x=1", "[]"})
             QCOMPARE(ask(server, request("POST", "/cluster/snapshot", body, jsonBody)).status, 200);
-    }
-
-    /// Clients that send unknown names keep working where nothing is removed.
-    void whereNothingIsRemovedMoreMayBeSaid()
-    {
-        const TestServer server;
-        for (const char* target : {"/time/reset", "/time/reset?peer=n2", "/ordering/force_delivery?count=1"})
-            QCOMPARE(ask(server, request("POST", target, R"({"by":"cron"})", jsonBody)).status, 200);
-        QCOMPARE(ask(server, request("DELETE", "/cluster/retention?recipient=bob", R"({"recipient":"bob"})",
-                                     jsonBody))
-                     .status,
-                 200);
     }
 };
 

@@ -123,11 +123,11 @@ void TestProtocol::continueIsSentBeforeTheBody()
 {
     const TestServer server;
     RawClient client(server);
-    client.send("POST /send HTTP/1.1\r\nHost: a\r\nExpect: 100-continue\r\nContent-Length: 15\r\n\r\n");
+    client.send("POST /send HTTP/1.1\r\nHost: a\r\nExpect: 100-continue\r\nContent-Length: 17\r\n\r\n");
     const auto go = client.answer(true);
     QVERIFY(go);
     QCOMPARE(go->status, 100);
-    client.send(R"({"payload":"x"})");
+    client.send(R"({"recipient":"x"})");
     const auto answer = client.answer();
     QVERIFY(answer);
     QCOMPARE(answer->status, 200);

@@ -40,10 +40,10 @@ private Q_SLOTS:
                 return queues::QueueAnswer(queues::TakenJobs());
             };
         });
-        QCOMPARE(to(server, "POST", "/queue/team%2Fa/take",
-                    R"({"max":7,"lease":"1.5","take_id":"t","worker":"w"})")
-                     .status,
-                 200);
+        QCOMPARE(
+            to(server, "POST", "/queue/team%2Fa/take", R"({"max":7,"lease":1.5,"take_id":"t","worker":"w"})")
+                .status,
+            200);
         const auto& take = std::get<queues::TakeJobs>(wish);
         QCOMPARE(take.queue, std::string("team/a"));
         QVERIFY(take.max == 7 && take.lease == Duration(1500ms) && take.takeId == "t" && take.worker == "w");

@@ -253,7 +253,7 @@ private Q_SLOTS:
         row("no body", "", missing);
         row("nothing in it", "{}", missing);
         row("null", R"({"timestamp":null})", missing);
-        row("another name", R"({"ts":1})", missing);
+        row("another name", R"({"ts":1})", "unknown member \"ts\". Known here: timestamp and sender.");
         row("a string", R"({"timestamp":"1700000000"})", notNumeric);
         row("a boolean", R"({"timestamp":true})", notNumeric);
         row("an array", R"({"timestamp":[1]})", notNumeric);

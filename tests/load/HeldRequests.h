@@ -40,6 +40,7 @@ inline client::Draft numberedDraft(quint64 number)
 {
     client::Draft draft;
     draft.msgId = QString::number(number);
+    draft.recipient = QStringLiteral("load");
     draft.payload = "1";
     return draft;
 }

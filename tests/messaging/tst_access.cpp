@@ -63,8 +63,8 @@ private Q_SLOTS:
     void aPrefixReachesNeitherEverybodyNorTheAnswersOfOthers()
     {
         QVERIFY(!tokenOf("a", {"send:a*"}).may(Act::Send, everybody));
-        QVERIFY(tokenOf("a", {"send:all"}).may(Act::Send, everybody) &&
-                tokenOf("a", {"send"}).may(Act::Send, everybody));
+        QVERIFY(!tokenOf("a", {"send"}).may(Act::Send, everybody));
+        QVERIFY(tokenOf("a", {"send:all"}).may(Act::Send, everybody));
 
         const Token asker = tokenOf("shop", {"as:reply.*", "read:reply.*"});
         QVERIFY(asker.mayRead("reply.@shop:1") && asker.mayRead("reply.1") &&

@@ -169,6 +169,7 @@ private Q_SLOTS:
         worker.open({node.url()}, {});
         client::Draft draft;
         draft.msgId = QStringLiteral("id");
+        draft.recipient = QStringLiteral("bob");
         draft.payload = "1";
         worker.send(1, draft, SendWorker::Id::Drawn);
         QTRY_COMPARE(done.size(), 1);

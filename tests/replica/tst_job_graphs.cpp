@@ -267,7 +267,6 @@ private Q_SLOTS:
         QCOMPARE(resultFor({{Act::Consume, "q"}}), "7");
     }
 
-    /// An id that a message of another queue has already makes the job a duplicate of that message.
     void aDuplicateStandsForItsFirstCopyAndAUniqueJobForItsHolder()
     {
         Office office;
@@ -275,7 +274,9 @@ private Q_SLOTS:
         office.sendJob({.unique = "u"}, "parts");
         Draft unique = job("parts", "yields");
         unique.job = messaging::JobOptions{.unique = "u"};
-        const std::vector drafts{job("parts", "m1"), unique, job("join", "sum", {"m1", "yields"})};
+        Draft repeat = job("old", "m1");
+        repeat.keepFirst = true;
+        const std::vector drafts{repeat, unique, job("join", "sum", {"m1", "yields"})};
         QCOMPARE(store(office, drafts), "");
         finish(office, "parts");
         QCOMPARE(seqs(office.take("join")), Seqs());
