@@ -24,6 +24,8 @@ class TestAccess(unittest.TestCase):
             ("8000", {"has_ca": True}, "https"), ("http://a:1", {"has_ca": True}, "http"),
             ("8000,localhost:1,[::1]:1,127.0.0.2", {"has_token": True}, "http"),
             ("8000,a:1", {"has_token": True}, "https"),
+            ("8000,http://a:1", {}, "http"),
+            ("a:1,http://localhost:1", {"has_token": True}, "https"),
             ("127.0.0.1.example", {"has_token": True}, "https"),
             ("http://a:1,b:1", {"has_token": True}, "http"),
         ):

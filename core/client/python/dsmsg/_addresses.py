@@ -10,13 +10,13 @@ HOST = r"[\w.:[\]-]+"  #: with or without a port
 
 def read_nodes(text: str, *, has_ca: bool = False, has_token: bool = False) -> list[str]:
     """The URLs in "https://a:8000,b:8000,8001": either all have https, or none. A port alone
-    belongs to the host before it. Without a scheme they have https if there is a CA, or if a token
-    would leave this machine."""
+    belongs to the host before it. If the first has no scheme, they have https if there is a CA, or
+    if a token would leave this machine."""
     written = "http://" if text.lstrip().startswith("http://") else ""
     written = "https://" if "https://" in text else written
     hosts = ["127.0.0.1"]
     for node in text.split(","):
-        host = node.strip().removeprefix(written).rstrip("/")
+        host = node.strip().removeprefix(written or "http://").rstrip("/")
         if host.isdigit():
             host = re.sub(r":\d+$", "", hosts[-1]) + ":" + host
         if not re.fullmatch(HOST, host):
