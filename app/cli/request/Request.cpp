@@ -111,11 +111,16 @@ private:
         send();
     }
 
+    static bool isIdTaken(const client::SendResult& result)
+    {
+        return result.differs || (result.messageAtFault && result.status == 409);
+    }
+
     void send()
     {
         client_.send(draft_, [this](const client::SendResult& result) {
-            const bool isIdTaken = result.differs || (result.messageAtFault && result.status == 409);
-            isIdTaken&& draft_.sender != askerOf(draft_.msgId) ? resumeShared(result) : asked(result);
+            isIdTaken(result) && draft_.sender != askerOf(draft_.msgId) ? resumeShared(result)
+                                                                        : asked(result);
         });
     }
 
@@ -131,12 +136,11 @@ private:
 
     void asked(const client::SendResult& result)
     {
-        if (result.outcome != client::SendOutcome::Acknowledged &&
-            result.outcome != client::SendOutcome::Committed)
-            return fail(exitCodeOf(result), failureInWords(result, draft_.recipient));
-        if (result.differs)
+        if (isIdTaken(result))
             return fail(ExitCode::Refused,
                         u"another question was asked with this id; leave --id out, or choose another"_s);
+        if (!result.isStored())
+            return fail(exitCodeOf(result), failureInWords(result, draft_.recipient));
         const QJsonObject told = QJsonDocument::fromJson(result.body).object();
         isRemoved_ = flagAt(told, "expired");
         isAsked_ = true;

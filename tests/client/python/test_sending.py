@@ -6,7 +6,7 @@ import socket
 import sys
 import time
 
-from dsmsg import Client, Draft, Unavailable
+from dsmsg import Client, Draft, Refused, Unavailable
 from own_cluster import ClusterTest
 
 
@@ -47,7 +47,9 @@ class TestSending(ClusterTest):
 
     def test_repeated_id(self):
         first = self.client.send({"order": 12}, "bob", msg_id="order-12")
-        again = self.client.send({"order": 13}, "bob", msg_id="order-12")
+        with self.assertRaisesRegex(Refused, "another message has the id"):
+            self.client.send({"order": 13}, "bob", msg_id="order-12")
+        again = self.client.send({"order": 13}, "bob", msg_id="order-12", keep_first=True)
         self.assertEqual((again.seq, again.duplicate), (first.seq, True))
         self.assertTrue(again.content_differs)
 
