@@ -70,8 +70,13 @@ void Joiner::look()
             return;
         }
         const bool member = members.formed() && members.findUrl(joiner->self_.url) != nullptr;
+        // A leader that feeds this node is adding it, or committing its removal, which a request would undo.
+        const bool isFed = members.formed() && status.raft.leader != ServerId() &&
+                           status.raft.sinceLeaderContact < retryInterval;
         if (member)
             qCInfo(lcJoin, "This node is a member of cluster %s.", toHex(members.cluster).c_str());
+        else if (isFed)
+            joiner->retry_.start(retryInterval);
         else if (joiner->peers_.isEmpty() || joiner->next_ != joiner->first_)
             joiner->ask();
         else if (!members.formed() || joiner->joins_)

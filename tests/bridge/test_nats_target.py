@@ -172,13 +172,11 @@ class TestNatsTarget(SingleServerTest):
         self.send_to_bob([4])
         self.assert_stream_gets(range(2, 5))
 
-    def test_the_empty_recipient_crosses_and_a_sealed_stream_is_a_trouble(self):
+    def test_a_sealed_stream_is_a_trouble(self):
         self.serve()
-        empty = {"messages": [{"recipient": "", "payload": 0}]}
-        self.client.request("POST", "/send/batch", empty)
+        self.client.send(0, "bob")
         self.configure(*self.lines("to"))
         self.assert_stream_gets([0])
-        self.assertEqual(self.server.messages("S")[0][0], "s.%")
         self.stop_bridge()
         self.edit_stream(sealed=True)
         self.start_bridge()

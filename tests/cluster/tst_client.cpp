@@ -340,7 +340,7 @@ void TestClient::messagesAreCopiedIntoAnotherCluster()
     };
     shell("\"$0\" send --node \"$1\" --to bob --from alice 'Gr\u00fc\u00dfe'");
     shell("printf '%s\\n' '{\"payload\":[1.0,null],\"ts\":1700000000.123456}' '{\"payload\":{\"a\":1}}' | "
-          "\"$0\" send --node \"$1\" --ndjson --id old");
+          "\"$0\" send --node \"$1\" --ndjson --to bob --id old");
     const QByteArray said =
         shell("\"$0\" messages --node \"$1\" --all --json | \"$0\" send --node \"$2\" --ndjson");
     QVERIFY2(said.startsWith("3 acknowledged in "), said);

@@ -48,7 +48,8 @@ void TestForwarding::anyNodeTakesAnyWrite_data()
                             << QString::fromLatin1(member);
     };
     row("send", "POST", "/send", R"({"recipient":"bob"})", "receipt");
-    row("batch", "POST", "/send/batch", R"({"messages":[{"payload":1},{"payload":2}]})", "results");
+    row("batch", "POST", "/send/batch", R"({"messages":[{"recipient":"bob"},{"recipient":"bob"}]})",
+        "results");
     row("replicate", "POST", "/replicate", R"({"msg":{"recipient":"all","payload":3}})", "seq");
     row("acknowledgement", "POST", "/inbox/bob/ack", R"({"seq":1})", "cursor");
     row("cursor", "POST", "/inbox/a%2Fb/cursor", R"({"seq":"last"})", "cursor");

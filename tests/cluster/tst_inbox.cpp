@@ -28,6 +28,13 @@ ClusterOptions lookingOften()
     return options;
 }
 
+QJsonObject messageTo(const char* recipient, const QString& id)
+{
+    QJsonObject message = messageOf(id);
+    message[QLatin1String("recipient")] = QLatin1String(recipient);
+    return message;
+}
+
 QByteArray seqBody(quint64 seq)
 {
     return "{\"seq\":" + QByteArray::number(seq) + "}";
@@ -52,8 +59,7 @@ private:
     /// Sends through any node; the seq.
     quint64 send(const QString& id, const char* recipient, double ttl = 0)
     {
-        QJsonObject message = messageOf(id);
-        message[QLatin1String("recipient")] = QLatin1String(recipient);
+        QJsonObject message = messageTo(recipient, id);
         if (ttl > 0)
             message[QLatin1String("ttl")] = ttl;
         const SendReply reply = cluster().client(cluster().leader()).send(message);
@@ -270,7 +276,7 @@ void TestInbox::whatRetentionRemovesIsGoneEverywhere()
         QCOMPARE(page[QLatin1String("first_seq")].toInteger(), first);
     }
     const int leader = cluster().awaitLeader();
-    const SendReply again = cluster().client(leader).send(messageOf(QStringLiteral("m0")));
+    const SendReply again = cluster().client(leader).send(messageTo("bob", QStringLiteral("m0")));
     QVERIFY2(again.ok() && again.flag("duplicate") && again.flag("expired"), qPrintable(again.text()));
     QCOMPARE(again.seq, quint64(1));
     QCOMPARE(again.json[QLatin1String("msg_id")].toString(), QStringLiteral("m0"));
@@ -308,7 +314,8 @@ void TestInbox::aTtlEndsAndTheIdStaysKnown()
     const int leader = cluster().leader();
     cluster().kill(leader);
     QVERIFY(cluster().awaitLeader() >= 0);
-    const SendReply again = cluster().client(cluster().leader()).send(messageOf(QStringLiteral("brief")));
+    const SendReply again =
+        cluster().client(cluster().leader()).send(messageTo("bob", QStringLiteral("brief")));
     QVERIFY2(again.ok() && again.flag("expired"), qPrintable(again.text()));
     QCOMPARE(again.seq, brief);
 }

@@ -52,12 +52,12 @@ class TestRecords(KafkaTest):
     def test_odd_names_are_keys_like_others(self):
         self.kafka.create(self.topic, {"cleanup.policy": "compact"}, partitions=4)
         self.configure(*self.lines())
-        names = [""] * 20 + ["a\0b"]
+        names = ["\0"] * 20 + ["a\0b"]
         messages = [{"recipient": name, "sender": "\0", "key": "k\0"} for name in names]
         self.client.request("POST", "/send/batch", {"messages": messages})
         records = self.await_records(len(names))
         self.assertCountEqual([record.key.decode() for record in records], names)
-        self.assertEqual(len({record.partition for record in records if record.key == b""}), 1)
+        self.assertEqual(len({record.partition for record in records if record.key == b"\0"}), 1)
         headers = records[0].headers
         self.assertEqual((headers["sender"], headers["key"]), (b"\0", b"k\0"))
 

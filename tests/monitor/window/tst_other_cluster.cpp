@@ -48,8 +48,7 @@ class TestOtherCluster : public QObject
         page_->ask("PUT", u"/queue/zebra-jobs"_s, u"{'attempts':9}"_s);
         page_->send(u"zebra-jobs"_s, 30);
         page_->kill(u"zebra-jobs"_s, page_->take(u"zebra-jobs"_s, 3), {u"zebra-reason"_s});
-        page_->ask("POST", u"/send"_s,
-                   u"{'recipient':'zebra-topic','retain':true,'payload':'zebra-value'}"_s);
+        page_->ask("POST", u"/send"_s, u"{'recipient':'zebra-topic','payload':'zebra-value'}"_s);
         page_->ask("POST", u"/cluster/hooks"_s, u"{'name':'zebra-hook','from':'slack','secret':'s'}"_s);
         page_->ask("POST", u"/cluster/retention"_s, u"{'recipient':'zebra-rule','max_age':3600}"_s);
         QVERIFY(session().publisher()->send(session().publisher()->quickForm()));
@@ -139,7 +138,7 @@ private Q_SLOTS:
         const QString node = page_->nodes().url(0);
         QVERIFY(page_->connectTo(node, newToken(u"{'name':'zebra-root','allow':['administer']}"_s)));
         const QString narrow = newToken(u"{'name':'watcher','allow':['observe']}"_s);
-        page_->ask("POST", u"/send"_s, u"{'recipient':'lamp','retain':true,'payload':'zebra-value'}"_s);
+        page_->ask("POST", u"/send"_s, u"{'recipient':'lamp','payload':'zebra-value'}"_s);
         const QStringList guarded{u"access"_s, u"topics"_s, u"messages"_s};
         for (const QString& name : guarded) {
             page_->window().goTo(name);
