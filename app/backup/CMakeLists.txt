@@ -4,5 +4,6 @@
 add_library(dsmsg_backup STATIC Download.cpp Download.h Mounts.cpp Mounts.h)
 set_target_properties(dsmsg_backup PROPERTIES AUTOMOC OFF)
 dsmsg_reuse_headers(dsmsg_backup dsmsg_precompiled)
+dsmsg_merge(dsmsg_backup)
 dsmsg_cold(dsmsg_backup)
 target_link_libraries(dsmsg_backup PUBLIC dsmsg_compile dsmsg_client dsmsg_storage)

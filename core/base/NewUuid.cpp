@@ -3,6 +3,7 @@
 
 #include <array>
 #include <cstdint>
+#include <string_view>
 
 #include <sys/random.h>
 
@@ -40,9 +41,14 @@ std::string newUuid()
     Bits128 bits = supply.next();
     bits.bytes[6] = static_cast<std::uint8_t>((bits.bytes[6] & 0x0f) | 0x40); // the version
     bits.bytes[8] = static_cast<std::uint8_t>((bits.bytes[8] & 0x3f) | 0x80); // the variant of RFC 9562
-    std::string text = toHex(bits);
-    for (const std::size_t dash : {8U, 13U, 18U, 23U})
-        text.insert(dash, 1, '-');
+    constexpr std::string_view hexDigits = "0123456789abcdef";
+    constexpr std::array<std::uint8_t, 16> places{0, 2, 4, 6, 9, 11, 14, 16, 19, 21, 24, 26, 28, 30, 32, 34};
+    std::string text(36, '-');
+    char* const written = text.data();
+    for (std::size_t i = 0; i < places.size(); ++i) {
+        written[places[i]] = hexDigits[bits.bytes[i] >> 4U];
+        written[places[i] + 1] = hexDigits[bits.bytes[i] & 15U];
+    }
     return text;
 }
 

@@ -17,7 +17,7 @@ export async function run(baseUrl: string) {
     }));
     const batch = await client.POST("/send/batch", {
         params: { query: { ack: "quorum" } },
-        body: { messages: [...drafts, { ttl: -1 }] },
+        body: { messages: [...drafts, { recipient: "all", ttl: -1 }] },
     });
     if (batch.error) throw new Error(batch.error.reason);
     const sent: (number | string)[] = batch.data.results.map((one) => (one.status === "ok" ? one.seq : one.status));

@@ -65,7 +65,7 @@ class VerbsTest(CommandTest):
         self.assertEqual(self.objects("queue purge a/ü --dead --yes")[0]["settled"], 2)
         self.assertEqual(self.objects("queue purge a/ü --yes")[0]["settled"], 1)
         self.assertIn("is removed", self.dsmsg("queue rm a/ü").stdout)
-        self.assertFalse(self.queue("a/ü")["exists"])
+        self.assertIn("there is no queue", self.dsmsg("queue show a/ü", code=1).stderr)
 
     def test_an_inbox_has_its_verbs(self):
         self.fill("ann", 2)

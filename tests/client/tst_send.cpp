@@ -7,7 +7,6 @@
 #include <optional>
 
 #include <QDeadlineTimer>
-#include <array>
 #include <cmath>
 #include <functional>
 #include <limits>

@@ -62,7 +62,10 @@ void TestDaily::aMessageIsRemovedEverywhere()
         QVERIFY(get(node, "/messages").contains("text of first"));
         QCOMPARE(cluster().client(node).http().get("/messages/2/body", Milliseconds(patienceMs)).status, 404);
     }
-    const SendReply again = cluster().client(cluster().leader()).send(messageOf(QStringLiteral("secret")));
+    const SendReply again =
+        cluster()
+            .client(cluster().leader())
+            .sendRaw("/send", R"({"recipient":"bob","msg_id":"secret","keep_first":true})");
     QVERIFY2(again.seq == 2 && again.flag("expired"), qPrintable(again.text()));
 }
 

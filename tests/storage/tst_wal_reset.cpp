@@ -32,7 +32,10 @@ struct InterruptedDisk
 
     static void count()
     {
-        if (callsLeft > 0 && --callsLeft == 0)
+        if (callsLeft == 0)
+            return;
+        --callsLeft;
+        if (callsLeft == 0)
             interruption();
     }
 

@@ -48,7 +48,7 @@ class OpenTest(Repetitions, unittest.TestCase):
 
     def test_a_follower_shows_the_body_that_it_has_just_acknowledged(self):
         for number in range(50):
-            seq = self.sender.ok("POST", "/in/back?ack=quorum", {"n": number})["seq"]
+            seq = self.sender.ok("POST", "/in/back", {"n": number})["seq"]
             self.assertEqual(self.sender.once("GET", f"/messages/{seq}/body").status, 200)
         self.assertEqual(self.sender.once("GET", f"/messages/{seq + 1}/body").status, 404)
 
