@@ -34,6 +34,7 @@ QHash<QString, client::Message> stored(const QList<QUrl>& nodes)
     // What is sent now stands behind it all: the node that has this has everything.
     client::Draft last;
     last.sender = QStringLiteral("reader");
+    last.recipient = QStringLiteral("end");
     last.payload = "null";
     std::optional<client::SendResult> sent;
     reader.send(last, [&sent](const client::SendResult& result) { sent = result; });
@@ -146,7 +147,8 @@ private Q_SLOTS:
         QVERIFY(file.open(QIODevice::WriteOnly));
         for (int i = 0; i < 300; ++i)
             file.write(i == 100 ? "{\"payload\":\n"
-                                : "{\"payload\":" + QByteArray::number(i) + ",\"sender\":\"file\"}\n");
+                                : "{\"payload\":" + QByteArray::number(i) +
+                                      ",\"sender\":\"file\",\"recipient\":\"bob\"}\n");
         file.close();
         for (const double duplicates : {0.0, 299.0}) {
             import.read(QUrl::fromLocalFile(path));
@@ -202,9 +204,9 @@ private Q_SLOTS:
         DraftImport import(*publisher_);
         QFile file(folder_.filePath(QStringLiteral("long.csv")));
         QVERIFY(file.open(QIODevice::WriteOnly));
-        file.write("sender,payload\n");
+        file.write("sender,recipient,payload\n");
         for (int i = 0; i < 50'000; ++i)
-            file.write("long,x\n");
+            file.write("long,bob,x\n");
         file.close();
         import.read(QUrl::fromLocalFile(file.fileName()));
         QVERIFY(QTest::qWaitFor([&import] { return import.state() == DraftImport::Ready; }, patienceMs));

@@ -52,6 +52,7 @@ private Q_SLOTS:
         // The receipt does not push the button away.
         QVERIFY(qAbs(screen().control(QStringLiteral("Send"))->mapToScene({0, 0}).y() - place) < 3);
         form().clear();
+        form().setRecipient(QStringLiteral("bob"));
     }
 
     void ctrlEnterSends()

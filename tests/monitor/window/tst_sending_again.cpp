@@ -75,6 +75,7 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, payload);
         client::Draft draft;
+        draft.recipient = QStringLiteral("bob");
         draft.payload = payload;
         meter().measure(window_->window());
         QVERIFY(openAgain(draft));
@@ -89,6 +90,7 @@ private Q_SLOTS:
         window_->deselect();
         QVERIFY(await([this] { return screen().control(QStringLiteral("Publish again")) == nullptr; }));
         form().clear();
+        form().setRecipient(QStringLiteral("bob"));
         QGuiApplication::clipboard()->setText(large());
         screen().control(QStringLiteral("Payload"))->forceActiveFocus();
         screen().type(QStringLiteral("ab"));
