@@ -2,7 +2,7 @@
 dsmsg_layer(front HEADERS dsmsg_precompiled_gateway
   SOURCES AuditPassingReader.cpp AuditPassingReader.h Cancellations.cpp Cancellations.h Client.cpp Client.h ClientAudit.cpp ClientNode.cpp ClientRequests.cpp Connection.h Drafts.cpp Drafts.h Failure.cpp
           Failure.h Front.cpp Front.h InboxCensus.cpp InboxCensus.h InboxLags.cpp InboxLags.h Limits.h Logins.cpp
-          PendingRequests.cpp PendingRequests.h ReadRounds.cpp ReadRounds.h ReportingReader.h SlotTable.h SubmissionQueue.cpp SubmissionQueue.h
+          PendingRequests.cpp PendingRequests.h Readiness.cpp Readiness.h ReadRounds.cpp ReadRounds.h ReportingReader.h SlotTable.h SubmissionQueue.cpp SubmissionQueue.h
           access/Audit.cpp access/Audit.h access/Authenticator.cpp access/Authenticator.h access/GuardedReader.h access/Lobby.cpp access/Lobby.h
           access/Intent.cpp access/Intent.h access/Operation.h access/PasswordHash.cpp access/PasswordHash.h access/Passwords.cpp access/Passwords.h
           access/Principal.cpp access/Principal.h access/RefusalPacer.cpp access/RefusalPacer.h access/Tickets.cpp access/Tickets.h

@@ -2,30 +2,9 @@
 //
 // What a client may learn of the node that it is connected to.
 #include "core/front/Front.h"
+#include "core/front/Readiness.h"
 
 namespace dsmsg::front {
-
-namespace {
-
-/// Why the node cannot serve; empty when it can.
-std::string problemOf(const node::NodeStatus& status)
-{
-    if (!status.disk.failure.empty())
-        return status.disk.failure;
-    if (status.raft.removed || status.membership == node::MembershipStatus::Kind::Removed)
-        return "this node was removed from the cluster";
-    if (status.catchUp.snapshot && !status.leaderUrl.empty())
-        return status.catchUp.text;
-    if (status.membership == node::MembershipStatus::Kind::Joining)
-        return node::readRefusal(status.membership);
-    if (status.raft.role == raft::Role::Leader && !status.raft.serving)
-        return "this leader is not serving yet: it is applying earlier entries, or comparing its clock";
-    if (status.leaderUrl.empty())
-        return status.explain.empty() ? "no leader is known" : status.explain;
-    return status.catchUp.text;
-}
-
-} // namespace
 
 void Client::describeNode(Then<NodeInfo> then) const
 {

@@ -131,6 +131,7 @@ private Q_SLOTS:
         PublishStore store(folder_.path());
         Publisher publisher(monitor_, store);
         QSignalSpy sent(&publisher, &Publisher::sent);
+        publisher.quickForm()->setRecipient(toAll.recipient);
         QTRY_VERIFY(publisher.canSend() && publisher.quickForm()->ok());
         QVERIFY(publisher.send(publisher.quickForm()));
         QTRY_COMPARE(sent.count(), 1);

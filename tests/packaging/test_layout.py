@@ -28,7 +28,8 @@ MAY_COMPARE = {
     "the reader of a snapshot": "state/snapshots/Snapshot.h state/snapshots/SnapshotSource.h "
     "state/snapshots/SnapshotSource.cpp",
     "what a leader writes and answers": "replica/Leadership.cpp "
-    "queues/QueueRequests.h replica/sessions/Sessions.cpp",
+    "queues/QueueRequests.h replica/queues/QueueReads.cpp replica/sessions/Sessions.cpp",
+    "what a purge keeps": "queues/state/QueueState.cpp",
     "the answer of a leader of 1.1": "api/routes/QueueWork.cpp front/sessions/Sessions.cpp "
     "replica/sessions/Uplink.cpp",
 }

@@ -165,5 +165,4 @@ class IsolationTest(TeamsTest):
     def test_a_prefix_does_not_give_the_right_to_send_to_all(self) -> None:
         team = self.cluster.token("letter", "send:a*")
         team.send("ann", "to-ann")
-        for message in ({}, {"recipient": "all"}):
-            self.assert_status(team.ask("POST", "/send", message), 403)
+        self.assert_status(team.ask("POST", "/send", {"recipient": "all"}), 403)

@@ -38,10 +38,11 @@ OF_ONE_THING = """
     attemptReasonBytes branchLevels changes endpointConcurrency filterBytes forgettings headerBytes
     groupExceptions headers history jobNameBytes jobSummaryBytes listedAttempts nameBytes
     pageMessages pauses payloadBytes predecessorBytes predecessors priority progressBytes relatives
-    shortNameBytes topicBytes
+    shortNameBytes smallBufferBytes topicBytes
     readTime reasonBytes removals reportedBytes resultBytes scheduleBytes scheduleBytesPerQueue
     schedulesPerQueue sessionFilters taken time tokenBytes userBytes wait workerBytes"""
 REFUSING_NOBODY = "feedBytes feedMessages feedTurn removedTopics"  # caches, and slices of work
+LACKING_A_SHARE = "largeBuffersBytes"  # one token can hold up the large messages of the others
 
 
 class ListOfBoundsTest(unittest.TestCase):
@@ -51,8 +52,9 @@ class ListOfBoundsTest(unittest.TestCase):
         found = {name for path in headers
                  for name in re.findall(r"inline constexpr \S+ (\w+Max)\b", path.read_text())}
         found |= {*re.findall(r" (\w+Max)(?: =|\(\) const)", (CORE / "front/Limits.h").read_text())}
-        others = f"{ONLY_FOR_ADMINISTRATORS} {OF_ONE_THING} {REFUSING_NOBODY}".split()
-        self.assertEqual(found, {*OWNED, *SHARED_ON_A_NODE, *(name + "Max" for name in others)},
+        others = f"{ONLY_FOR_ADMINISTRATORS} {OF_ONE_THING} {REFUSING_NOBODY} {LACKING_A_SHARE}"
+        listed = {*OWNED, *SHARED_ON_A_NODE, *(name + "Max" for name in others.split())}
+        self.assertEqual(found, listed,
                          "give a new bound a share (core/messaging/Allowance.h), and list it here")
         shares = (CORE / "messaging/Allowance.cpp").read_text()
         self.assertEqual({*re.findall(r"\b(\w+Max)\b", shares)}, {*OWNED})

@@ -45,7 +45,7 @@ class SpaceTest(TeamsTest):
         first = follower.send("readings", "reading-1", ttl=0.1, brief_id=True, payload=large)["seq"]
         lasting = follower.send("readings", "reading-2", ttl=0.1, brief_id=False)["seq"]
         await_that(lambda: not self.root.messages(recipient="readings"))
-        self.assertEqual(follower.send("readings", "reading-1")["seq"], first)
+        self.assertEqual(follower.send("readings", "reading-1", payload=large)["seq"], first)
         emptied = self.cluster.followers[0]
         self.cluster.refill(emptied)
         self.cluster.hand_over(emptied)

@@ -79,6 +79,7 @@ private Q_SLOTS:
         keepLooks(QStringLiteral("last-night"));
         QVERIFY(shows(QStringLiteral("was stopped")));
         QVERIFY(screen().click(QStringLiteral("Dead jobs in")));
+        QVERIFY(shows(QStringLiteral("Purged")) && window().settle()); // its tab moves the others
         QVERIFY(screen().click(QStringLiteral("Activity")));
         QVERIFY(await([&] { return peakOf("ready") == 40 && peakOf("failed") > 0; }));
         keep(QStringLiteral("last-night-queue"));
