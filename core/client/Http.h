@@ -47,7 +47,7 @@ struct HttpRequest
     /// times out, the request is aborted: a frozen machine accepts requests too. 0: no probe.
     Milliseconds aliveWithin{0};
     bool staysInCluster = false; ///< a node of another cluster than Access::clusterId refuses it
-    bool prefersFresh = false; ///< only a node that is up to date may answer, even about itself
+    bool prefersFresh = false;   ///< only a node that is up to date may answer, even about itself
 
     /// Whether this is a GET of replicated data, which a node serves from its own copy.
     bool takesConsistency() const;
