@@ -2,6 +2,7 @@
 #include "core/base/Json.h"
 
 #include <QByteArrayView>
+#include <algorithm>
 #include <charconv>
 #include <cmath>
 

@@ -49,7 +49,8 @@ add_library(dsmsg_fuzzed STATIC ${dsmsg_fuzz_sources} ${dsmsg_pure_sources}
   ${core}/net/ClientCertificates.cpp ${core}/net/PemFiles.cpp ${core}/net/RenewedCredentials.cpp ${core}/net/TlsCredentials.cpp
   ${core}/front/Drafts.cpp ${core}/front/access/Principal.cpp ${core}/node/Faults.cpp ${core}/replica/forwarding/LeaderRequest.cpp
   ${core}/replica/forwarding/PeerMessage.cpp ${core}/timesync/Correction.cpp ${core}/timesync/Drift.cpp
-  ${core}/api/AckLevels.cpp ${core}/api/json/BatchReader.cpp ${core}/http/BodyCoding.cpp ${core}/api/Failures.cpp ${core}/api/FeedPosition.cpp
+  ${core}/api/AckLevels.cpp ${core}/api/Consistency.cpp
+  ${core}/api/json/BatchReader.cpp ${core}/http/BodyCoding.cpp ${core}/api/Failures.cpp ${core}/api/FeedPosition.cpp
   ${core}/api/ws/CborFrame.cpp ${core}/api/ws/ClientFrame.cpp ${core}/api/ws/JsonFrame.cpp ${core}/http/ws/WireReader.cpp
   ${core}/http/ChunkedBody.cpp ${core}/api/json/DraftReader.cpp ${core}/api/routes/FaultOrder.cpp
   ${core}/api/json/MemberChanges.cpp ${core}/http/Query.cpp ${core}/http/TrustedProxies.cpp
