@@ -116,7 +116,7 @@ class ClusterTroublesTest(TroubleChecks):
         self.node.start()
 
     def test_settings_that_differ(self):
-        self.restart("--quorum", "3", replacing={"sync_quorum": "async"})
+        self.restart("--quorum", "3", "--replication-mode", "async")
         self.check("differing_mode", "differing_quorum")
         self.assertEqual(self.concerns()["differing_mode"]["name"], self.node.name)
         self.restart()

@@ -39,6 +39,6 @@ public class Calls {
 
     static void post(ApiClient node, String type, Object body) throws Exception {
         long seq = new SendApi(node).postInRecipient("q", null, null, null, null, null, null, null, null, null, null, type, null, null, null, null, body).getSeq();
-        System.out.println(new String(Files.readAllBytes(new ReadApi(node).getMessagesSeqBody(seq).toPath()), "UTF-8"));
+        System.out.println(new String(Files.readAllBytes(new ReadApi(node).getMessagesSeqBody(seq, null, null).toPath()), "UTF-8"));
     }
 }
