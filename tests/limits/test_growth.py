@@ -194,18 +194,23 @@ class Growth(unittest.TestCase):
         run(log, case)
         return log.rows_read() - before
 
+    def check_cost(self, case, usual):
+        """The case is repeated, because the rows of a node's own work are counted too."""
+        rows = []
+
+        def is_as_expected():
+            rows[:] = (self.cost(log, case) - n for log, n in zip(self.logs, usual))
+            # A walk through one part of the log reads at least 30 rows, and then 300.
+            return (rows[1] > 2 * rows[0] + 150) == bool(case.grows)
+
+        advice = "This is no longer an exception." if case.grows else "Use an index."
+        await_that(is_as_expected, lambda: f"{rows[0]} rows, then {rows[1]}. {advice}", seconds=10)
+
     def test_the_cost_of_an_answer_does_not_grow(self):
         usual = [min(self.cost(log, Case("GET /livez")) for _ in range(5)) for log in self.logs]
         for case in CASES:
             with self.subTest(case.request, body=case.body, token=case.token):
-                for _ in range(3):  # the node's own work may fall into one attempt
-                    small, large = (self.cost(log, case) - n for log, n in zip(self.logs, usual))
-                    # A walk through one part of the log reads at least 30 rows, and then 300.
-                    grows = large > 2 * small + 150
-                    if grows == bool(case.grows):
-                        break
-                self.assertEqual(grows, bool(case.grows), f"{small} rows, then {large}. " + (
-                    "This is no longer an exception." if case.grows else "Use an index."))
+                self.check_cost(case, usual)
 
     def test_every_reading_route_and_parameter_has_a_case(self):
         description = self.logs[0].ok("GET", "/openapi.json")

@@ -79,8 +79,9 @@ class Scraped(TeamsTest):
         self.await_scrapes()
 
     def assert_sum(self, expression: str, expected: int) -> None:
-        (found,) = self.query(expression)
-        # Prometheus extrapolates to the time of the query, by less than a round.
+        # Prometheus extrapolates by up to one step at each end. A step as long as the interval of
+        # scrapes would add nearly a round. The offset includes the newest scrape.
+        (found,) = self.query(expression.replace("[1h]", "[1h:50ms] offset -50ms"))
         self.assertAlmostEqual(found, expected, delta=expected / self.rounds / 2, msg=expression)
 
     def test_each_event_counts_once(self) -> None:
