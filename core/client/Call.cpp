@@ -83,6 +83,7 @@ void Call::attempt()
     if (!request_.contentType.isEmpty())
         request.contentType = request_.contentType;
     request.timeout = std::max(Milliseconds(1), std::min(limits_.attempt, remaining()));
+    request.extensionMax = std::max(Milliseconds(0), remaining() - request.timeout) + limits_.overtime;
     if (endpoints_.all().size() > 1 || endpoints_.all().first() != asked_)
         request.aliveWithin = aliveWithin_;
     http_.start(request, this, [this](HttpReply reply) { replied(std::move(reply)); });

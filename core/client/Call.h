@@ -55,12 +55,14 @@ public:
     {
         Milliseconds attempt{
             6000}; ///< longer than the nodes' --write-timeout, or their "unknown" is never heard
-        Milliseconds total{20000}; ///< no attempt is under way after it
+        Milliseconds total{20000}; ///< no attempt is under way after it, but see `overtime`
         Backoff::Settings backoff;
         /// Timeout of the liveness probe of a silent node. Applies only when there is another node to try.
         Milliseconds aliveWithin{600};
         /// No attempt is repeated with less time than this left.
         Milliseconds leastForAttempt = Call::leastForAttempt;
+        /// How long after `total` an attempt may end if it moves a large body (HttpRequest::extensionMax).
+        Milliseconds overtime{0};
     };
     using Judge = std::function<Verdict(const HttpReply&)>;
     struct Outcome

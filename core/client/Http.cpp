@@ -2,6 +2,7 @@
 #include "core/client/Http.h"
 
 #include <algorithm>
+#include <utility>
 
 #include <QElapsedTimer>
 #include <QNetworkReply>
@@ -62,16 +63,39 @@ bool lacksConsistency(const HttpRequest& request)
 struct Http::Progress
 {
     QElapsedTimer clock;
+    Milliseconds timeout{0}; ///< grows with the bytes that have been moved
+    qint64 uploaded = 0;
     bool sent = false;
     bool timedOut = false;
     bool silent = false; ///< the node did not answer the liveness probe either
     bool tooLong = false;
     QString distrust; ///< why the node's certificate is rejected; empty: it is accepted
 
+    void startTimer(QNetworkReply* reply, const HttpRequest& request);
     void giveUpAsSilent(QNetworkReply& reply);
-    QString describe(const QNetworkReply& reply, Milliseconds timeout) const;
-    HttpReply conclude(QNetworkReply& reply, const QUrl& url, Milliseconds timeout) const;
+    QString describe(const QNetworkReply& reply) const;
+    HttpReply conclude(QNetworkReply& reply, const QUrl& url) const;
 };
+
+/// The reply's other connections keep this object alive.
+void Http::Progress::startTimer(QNetworkReply* reply, const HttpRequest& request)
+{
+    timeout = request.timeout;
+    auto* const timer = new QTimer(reply);
+    timer->setSingleShot(true);
+    connect(timer, &QTimer::timeout, reply,
+            [this, reply, timer, least = timeout, most = request.extensionMax] {
+                const Milliseconds earned = std::chrono::seconds((uploaded + reply->bytesAvailable()) >> 20);
+                const Milliseconds extended = least + std::min(earned, most);
+                if (extended > timeout) {
+                    timer->start(extended - std::exchange(timeout, extended));
+                } else if (reply->isRunning()) {
+                    timedOut = true;
+                    breakOff(reply);
+                }
+            });
+    timer->start(timeout);
+}
 
 void Http::Progress::giveUpAsSilent(QNetworkReply& reply)
 {
@@ -81,7 +105,7 @@ void Http::Progress::giveUpAsSilent(QNetworkReply& reply)
     breakOff(&reply);
 }
 
-QString Http::Progress::describe(const QNetworkReply& reply, Milliseconds timeout) const
+QString Http::Progress::describe(const QNetworkReply& reply) const
 {
     if (silent)
         return QStringLiteral("nothing received for %1 s").arg(double(clock.elapsed()) / 1000.0, 0, 'f', 1);
@@ -92,7 +116,7 @@ QString Http::Progress::describe(const QNetworkReply& reply, Milliseconds timeou
     return distrust.isEmpty() ? failureInWords(reply) : distrust;
 }
 
-HttpReply Http::Progress::conclude(QNetworkReply& reply, const QUrl& url, Milliseconds timeout) const
+HttpReply Http::Progress::conclude(QNetworkReply& reply, const QUrl& url) const
 {
     HttpReply result;
     result.url = url;
@@ -104,7 +128,7 @@ HttpReply Http::Progress::conclude(QNetworkReply& reply, const QUrl& url, Millis
         reply.error() != QNetworkReply::NoError && (reply.error() < QNetworkReply::ContentAccessDenied ||
                                                     reply.error() == QNetworkReply::ProtocolFailure);
     if (status == 0 || broken) {
-        result.problem = describe(reply, timeout);
+        result.problem = describe(reply);
         // If nothing was sent, no node has seen the request, whether DNS, the connection or TLS failed.
         result.mayHaveArrived = sent;
         result.distrusted = !distrust.isEmpty();
@@ -243,24 +267,21 @@ void Http::start(const HttpRequest& request, QObject* owner, Answer answer)
         if (const auto bad = std::ranges::find_if_not(errors, isPartialChain); bad != errors.end())
             progress->distrust = distrustInWords(*bad);
     });
+    connect(reply, &QNetworkReply::uploadProgress, reply,
+            [progress](qint64 sent, qint64) { progress->uploaded = sent; });
     connect(reply, &QNetworkReply::downloadProgress, reply, [reply, progress](qint64 received, qint64) {
         if (received > maxBody && !progress->tooLong) {
             progress->tooLong = true;
             breakOff(reply);
         }
     });
-    QTimer::singleShot(request.timeout, reply, [reply, progress] {
-        if (reply->isRunning()) {
-            progress->timedOut = true;
-            breakOff(reply);
-        }
-    });
+    progress->startTimer(reply, request);
     if (request.aliveWithin.count() > 0)
         watch(reply, progress, request, firstLook);
     const QPointer<QObject> guard(owner);
     connect(reply, &QNetworkReply::finished, this,
             [this, reply, progress, guard, request, expected, answer = std::move(answer)] {
-                HttpReply result = progress->conclude(*reply, request.url, request.timeout);
+                HttpReply result = progress->conclude(*reply, request.url);
                 reply->deleteLater();
                 if (result.unreachable && manager_.proxy().type() == QNetworkProxy::NoProxy)
                     hosts_.notReached(request.url);

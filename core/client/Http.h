@@ -43,6 +43,8 @@ struct HttpRequest
     QByteArray body; ///< for Post and Put
     QByteArray contentType = QByteArrayLiteral("application/json");
     Milliseconds timeout{6000};
+    /// Each MiB that has been sent or received extends `timeout` by a second, up to this much in all.
+    Milliseconds extensionMax{0};
     /// Timeout of the liveness probe, which is sent when a node has not answered for a moment. If the probe
     /// times out, the request is aborted: a frozen machine accepts requests too. 0: no probe.
     Milliseconds aliveWithin{0};

@@ -18,6 +18,7 @@ namespace {
 constexpr int takenMax = 1000; ///< messages in one request; the nodes' limit
 constexpr qsizetype resultBytesMax = 65'536;
 constexpr Milliseconds timeout{8000};             ///< until a silent cluster is reported as Away
+constexpr Milliseconds overtime{120000};          ///< of a round that moves the largest jobs over a slow link
 constexpr Milliseconds stopTimeout{2000};         ///< `timeout` after stop(), with no result pending
 constexpr Milliseconds lastTimeout{4000};         ///< after stop(), for the last results
 constexpr Milliseconds pause{200};                ///< before a request is repeated
@@ -196,6 +197,7 @@ Call* QueueWorker::ask(const char* route, const QByteArray& body, Milliseconds w
     limits.total =
         std::min(limits.total, stopping_ && results_.empty() && !settling_ ? stopTimeout : timeout) + wait;
     limits.attempt += wait;
+    limits.overtime = overtime;
     auto* call = new Call(http_, nodes_, Route::named(QLatin1String(route)).request(query_.queue, {}, body),
                           limits, random_.next());
     call->setParent(&calls_);

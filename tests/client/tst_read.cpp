@@ -97,6 +97,45 @@ private Q_SLOTS:
         QVERIFY(!answered);
     }
 
+    void aLargeTransferExtendsItsAttempt_data()
+    {
+        QTest::addColumn<int>("sent");
+        QTest::addColumn<int>("received");
+        QTest::addColumn<int>("extensionMaxMs");
+        QTest::addColumn<int>("extensionMs");
+        const int mib = 1 << 20;
+        QTest::newRow("small") << mib / 4 << mib / 4 << 9000 << 0;
+        QTest::newRow("upload") << mib << 0 << 9000 << 1000;
+        QTest::newRow("download") << 0 << 3 * mib / 2 << 9000 << 1000;
+        QTest::newRow("bounded") << 2 * mib << 2 * mib << 500 << 500;
+    }
+
+    void aLargeTransferExtendsItsAttempt()
+    {
+        QFETCH(int, sent);
+        QFETCH(int, received);
+        QFETCH(int, extensionMaxMs);
+        QFETCH(int, extensionMs);
+        const QByteArray unfinished =
+            "HTTP/1.1 200 OK\r\nContent-Length: 9999999\r\n\r\n" + QByteArray(received, ' ');
+        FakeNode node([&](const FakeRequest&) { return FakeReply{unfinished}; });
+        for (ShortLimit limit(500); limit.nextRun();) {
+            Http http(QNetworkProxy::NoProxy);
+            std::optional<HttpReply> reply;
+            http.start({.method = HttpRequest::Method::Post,
+                        .url = node.url(),
+                        .body = QByteArray(sent, ' '),
+                        .timeout = limit.value(),
+                        .extensionMax = Milliseconds(extensionMaxMs)},
+                       this, [&reply](HttpReply given) { reply = std::move(given); });
+            QTRY_VERIFY(reply.has_value());
+            const double seconds = double(limit.value().count() + extensionMs) / 1000;
+            const QString expected = QStringLiteral("no answer within %1 s").arg(seconds);
+            if (!limit.growsIf(reply->problem != expected))
+                QCOMPARE(reply->problem, expected);
+        }
+    }
+
     void inboxAndItsCursor()
     {
         FakeNode node([](const FakeRequest& request) {
