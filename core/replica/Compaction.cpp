@@ -23,9 +23,10 @@ void Compaction::applied(const StateReport& report)
 
 void Compaction::endTurn()
 {
+    // With a short log and steady load, the durable state may never reach the target.
     const auto target = gauge_.target();
-    if (target && *target <= durable_)
-        compact(*target);
+    if (target && durable_ > gauge_.base())
+        compact(std::min(*target, durable_));
 }
 
 void Compaction::compact(LogIndex through)

@@ -13,8 +13,9 @@ namespace dsmsg::replica::testing {
 class LoneLeader final : private QuietPorts
 {
 public:
-    LoneLeader()
-        : replica_({}, {ServerId(1), "n1", "http://n1", {"http://n1"}}, {{}, {}, 0, {}}, clock_, 7, ports())
+    explicit LoneLeader(const Settings& settings = {})
+        : replica_(settings, {ServerId(1), "n1", "http://n1", {"http://n1"}}, {{}, {}, 0, {}}, clock_, 7,
+                   ports())
     {
         wait(10s);
     }
@@ -56,6 +57,8 @@ public:
         replica_.submit({{sent_, std::move(draft)}});
         replica_.endTurn();
     }
+    /// The next reports of the state say that it is on disk up to `index`.
+    void setDurable(LogIndex index) { durable_ = index; }
     SetClock& clock() { return clock_; }
     Replica& replica() { return replica_; }
     State& state() { return office_.state(); }
@@ -66,7 +69,9 @@ private:
     {
         for (raft::EntryPtr& entry : entries)
             jobs_.emplace_back([this, entry = std::move(entry)] {
-                replica_.applied(state().apply({&entry, 1}).value());
+                StateReport report = state().apply({&entry, 1}).value();
+                report.durable = durable_;
+                replica_.applied(report);
             });
     }
     void sync(std::function<void(const Result<LogIndex>&)> then) override
@@ -81,6 +86,7 @@ private:
     Office office_;
     std::deque<std::function<void()>> jobs_;
     std::uint64_t sent_ = 0;
+    LogIndex durable_;
     Replica replica_;
 };
 

@@ -67,6 +67,25 @@ private Q_SLOTS:
         QVERIFY(firstEntry() > LogIndex(1));
     }
 
+    void aShortLogShrinksAlthoughTheDurableStateLagsFurther()
+    {
+        Settings settings;
+        settings.logKept.messages = 2;
+        LoneLeader node(settings);
+        const auto sendTen = [&] {
+            for (int sent = 0; sent < 10; ++sent) {
+                node.sendJob();
+                node.wait(100ms);
+            }
+        };
+        sendTen();
+        const LogIndex durable = node.replica().applied().index;
+        sendTen();
+        node.setDurable(durable);
+        sendTen();
+        QCOMPARE(node.replica().core().status(node.clock().now()).first, durable.next());
+    }
+
     void aMessageFromAClockThatWasAheadIsDelivered()
     {
         LoneLeader node;
