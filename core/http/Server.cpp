@@ -89,7 +89,8 @@ void Server::adopt(QTcpSocket* socket)
 /// A client may be writing its next request just now, and closing would leave it in doubt. So requests are
 /// still served, with `Connection: close`, until it has been quiet for a moment: a proxy uses up its idle
 /// connections one by one. The waits of a proxy end first, because their clients ask again at once.
-void Server::finishRequests(Milliseconds longest, std::function<void()> done)
+void Server::finishRequests(Milliseconds longest, std::function<bool()> hasArrivals,
+                            std::function<void()> done)
 {
     static constexpr Milliseconds quietBeforeWaitsEnd{200};
     static constexpr Milliseconds quietBeforeClosing{300};
@@ -98,7 +99,8 @@ void Server::finishRequests(Milliseconds longest, std::function<void()> done)
     for (HttpConnection* connection : allConnections())
         connection->beginStop();
     const auto began = std::chrono::steady_clock::now();
-    finisher_.callOnTimeout([this, began, longest, done = std::move(done), wasOver = false,
+    finisher_.callOnTimeout([this, began, longest, hasArrivals = std::move(hasArrivals),
+                             done = std::move(done), wasOver = false,
                              closingSince = std::optional<std::chrono::steady_clock::time_point>(),
                              quietSince = began, seen = std::pair<std::size_t, std::uint64_t>()]() mutable {
         if (wasOver) { // the last answers were sent meanwhile
@@ -109,8 +111,9 @@ void Server::finishRequests(Milliseconds longest, std::function<void()> done)
         const decltype(seen) activity{connections_.size(), counters_.requests};
         if (std::exchange(seen, activity) != activity)
             quietSince = now;
-        if (!closingSince && now - began < lastRequestsTime && !connections_.empty() &&
-            now - quietSince < quietBeforeClosing) {
+        const bool mayGetRequests =
+            hasArrivals() || (!connections_.empty() && now - quietSince < quietBeforeClosing);
+        if (!closingSince && now - began < lastRequestsTime && mayGetRequests) {
             if (now - quietSince >= quietBeforeWaitsEnd)
                 endWaitsOfProxies();
             return;

@@ -86,6 +86,17 @@ bool hasUpgradeHeader(std::string_view head)
     return std::search(head.begin(), head.end(), name.begin(), name.end(), same) != head.end();
 }
 
+/// The name of the child that a socket has while it counts as arriving.
+constexpr QLatin1String arrivingMark("arriving");
+
+Acceptor::Destination endingArrivals(Acceptor::Destination destination)
+{
+    return {destination.receiver, [take = std::move(destination.take)](QTcpSocket* socket) {
+                delete socket->findChild<QObject*>(arrivingMark, Qt::FindDirectChildrenOnly);
+                take(socket);
+            }};
+}
+
 } // namespace
 
 std::size_t connectionsForOpenFileLimit()
@@ -103,9 +114,9 @@ std::size_t connectionsForOpenFileLimit()
     , options_{options.connectionsMax == 0 ? connectionsForOpenFileLimit() : options.connectionsMax,
                options.headerTimeMax, std::move(options.tls), std::move(options.isTrustedProxy),
                std::move(options.turnedAway)}
-    , http_(std::move(http))
-    , peer_(std::move(peer))
-    , mqtt_(std::move(mqtt))
+    , http_(endingArrivals(std::move(http)))
+    , peer_(endingArrivals(std::move(peer)))
+    , mqtt_(endingArrivals(std::move(mqtt)))
     , port_(server_->serverPort())
     , counters_(std::make_shared<AcceptorCounters>())
 {
@@ -278,6 +289,10 @@ void Acceptor::count(QTcpSocket& socket)
 {
     ++counters_->open;
     connect(&socket, &QObject::destroyed, [counters = counters_] { --counters->open; });
+    ++counters_->arriving;
+    auto* const mark = new QObject(&socket);
+    mark->setObjectName(arrivingMark);
+    connect(mark, &QObject::destroyed, [counters = counters_] { --counters->arriving; });
 }
 
 /// Consumes a PROXY header, if there is one. False: more bytes are needed, or the connection was closed.

@@ -5,13 +5,16 @@ import collections
 import concurrent.futures
 import itertools
 import re
+import select
+import socket
 import tempfile
 import threading
 import unittest
 from pathlib import Path
 
-from cluster import Cluster, all_messages, await_that
+from cluster import TIMEOUT_SECONDS, Cluster, all_messages, await_that
 from links import BROKEN, Link
+from ports import listens
 from processes import run_cli
 from proxies import ARGUMENTS, Proxy, tls_options
 
@@ -98,6 +101,19 @@ class RollingRestart(unittest.TestCase):
                 except TimeoutError:
                     held.append(link)
             self.assertLessEqual(len(held), 3, name)
+
+    def test_a_stopping_node_answers_on_a_connection_that_is_still_arriving(self):
+        """To a proxy, a TLS handshake is complete before a busy node has finished its part."""
+        cluster = self.enterContext(Cluster(size=1))
+        node = cluster.nodes[cluster.leader()]
+        link = Link(node.port, {}).over(socket.create_connection(("127.0.0.1", node.port)))
+        self.addCleanup(link.close)
+        node.process.terminate()
+        await_that(lambda: not listens(node.port))
+        self.assertFalse(select.select([link.socket], [], [], 0.2)[0], "it was closed")
+        self.assertEqual(link.ask("POST", "/send", {"recipient": "orders"}).status, 200)
+        process, node.process = node.process, None
+        self.assertEqual(process.wait(TIMEOUT_SECONDS), 0)
 
     def test_nginx(self):
         self.restart_behind("nginx")
