@@ -24,9 +24,14 @@ void Compaction::applied(const StateReport& report)
 void Compaction::endTurn()
 {
     // With a short log and steady load, the durable state may never reach the target.
-    const auto target = gauge_.target();
-    if (target && durable_ > gauge_.base())
-        compact(std::min(*target, durable_));
+    if (const auto target = gauge_.target())
+        compactAsFarAsDurable(*target);
+}
+
+void Compaction::compactAsFarAsDurable(LogIndex target)
+{
+    if (durable_ > gauge_.base())
+        compact(std::min(target, durable_));
 }
 
 void Compaction::compact(LogIndex through)
@@ -98,8 +103,8 @@ void Compaction::compactToRoom()
     const auto target = gauge_.target({std::max(room_.percent(44), bytesLeast), anyMessages});
     if (!target)
         return;
-    if (durable_ < *target && durable_ > gauge_.base())
-        compact(durable_);
+    if (durable_ < *target)
+        compactAsFarAsDurable(*target);
     compactWhenDurable(*target);
 }
 

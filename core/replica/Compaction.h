@@ -35,6 +35,7 @@ public:
 
 private:
     void compact(LogIndex through);
+    void compactAsFarAsDurable(LogIndex target);
     void compactForSpace();
     void compactToState();
     void compactToRoom();
