@@ -89,7 +89,7 @@ void Server::adopt(QTcpSocket* socket)
 /// A client may be writing its next request just now, and closing would leave it in doubt. So requests are
 /// still served, with `Connection: close`, until it has been quiet for a moment: a proxy uses up its idle
 /// connections one by one. The waits of a proxy end first, because their clients ask again at once.
-void Server::finishRequests(Milliseconds longest, std::function<bool()> hasArrivals,
+void Server::finishRequests(Milliseconds longest, std::function<bool()> hasPending,
                             std::function<void()> done)
 {
     static constexpr Milliseconds quietBeforeWaitsEnd{200};
@@ -99,8 +99,8 @@ void Server::finishRequests(Milliseconds longest, std::function<bool()> hasArriv
     for (HttpConnection* connection : allConnections())
         connection->beginStop();
     const auto began = std::chrono::steady_clock::now();
-    finisher_.callOnTimeout([this, began, longest, hasArrivals = std::move(hasArrivals),
-                             done = std::move(done), wasOver = false,
+    finisher_.callOnTimeout([this, began, longest, hasPending = std::move(hasPending), done = std::move(done),
+                             wasOver = false,
                              closingSince = std::optional<std::chrono::steady_clock::time_point>(),
                              quietSince = began, seen = std::pair<std::size_t, std::uint64_t>()]() mutable {
         if (wasOver) { // the last answers were sent meanwhile
@@ -112,7 +112,7 @@ void Server::finishRequests(Milliseconds longest, std::function<bool()> hasArriv
         if (std::exchange(seen, activity) != activity)
             quietSince = now;
         const bool mayGetRequests =
-            hasArrivals() || (!connections_.empty() && now - quietSince < quietBeforeClosing);
+            hasPending() || (!connections_.empty() && now - quietSince < quietBeforeClosing);
         if (!closingSince && now - began < lastRequestsTime && mayGetRequests) {
             if (now - quietSince >= quietBeforeWaitsEnd)
                 endWaitsOfProxies();

@@ -68,8 +68,8 @@ public:
     /// Drains the server: answers the requests received so far, and accepts no more. A long poll gets 503,
     /// and so does a request without an answer after `longest`. Calls `done` once, if the event loop keeps
     /// running. A trusted proxy cannot move a wait to another node, so its waits end as if the time were up.
-    /// `hasArrivals` tells whether accepted connections are still on their way to adopt().
-    void finishRequests(Milliseconds longest, std::function<bool()> hasArrivals, std::function<void()> done);
+    /// `hasPending` tells whether accepted connections are still on their way to adopt().
+    void finishRequests(Milliseconds longest, std::function<bool()> hasPending, std::function<void()> done);
     /// Closes every connection at once; pending answers are dropped.
     void closeAll();
     /// The same as the end of a killed process does it: by resets.

@@ -86,13 +86,13 @@ bool hasUpgradeHeader(std::string_view head)
     return std::search(head.begin(), head.end(), name.begin(), name.end(), same) != head.end();
 }
 
-/// The name of the child that a socket has while it counts as arriving.
-constexpr QLatin1String arrivingMark("arriving");
+/// The name of the child that a socket has while it counts as pending.
+constexpr QLatin1String pendingMark("pending");
 
-Acceptor::Destination endingArrivals(Acceptor::Destination destination)
+Acceptor::Destination clearingPending(Acceptor::Destination destination)
 {
     return {destination.receiver, [take = std::move(destination.take)](QTcpSocket* socket) {
-                delete socket->findChild<QObject*>(arrivingMark, Qt::FindDirectChildrenOnly);
+                delete socket->findChild<QObject*>(pendingMark, Qt::FindDirectChildrenOnly);
                 take(socket);
             }};
 }
@@ -114,9 +114,9 @@ std::size_t connectionsForOpenFileLimit()
     , options_{options.connectionsMax == 0 ? connectionsForOpenFileLimit() : options.connectionsMax,
                options.headerTimeMax, std::move(options.tls), std::move(options.isTrustedProxy),
                std::move(options.turnedAway)}
-    , http_(endingArrivals(std::move(http)))
-    , peer_(endingArrivals(std::move(peer)))
-    , mqtt_(endingArrivals(std::move(mqtt)))
+    , http_(clearingPending(std::move(http)))
+    , peer_(clearingPending(std::move(peer)))
+    , mqtt_(clearingPending(std::move(mqtt)))
     , port_(server_->serverPort())
     , counters_(std::make_shared<AcceptorCounters>())
 {
@@ -289,10 +289,10 @@ void Acceptor::count(QTcpSocket& socket)
 {
     ++counters_->open;
     connect(&socket, &QObject::destroyed, [counters = counters_] { --counters->open; });
-    ++counters_->arriving;
+    ++counters_->pending;
     auto* const mark = new QObject(&socket);
-    mark->setObjectName(arrivingMark);
-    connect(mark, &QObject::destroyed, [counters = counters_] { --counters->arriving; });
+    mark->setObjectName(pendingMark);
+    connect(mark, &QObject::destroyed, [counters = counters_] { --counters->pending; });
 }
 
 /// Consumes a PROXY header, if there is one. False: more bytes are needed, or the connection was closed.

@@ -67,7 +67,7 @@ struct AcceptorCounters
     std::atomic<std::uint64_t> refused = 0; ///< over connectionsMax
     std::atomic<std::uint64_t> tooSlow = 0; ///< no request line in time
     std::atomic<std::size_t> open = 0;      ///< accepted sockets that exist, in whichever thread
-    std::atomic<std::size_t> arriving = 0;  ///< the open sockets that no destination has taken yet
+    std::atomic<std::size_t> pending = 0;   ///< the open sockets that no destination has taken yet
     std::atomic<std::size_t> nodes = 0;     ///< the open sockets whose TLS handshake claims to be a node's
 };
 

@@ -217,10 +217,10 @@ void NodeServer::finishRequests(std::function<void()> done)
     node::runIn(&inAcceptThread_, [this] { acceptor_->closePorts(); });
     // The node's own answer to a write comes first, because it knows more about the outcome.
     const Milliseconds longest = options_.node.writeTimeout + Milliseconds(500);
-    const auto hasArrivals = [counters = acceptor_->counters()] { return counters->arriving > 0; };
+    const auto hasPending = [counters = acceptor_->counters()] { return counters->pending > 0; };
     askGateway(
-        [this, longest, hasArrivals](node::Gateway&, std::function<void()> back) {
-            api_->server().finishRequests(longest, hasArrivals, std::move(back));
+        [this, longest, hasPending](node::Gateway&, std::function<void()> back) {
+            api_->server().finishRequests(longest, hasPending, std::move(back));
         },
         std::move(done));
 }

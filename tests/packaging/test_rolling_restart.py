@@ -102,7 +102,7 @@ class RollingRestart(unittest.TestCase):
                     held.append(link)
             self.assertLessEqual(len(held), 3, name)
 
-    def test_a_stopping_node_answers_on_a_connection_that_is_still_arriving(self):
+    def test_a_stopping_node_answers_on_a_connection_that_is_still_pending(self):
         """To a proxy, a TLS handshake is complete before a busy node has finished its part."""
         cluster = self.enterContext(Cluster(size=1))
         node = cluster.nodes[cluster.leader()]
