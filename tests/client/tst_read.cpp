@@ -3,6 +3,7 @@
 // Reading messages and status over HTTP.
 #include <optional>
 
+#include <QElapsedTimer>
 #include <QTest>
 
 #include "FakeNode.h"
@@ -133,6 +134,27 @@ private Q_SLOTS:
             const QString expected = QStringLiteral("no answer within %1 s").arg(seconds);
             if (!limit.growsIf(reply->problem != expected))
                 QCOMPARE(reply->problem, expected);
+        }
+    }
+
+    void overtimeLetsALargeTransferOutlastItsCall()
+    {
+        FakeNode node([](const FakeRequest&) { return FakeReply{{}, FakeReply::Then::Silence}; });
+        for (ShortLimit limit(500); limit.nextRun();) {
+            auto settings = quickOptions({node.url()});
+            settings.limits.total = limit.value();
+            settings.limits.overtime = Milliseconds(1000);
+            Client client(settings);
+            QElapsedTimer clock;
+            clock.start();
+            bool hasEnded = false;
+            client.request({HttpRequest::Method::Post, QStringLiteral("/in/q"), {}, QByteArray(1 << 20, ' ')},
+                           Client::To::AnyNode, [&hasEnded](const Result<QByteArray>&) { hasEnded = true; });
+            QTRY_VERIFY(hasEnded);
+            // Qt's timers may be 5 % early.
+            const bool hasOutlasted = clock.elapsed() >= (limit.value().count() + 1000) * 94 / 100;
+            if (!limit.growsIf(!hasOutlasted))
+                QVERIFY(hasOutlasted);
         }
     }
 
