@@ -38,9 +38,12 @@ class Safety(unittest.TestCase):
         careful.options = "--replication-mode", "sync_quorum", *SLOW_ELECTIONS
         careful.start()
         await_that(lambda: modes() == {"n0": "sync_quorum", "n1": "async", "n2": "async"})
+        # The list may show an entry that is not committed yet. This message follows it in the log.
+        Client(cluster.addresses).request("POST", "/send?ack=quorum", {"recipient": "all"})
         careful.kill()
         cluster.restart(1, 2)  # now only the log has the mode of n0
         leader = cluster.nodes[cluster.leader()]
+        self.assertEqual(status(leader)["effective_replication_mode"], "sync_quorum")
         follower = next(node for node in others if node is not leader)
         follower.pause()
         for path in "/send", "/send?ack=leader":

@@ -114,7 +114,9 @@ class Node:
                 raise Stuck(f"{self.name} ended with {code}")
 
     def pause(self):
+        """Returns when every thread stands still."""
         self.process.send_signal(signal.SIGSTOP)
+        os.waitid(os.P_PID, self.process.pid, os.WSTOPPED | os.WEXITED | os.WNOWAIT)
 
     def resume(self):
         self.process.send_signal(signal.SIGCONT)
