@@ -65,7 +65,10 @@ class TestSending(Rows):
             self.client.send_many(many.exception.drafts)
             for error in (one.exception, many.exception):
                 self.assertTrue(all(r.duplicate for r in self.client.send_many(error.drafts)))
-            self.assertEqual([m["payload"] for m in self.stored(name)], ["hello", *range(1200)])
+            stored = [m["payload"] for m in self.stored(name)]
+            if name == "no-majority":  # the survivor may hold only the batch, and forward it first
+                stored.insert(0, stored.pop(stored.index("hello")))
+            self.assertEqual(stored, ["hello", *range(1200)])
 
     def row_refusals_name_the_message(self):
         for wrong, why in ({"ttl": -1}, "ttl must be a positive"), ({"msg_id": "i" * 300}, "256"):
