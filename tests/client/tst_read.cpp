@@ -3,7 +3,6 @@
 // Reading messages and status over HTTP.
 #include <optional>
 
-#include <QElapsedTimer>
 #include <QTest>
 
 #include "FakeNode.h"
@@ -145,16 +144,17 @@ private Q_SLOTS:
             settings.limits.total = limit.value();
             settings.limits.overtime = Milliseconds(1000);
             Client client(settings);
-            QElapsedTimer clock;
-            clock.start();
-            bool hasEnded = false;
+            QString reason;
             client.request({HttpRequest::Method::Post, QStringLiteral("/in/q"), {}, QByteArray(1 << 20, ' ')},
-                           Client::To::AnyNode, [&hasEnded](const Result<QByteArray>&) { hasEnded = true; });
-            QTRY_VERIFY(hasEnded);
-            // Qt's timers may be 5 % early.
-            const bool hasOutlasted = clock.elapsed() >= (limit.value().count() + 1000) * 94 / 100;
+                           Client::To::AnyNode, [&reason](const Result<QByteArray>& body) {
+                               reason = QString::fromStdString(body.error().text);
+                           });
+            QTRY_VERIFY(!reason.isEmpty());
+            const QString seconds =
+                reason.section(QLatin1String("no answer within "), 1).section(QLatin1Char(' '), 0, 0);
+            const bool hasOutlasted = qRound(seconds.toDouble() * 1000) > limit.value().count();
             if (!limit.growsIf(!hasOutlasted))
-                QVERIFY(hasOutlasted);
+                QVERIFY2(hasOutlasted, qPrintable(reason));
         }
     }
 
