@@ -33,14 +33,18 @@ def _matches(concerns, written):
     return any(written in (concern, concern.split(" ")[0]) for concern in concerns)
 
 
+def explain(*concerns, seconds=FADE_SECONDS):
+    """These concerns are true from now on, for so long."""
+    with _lock:
+        _explained.update(dict.fromkeys(concerns, time.monotonic() + seconds))
+
+
 @contextlib.contextmanager
 def explaining(*concerns, fade=FADE_SECONDS):
     """These concerns are true in the block, and for `fade` seconds after it."""
-    with _lock:
-        _explained.update(dict.fromkeys(concerns, math.inf))
+    explain(*concerns, seconds=math.inf)
     yield
-    with _lock:
-        _explained.update(dict.fromkeys(concerns, time.monotonic() + fade))
+    explain(*concerns, seconds=fade)
 
 
 @contextlib.contextmanager

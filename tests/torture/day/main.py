@@ -86,6 +86,7 @@ def careless_neighbours():
     await_that((scene.FOLDER / "deliverer.log").exists, "the deliverer has not started")
     consumer = troubles.Consumer()
     consumer.start()
+    scene.spawn(troubles.explain_backlogs)
     scene.spawn(concerns.watch)
     scene.spawn(neighbours.film)
     scene.spawn(neighbours.subscribe_and_forget)

@@ -100,5 +100,8 @@ class Flow:
     def unread(self, lane):
         return self.last_acknowledged.get(lane, 0) - self._last_arrived.get(lane, 0)
 
+    def backlog(self):
+        return sum(max(self.unread(lane), 0) for lane in list(self.last_acknowledged))
+
     def is_drained(self):
-        return all(self.unread(lane) <= 0 for lane in list(self.last_acknowledged))
+        return self.backlog() == 0

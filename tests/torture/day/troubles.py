@@ -23,8 +23,10 @@ PIDS = [int(pid) for pid in os.environ.get("DAY_PIDS", "").split()]
 HOLD_SECONDS, FREEZE_SECONDS, CALM_SECONDS = 10, 15, 120
 #: The tenant sends one report at a time, which takes long on a busy machine.
 FILL_SECONDS = 400
-#: The backlogs of the careful users, which grow while no leader serves.
+#: The queues that an order passes.
 BACKLOGS = ("growing_backlog orders", "growing_backlog $endpoint/shop")
+#: A node calls it growth when this many more jobs wait than before.
+GROWTH_JOBS = 20
 
 
 class Consumer:
@@ -67,8 +69,16 @@ def full_room():
         neighbours.work_off_reports()
 
 
+def explain_backlogs():
+    """Orders pile up during a trouble, and also on a busy machine. So they are counted."""
+    while not scene.stopping.wait(0.2):
+        # One order of each source may wait unacknowledged, and one again after it has arrived.
+        if orders.flow.backlog() + 2 * scene.SENDERS >= GROWTH_JOBS:
+            concerns.explain(*BACKLOGS)
+
+
 def fail_receiver():
-    with explaining("failing_endpoint shop", *BACKLOGS):
+    with explaining("failing_endpoint shop"):
         orders.receiver_fails.set()
         with demanding("failing_endpoint shop", within=15):
             time.sleep(HOLD_SECONDS)
