@@ -83,6 +83,7 @@ def watch():
     """Asks all nodes each second, as dsmsg status does. Reports each wrong concern once."""
     global _shown
     tls, reported = ssl.create_default_context(cafile=scene.CA), set()
+    last_led = time.monotonic()
     while True:
         began, demanded = time.monotonic(), set(_demanded)
         answers = [answer for port in scene.PORTS if (answer := _ask(port, tls))]
@@ -97,7 +98,10 @@ def watch():
         wrong = {f"false: {name}": f" ({concern['text']}; {concern['reason']})"
                  for name, concern in shown.items()
                  if not any(_matches([name], written) for written in true)}
-        if began - _last_failover > FAILOVER_SECONDS:
+        if any(answer["leads"] for answer in answers):
+            last_led = began
+        is_leader_slow = 0 < began - last_led <= FAILOVER_SECONDS
+        if began - _last_failover > FAILOVER_SECONDS and not is_leader_slow:
             wrong |= {f"untold: {concern}": " has ended before its trouble"
                       for concern in demanded if not _matches(shown, concern)}
         for finding in wrong.keys() - reported:

@@ -22,7 +22,7 @@ KINDS = ("github", "standard")  # the second signs the time, which a node with a
 #: A node with a full disk or a wrong clock refuses, too. A cluster that is left alone has neither.
 REPEATED = (503,) if scene.IS_ALONE else (503, 507)
 flow = scene.Flow("hooks")
-receiver_fails = threading.Event()
+receiver_fails, receiver_has_failed_twice = threading.Event(), threading.Event()
 
 
 class Source:
@@ -86,11 +86,15 @@ def work():
 
 def receive():
     """Starts the customer's server. It checks signatures, and fails some requests."""
-    requests = itertools.count(1)
+    requests, failures = itertools.count(1), 0
 
     def answer(request):
+        nonlocal failures
         if request.signature(SECRET) not in request.headers["webhook-signature"].split():
             scene.find(f"changed: the signature of {request.id} is wrong")
+        failures = failures + 1 if receiver_fails.is_set() else 0
+        if failures >= 2:
+            receiver_has_failed_twice.set()
         # Two failures in a row are a concern, so the requests that fail by themselves are apart.
         if receiver_fails.is_set() or next(requests) % 200 == 0:
             return 500, {}

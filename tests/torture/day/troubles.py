@@ -79,7 +79,10 @@ def explain_backlogs():
 
 def fail_receiver():
     with explaining("failing_endpoint shop"):
+        orders.receiver_has_failed_twice.clear()
         orders.receiver_fails.set()
+        if not orders.receiver_has_failed_twice.wait(concerns.ONSET_SECONDS):
+            scene.find("liveness: the receiver gets no requests")
         with demanding("failing_endpoint shop", within=15):
             time.sleep(HOLD_SECONDS)
         orders.receiver_fails.clear()
