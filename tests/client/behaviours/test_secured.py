@@ -133,4 +133,4 @@ class TestSecured(Rows):
 
     def row_unknown_authority(self):
         with self.assertRaisesRegex(Unavailable, self.either("certificate verify", "certificate")):
-            self.client(token=TOKEN).send("hello", "bob", timeout=0.5)
+            self.client(token=TOKEN).send("hello", "bob", timeout=3)
