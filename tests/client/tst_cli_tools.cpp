@@ -112,14 +112,16 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("line");
         QTest::addColumn<int>("questions"); // until it has an answer to write
-        QTest::newRow("watch") << QStringLiteral("watch --every 0.1 --json") << 1;
-        QTest::newRow("collect") << QStringLiteral("collect --duration 30 --json") << 2;
+        QTest::addColumn<bool>("writesOnlyAtItsEnd");
+        QTest::newRow("watch") << QStringLiteral("watch --every 0.1 --json") << 1 << false;
+        QTest::newRow("collect") << QStringLiteral("collect --duration 30 --json") << 2 << true;
     }
 
     void aReaderThatStandsStillKeepsNobodyFromStopping()
     {
         QFETCH(const QString, line);
         QFETCH(const int, questions);
+        QFETCH(const bool, writesOnlyAtItsEnd);
         int asked = 0;
         FakeNode n1([&asked](const FakeRequest&) {
             ++asked;
@@ -134,6 +136,13 @@ private Q_SLOTS:
         program.start(programPath("dsmsg"), line.split(QLatin1Char(' ')) +
                                                 QStringList{QStringLiteral("--node"), n1.url().toString()});
         QTRY_VERIFY(asked >= questions);
+        // A signal before its first write ends watch in good order. Only the wait for the reader polls a
+        // single descriptor, which the second argument of its system call shows.
+        const auto awaitsReader = [&program] {
+            QFile call(QStringLiteral("/proc/%1/syscall").arg(program.processId()));
+            return call.open(QIODevice::ReadOnly) && call.readAll().split(' ').value(2) == "0x1";
+        };
+        QTRY_VERIFY(writesOnlyAtItsEnd || awaitsReader());
         program.terminate();
         QTRY_COMPARE(program.state(), QProcess::NotRunning);
         QCOMPARE(program.exitStatus(), QProcess::NormalExit);
