@@ -148,6 +148,7 @@ private Q_SLOTS:
                 u"{'name':'meter-%1','login':'certificate','reach':'mqtt','allow':['send:$*','deny:a, b'],'limits':{'rate':5}}"_s
                     .arg(number));
         page_->ask("POST", u"/mqtt/users"_s, u"{'users':[%1]}"_s.arg(many.join(u',')));
+        QVERIFY(page_->shows(u"meter-100"_s)); // the rows move the button
         QVERIFY(page_->click(u"Next page"_s) && page_->shows(u"meter-200"_s));
         QVERIFY(page_->fill(u"Search users"_s, u"meter-333"_s) && page_->clickText(u"meter-334"_s));
         QVERIFY(page_->click(u"to subscribe to the topics"_s) && page_->fill(u"Connections"_s, u"2"_s) &&
