@@ -178,7 +178,7 @@ void Node::startThread(QThread& thread, const char* name)
 
     raft::Identity identity{directory_->server(), options_.id, options_.advertiseUrl, options_.peerUrls,
                             joinsOnly || directory_->joinsOnly()};
-    identity.foundsWithAll = options_.isFounder();
+    identity.awaitsCallers = options_.isFounder();
     identity.initialUrls.push_back(options_.advertiseUrl);
     sortAscending(identity.initialUrls);
 

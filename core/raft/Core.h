@@ -278,9 +278,9 @@ struct Raft::Impl
     /// links only seem to be up.
     std::set<ServerId> replaced;
     std::set<std::string> formedPeers; ///< while unformed: URLs whose node said it belongs to a cluster
-    Instant foundsFrom;                ///< with Identity::foundsWithAll, no cluster is formed before this
+    Instant foundsFrom;                ///< no cluster is formed before this
     bool settled = false;              ///< the Form entry of this log is known to be committed, for ever
-    bool foreignCluster = false;       ///< while unformed: a configured peer belongs to a cluster already
+    bool foreignCluster = false;       ///< while unformed: a peer belongs to a cluster already
     bool wasMember = false;            ///< a committed configuration had this node
     bool removed = false;              ///< a committed configuration has left this node out since
 

@@ -32,7 +32,7 @@ void Raft::Impl::restoreConfiguration(const Restored& restored)
                                        {}});
         }
         std::ranges::sort(initial.members, {}, &Member::url);
-        foundsFrom = now + callersAwaited;
+        foundsFrom = identity.awaitsCallers ? now + callersAwaited : now;
     }
     configurations.emplace_back(restored.base.index, std::move(initial));
     for (const EntryPtr& entry : restored.configurationEntries)
@@ -136,16 +136,12 @@ bool Raft::Impl::lacksFoundingVotes() const
         const auto vote = votes.find(member.server);
         return vote != votes.end() && vote->second;
     };
-    return identity.foundsWithAll && !config().formed() && !std::ranges::all_of(config().members, hasGranted);
+    return !config().formed() && !std::ranges::all_of(config().members, hasGranted);
 }
 
 bool Raft::Impl::mayForm() const
 {
-    if (identity.foundsWithAll && (now < foundsFrom || !absentFounders().empty()))
-        return false;
-    const auto& members = config().members;
-    const auto answered = static_cast<std::size_t>(std::ranges::count_if(members, &Member::bound));
-    return !identity.joinsOnly && !foreignCluster && answered >= majorityOf(members.size());
+    return !identity.joinsOnly && !foreignCluster && now >= foundsFrom && absentFounders().empty();
 }
 
 void Raft::Impl::on(const PeerIdentified& peer)
@@ -161,12 +157,10 @@ void Raft::Impl::on(const PeerIdentified& peer)
         tendMembers();
         return;
     }
-    auto& provisional = configurations.back().second;
-    const auto slot = std::ranges::find(provisional.members, peer.url, &Member::url);
-    const bool isListed = slot != provisional.members.end();
-    if ((!isListed && !identity.foundsWithAll) || peer.server == identity.server)
+    if (peer.server == identity.server)
         return;
-    if (isListed) {
+    auto& founders = configurations.back().second.members;
+    if (const auto slot = std::ranges::find(founders, peer.url, &Member::url); slot != founders.end()) {
         slot->server = peer.server;
         slot->id = peer.id;
     }
@@ -208,37 +202,27 @@ void Raft::Impl::bindSlots()
 
 std::string Raft::Impl::formationProblem() const
 {
-    if (identity.foundsWithAll && foreignCluster) {
-        return "This node has no data, and " + *formedPeers.begin() +
-               " has: this node forms no cluster, and waits for that cluster's leader to admit it. If "
-               "this lasts, run dsmsg status on that node to see why it has no leader.";
-    }
-    if (identity.foundsWithAll && !identity.joinsOnly) {
-        const std::string absent = absentFounders();
-        if (absent.empty())
-            return "All nodes of --join are empty. They form a cluster in a moment, unless a node with "
-                   "data connects.";
-        return "This node has no data, and forms a cluster only when all nodes of --join answer and are "
-               "empty. Not heard from " +
-               absent +
-               ", which may have the data. Start every node, with the same --join and secret; start one empty "
-               "if its data is gone for good.";
-    }
-    if (foreignCluster || identity.joinsOnly) {
+    if (identity.joinsOnly) {
         return "This node has no data and belongs to a cluster that exists: it cannot know its earlier "
                "votes, so it does not vote, and waits for the leader to admit it as a learner. If the "
                "cluster has no member at " +
                identity.url +
-               (identity.joinsOnly ? ", " : ", start this node with --join instead of --peers, or ") +
-               "add it with dsmsg cluster add, which a cluster with tokens and no shared secret needs.";
+               ", add it with dsmsg cluster add, which a cluster with tokens and no shared secret needs.";
     }
-    std::string missing;
-    for (const Member& member : config().members) {
-        if (!member.bound())
-            missing += (missing.empty() ? "" : ", ") + member.url;
+    if (foreignCluster) {
+        return "This node has no data, and " + *formedPeers.begin() +
+               " has: this node forms no cluster, and waits for that cluster's leader to admit it. If "
+               "this lasts, run dsmsg status on that node to see why it has no leader, or add this node "
+               "there with dsmsg cluster add.";
     }
-    return "The cluster is not formed yet: waiting for a majority of the " +
-           std::to_string(config().members.size()) + " configured nodes; not heard from " + missing + ".";
+    const std::string absent = absentFounders();
+    if (absent.empty())
+        return "All listed nodes are empty. They form a cluster in a moment, unless a node with data connects.";
+    return "This node has no data, and forms a cluster only when all listed nodes answer and are empty. "
+           "Not heard from " +
+           absent +
+           ", which may have the data. Start every node, with the same --join or --peers and the same secret; "
+           "start one empty if its data is gone for good.";
 }
 
 } // namespace dsmsg::raft

@@ -329,7 +329,7 @@ struct Identity
     bool joinsOnly = false;               ///< never forms a cluster: it waits until one takes it in
     std::uint8_t level = nodeLevel;       ///< the level of this program
     bool syncs = false; ///< it is set to sync_quorum. Raft only carries that; the replica acts on it
-    bool foundsWithAll = false; ///< forming a cluster takes the vote of every initial URL, not of a majority
+    bool awaitsCallers = false; ///< before it forms a cluster, it waits for calls of unlisted members
 };
 
 struct PeerStatus

@@ -86,11 +86,10 @@ void Joiner::look()
     });
 }
 
-/// Logs why a node with several URLs in --join has no cluster yet, once it has tried all of them.
+/// Logs why a node with a list of others has no cluster yet, once it has tried all of them.
 void Joiner::tellWait(const std::string& explain)
 {
-    if (joins_ && nextPeer_ > peers_.size() && !explain.empty() &&
-        std::exchange(awaited_, explain) != explain)
+    if (nextPeer_ > peers_.size() && !explain.empty() && std::exchange(awaited_, explain) != explain)
         qCInfo(lcJoin, "%s", explain.c_str());
 }
 

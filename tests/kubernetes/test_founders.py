@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Nodes whose --join names all of them: empty ones never replace a cluster that has data."""
+"""Nodes that list each other: empty ones never replace a cluster that has data."""
 
 import shutil
 import tempfile
@@ -65,6 +65,16 @@ class Founders(unittest.TestCase):
         self.dsmsg(restored, "restore", "backup", *restored.place)
         self.start(restored)
         self.assert_kept(*self.first)
+
+    def test_a_majority_without_disks_waits_with_peers_too(self):
+        for node in self.first:
+            node.options, node.peers = (), self.first
+        self.begin(*self.first)
+        *emptied, survivor = self.first
+        survivor.kill()
+        self.empty(*emptied)
+        self.start(*emptied)
+        self.assert_wait(emptied, f"Not heard from {survivor.url}, which may have the data")
 
     def test_members_beyond_the_list_keep_the_emptied_list_from_founding(self):
         self.begin(*self.nodes)

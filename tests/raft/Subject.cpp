@@ -15,11 +15,13 @@ Restored restoredFrom(const Setup& setup)
     restored.hardState = setup.hardState;
     restored.lastIndex = LogIndex(setup.terms.size());
     restored.applied = LogIndex(setup.applied);
+    Configuration first = clusterOf(setup.voters);
+    for (std::size_t slot = setup.voters - setup.unbound; slot < setup.voters; ++slot)
+        first.members[slot] = {{}, {}, urlOf(slot + 1), MemberRole::Voter};
     std::vector<EntryPtr> entries;
     for (std::uint64_t index = 1; index <= setup.terms.size(); ++index) {
         const std::uint64_t term = setup.terms[index - 1];
-        entries.push_back(index == 1 ? form(clusterOf(setup.voters), EntryKind::Form, 1, term)
-                                     : command(index, term));
+        entries.push_back(index == 1 ? form(first, EntryKind::Form, 1, term) : command(index, term));
         if (restored.termRuns.empty() || restored.termRuns.back().term != Term(term))
             restored.termRuns.push_back({LogIndex(index), Term(term)});
     }
@@ -41,7 +43,7 @@ Identity identityOf(const Setup& setup)
                       .initialUrls = {},
                       .joinsOnly = setup.joinsOnly,
                       .level = setup.level,
-                      .foundsWithAll = setup.foundsWithAll};
+                      .awaitsCallers = setup.awaitsCallers};
     for (std::uint64_t server = 1; server <= setup.voters; ++server)
         identity.initialUrls.push_back(urlOf(server));
     return identity;

@@ -47,7 +47,9 @@ struct Setup
     /// At level 0 a leader adds no entry of its own to those a test counts.
     std::uint8_t level = 0;
     bool joinsOnly = false;
-    bool foundsWithAll = false;
+    bool awaitsCallers = false;
+    /// The last slots of the Form that have no server: before 2.0, a majority could form a cluster.
+    std::size_t unbound = 0;
 };
 
 class Subject

@@ -13,10 +13,10 @@ using namespace dsmsg::raft::testing;
 
 namespace {
 
-/// Server 1 leads a cluster of `voters` that was formed by the first majority; the rest is unbound.
+/// Server 1 leads a cluster of `voters` that the first majority has formed with 1.2; the rest is unbound.
 std::unique_ptr<Subject> formedBy(std::size_t voters)
 {
-    auto node = std::make_unique<Subject>(Setup{.voters = voters, .terms = {}});
+    auto node = std::make_unique<Subject>(Setup{.voters = voters, .unbound = voters - majorityOf(voters)});
     std::vector<ServerId> present;
     for (std::uint64_t server = 2; server <= majorityOf(voters); ++server) {
         node->step(met(server));
@@ -24,6 +24,13 @@ std::unique_ptr<Subject> formedBy(std::size_t voters)
     }
     node->lead(present);
     return node;
+}
+
+ClusterId foreign()
+{
+    ClusterId id;
+    id.bytes[0] = 0xc2;
+    return id;
 }
 
 bool bound(const Subject& node, std::uint64_t server)
@@ -52,11 +59,11 @@ private Q_SLOTS:
         auto leader = formedBy(3);
         leader->propose();
         leader->persist();
-        QCOMPARE(leader->commit(), std::uint64_t(1));
-        leader->acknowledge(third, 2);
-        QCOMPARE(leader->commit(), std::uint64_t(1));
-        leader->acknowledge(second, 2);
         QCOMPARE(leader->commit(), std::uint64_t(2));
+        leader->acknowledge(third, 3);
+        QCOMPARE(leader->commit(), std::uint64_t(2));
+        leader->acknowledge(second, 3);
+        QCOMPARE(leader->commit(), std::uint64_t(3));
     }
 
     void aBoundNodeCountsFromThenOn()
@@ -64,8 +71,8 @@ private Q_SLOTS:
         auto leader = formedBy(3);
         leader->step(met(3));
         leader->persist();
-        leader->acknowledge(third, 2);
-        QCOMPARE(leader->commit(), std::uint64_t(2));
+        leader->acknowledge(third, 3);
+        QCOMPARE(leader->commit(), std::uint64_t(3));
     }
 
     void oneSlotAtATime()
@@ -76,20 +83,20 @@ private Q_SLOTS:
         QVERIFY(bound(*leader, 4));
         QVERIFY(!bound(*leader, 5));
         leader->persist();
-        leader->acknowledge(second, 2);
-        leader->acknowledge(third, 2);
+        leader->acknowledge(second, 3);
+        leader->acknowledge(third, 3);
         QVERIFY(bound(*leader, 5));
     }
 
     void nothingIsBoundBeforeTheTermHasACommit()
     {
-        Subject node({.terms = {}});
+        Subject node({.unbound = 1});
         node.step(met(2));
         node.win({second});
         node.step(met(3));
         QVERIFY(!bound(node, 3));
         node.persist();
-        node.acknowledge(second, 1);
+        node.acknowledge(second, 2);
         QVERIFY(bound(node, 3));
     }
 
@@ -108,8 +115,7 @@ private Q_SLOTS:
         QFETCH(std::string, id);
         QFETCH(bool, otherCluster);
         auto leader = formedBy(3);
-        leader->step(PeerIdentified{urlOf(3), id, ServerId(server),
-                                    otherCluster ? clusterOf(3).cluster : ClusterId{}});
+        leader->step(PeerIdentified{urlOf(3), id, ServerId(server), otherCluster ? foreign() : ClusterId{}});
         QVERIFY(!bound(*leader, 3));
         QVERIFY(leader->writes.empty());
     }
@@ -131,7 +137,7 @@ private Q_SLOTS:
     void aNodeWithDataDoesNotTakeABoundSlot()
     {
         auto leader = formedBy(3);
-        leader->step(PeerIdentified{urlOf(2), idOf(2), ServerId(22), clusterOf(3).cluster});
+        leader->step(PeerIdentified{urlOf(2), idOf(2), ServerId(22), foreign()});
         QCOMPARE(leader->raft.configuration().findUrl(urlOf(2))->server, second);
         QVERIFY(leader->writes.empty());
     }
@@ -155,8 +161,8 @@ private Q_SLOTS:
         leader->step(met(5));
         leader->step(PeerDisconnected{ServerId(5)});
         leader->persist();
-        leader->acknowledge(second, 2);
-        leader->acknowledge(third, 2);
+        leader->acknowledge(second, 3);
+        leader->acknowledge(third, 3);
         QVERIFY(bound(*leader, 4));
         QVERIFY(!bound(*leader, 5));
     }

@@ -14,7 +14,7 @@ using namespace dsmsg::raft::testing;
 namespace {
 
 const Setup unformed{.terms = {}};
-const Setup founder{.terms = {}, .foundsWithAll = true};
+const Setup founder{.terms = {}, .awaitsCallers = true};
 
 void meetEmptyFounders(Subject& node)
 {
@@ -52,22 +52,6 @@ private Q_SLOTS:
         QVERIFY(!node.sent<RequestVoteReply>(second).back().granted);
     }
 
-    void aMajorityThatAnsweredForms()
-    {
-        Subject node(unformed);
-        node.step(met(2));
-        node.win({second});
-        QVERIFY(node.reported(Event::Kind::Formed));
-        const Configuration& formed = node.raft.configuration();
-        QVERIFY(formed.formed());
-        QCOMPARE(formed.members.size(), std::size_t(3));
-        QCOMPARE(formed.findUrl(urlOf(1))->server, self);
-        QCOMPARE(formed.findUrl(urlOf(2))->server, second);
-        QVERIFY(!formed.findUrl(urlOf(3))->bound());
-        const auto first = node.raft.entries(LogIndex(1), LogIndex(1), SIZE_MAX);
-        QCOMPARE(first.front()->kind, EntryKind::Form);
-    }
-
     void aClusterBeginsAtTheLevelOfTheNodesThatFormIt()
     {
         for (const std::uint8_t level : {nodeLevel, dsmsg::levelOf(dsmsg::oldestMember)}) {
@@ -75,7 +59,10 @@ private Q_SLOTS:
             PeerIdentified other = met(2);
             other.level = level;
             node.step(other);
-            node.win({second});
+            PeerIdentified newest = met(3);
+            newest.level = nodeLevel;
+            node.step(newest);
+            node.win();
             QCOMPARE(node.raft.configuration().level, level);
         }
     }
@@ -107,6 +94,7 @@ private Q_SLOTS:
     {
         Subject node(unformed);
         node.step(met(2));
+        node.step(met(3));
         node.receive(second, RequestVote{Ballot::Vote, Term(1), {}, {}});
         node.persist();
         QVERIFY(node.sent<RequestVoteReply>(second).back().granted);
@@ -119,18 +107,14 @@ private Q_SLOTS:
         node.step(met(3));
         node.pass(ms(10'000));
         QVERIFY(node.messages.empty());
-        QVERIFY(node.status().explain.find("belongs to a cluster that exists") != std::string::npos);
+        QVERIFY(node.status().explain.find(urlOf(2) + " has:") != std::string::npos);
         node.receive(third, RequestVote{Ballot::Vote, Term(1), {}, {}});
         node.persist();
         QVERIFY(!node.sent<RequestVoteReply>(third).back().granted);
     }
 
-    void onlyANodeThatDoesNotJoinIsToldToJoin()
+    void aNodeThatOnlyJoinsSaysHowToAddIt()
     {
-        Subject withPeers(unformed);
-        withPeers.step(met(2, clusterOf(3).cluster));
-        QVERIFY(withPeers.status().explain.find("start this node with --join") != std::string::npos);
-
         const std::string joining = Subject({.terms = {}, .joinsOnly = true}).status().explain;
         QVERIFY2(joining.find("--join") == std::string::npos, joining.c_str());
         QVERIFY2(joining.find(", add it with dsmsg cluster add") != std::string::npos, joining.c_str());
@@ -154,6 +138,7 @@ private Q_SLOTS:
         node.step(met(2, clusterOf(3).cluster));
         node.step(PeerDisconnected{second});
         node.step(PeerIdentified{urlOf(2), idOf(2), ServerId(22), {}});
+        node.step(met(3));
         node.pass(ms(600));
         QCOMPARE(node.role(), Role::PreCandidate);
         QCOMPARE(node.sent<RequestVote>(ServerId(22)).size(), std::size_t(1));
@@ -190,21 +175,10 @@ private Q_SLOTS:
         QVERIFY(node.messages.empty());
     }
 
-    void halfOfAnEvenListIsNotEnough()
-    {
-        Subject node({.voters = 4, .terms = {}});
-        node.step(met(2));
-        node.pass(ms(2000));
-        QVERIFY(node.messages.empty());
-        node.step(met(3));
-        node.pass(ms(600));
-        QCOMPARE(node.role(), Role::PreCandidate);
-    }
-
     /// Two nodes lost their disks, and the third has not answered since.
     void aFounderWaitsForEveryOther()
     {
-        Subject node(founder);
+        Subject node(unformed);
         node.step(met(3));
         node.step(PeerDisconnected{third});
         node.step(met(2));
@@ -223,12 +197,13 @@ private Q_SLOTS:
         node.win();
         QVERIFY(std::ranges::all_of(node.raft.configuration().members, &Member::bound));
         QVERIFY(node.reported(Event::Kind::Formed));
+        QCOMPARE(node.raft.entries(LogIndex(1), LogIndex(1), SIZE_MAX).front()->kind, EntryKind::Form);
     }
 
     /// The third node has greeted as empty, and has a Form entry by now.
     void aMajorityOfFoundersIsNotEnough()
     {
-        Subject node(founder);
+        Subject node(unformed);
         meetEmptyFounders(node);
         node.step(Tick{});
         node.receive(second, RequestVoteReply{Ballot::PreVote, Term(1), true});

@@ -15,11 +15,26 @@ using std::chrono::seconds;
 
 namespace {
 
+/// Node 1 has the votes of all, and its Form entry is still in memory.
+void electFounder(Trio& trio)
+{
+    trio.introduceAll();
+    trio.timeout(1);
+    for (int ballot = 0; ballot < 2; ++ballot) {
+        trio.persist(1);
+        for (const int node : {2, 3}) {
+            trio.deliver(1, node);
+            trio.persist(node);
+            trio.deliver(node, 1);
+        }
+    }
+}
+
+/// Node 3 votes, and crashes before it has an entry.
 void formWithoutNode3(Trio& trio)
 {
+    electFounder(trio);
     trio.crash(3);
-    trio.introduce(1, 2);
-    trio.timeout(1);
     trio.settle();
 }
 
@@ -31,16 +46,15 @@ class ScenariosFormation : public QObject
 
 private Q_SLOTS:
     void nobodyFormsAlone();
-    void aMajorityFormsWithoutTheAbsentOne();
-    void aLateNodeIsBound();
-    void aBoundNodeVotes();
-    void aNodeThatWasNeverMetIsNotAsked();
+    void aMajorityWithoutDisksWaitsForTheRest();
+    void aStaleGreetingFormsNoSecondCluster();
+    void aFounderThatMissedTheFormEntryCatchesUp();
     void aWipedNodeWaitsAndDoesNotVote();
     void aWipedNodeDoesNotFormAnew();
     void aWipedNodeForgetsNoFormedPeerWhenItsLinkBreaks();
     void aFormEntryThatReachedOneNodeDoesNotBlockFormation();
     void aFormedNodeIsNotOverwrittenAfterAPowerCut();
-    void aTruncatedBindingIsRolledBack();
+    void aTruncatedConfigurationIsRolledBack();
     void everyNodeEndsInOneCluster();
 };
 
@@ -58,52 +72,50 @@ void ScenariosFormation::nobodyFormsAlone()
     CLEAN(trio);
 }
 
-void ScenariosFormation::aMajorityFormsWithoutTheAbsentOne()
+void ScenariosFormation::aMajorityWithoutDisksWaitsForTheRest()
+{
+    Trio trio;
+    trio.form();
+    trio.propose(1, "acknowledged");
+    trio.settle();
+    trio.crash(3);
+    for (const int node : {1, 2}) {
+        trio.wipe(node);
+        trio.restart(node);
+    }
+    trio.introduce(1, 2);
+    for (const int node : {1, 2, 1}) {
+        trio.elect(node, {1, 2});
+        QVERIFY(trio.status(node).waitingToForm);
+    }
+    CLEAN(trio);
+}
+
+void ScenariosFormation::aStaleGreetingFormsNoSecondCluster()
+{
+    // Nodes 2 and 3 have met node 1 while it was empty, and never hear of its Form entry.
+    Trio trio;
+    electFounder(trio);
+    trio.persist(1);
+    for (const int node : {2, 3})
+        trio.drop(1, node);
+    trio.elect(2, {2, 3});
+    QVERIFY(trio.status(2).waitingToForm);
+    CLEAN(trio);
+}
+
+void ScenariosFormation::aFounderThatMissedTheFormEntryCatchesUp()
 {
     Trio trio;
     formWithoutNode3(trio);
-    QCOMPARE(trio.role(1), Role::Leader);
-    QVERIFY(trio.status(2).configuration.formed());
-    QCOMPARE(trio.status(1).configuration.voterSlots(), 3u);
-    QCOMPARE(trio.status(1).configuration.others(trio.server(1)).size(), 1u);
     QVERIFY(std::holds_alternative<raft::Proposed>(trio.propose(1)));
-    CLEAN(trio);
-}
-
-void ScenariosFormation::aLateNodeIsBound()
-{
-    Trio trio;
-    formWithoutNode3(trio);
     trio.restart(3);
     trio.introduceAll();
     trio.settle();
-    QVERIFY(trio.saw(1, Event::Kind::MemberBound));
     QCOMPARE(trio.log(3), trio.log(1));
-    QVERIFY(trio.status(2).configuration.isVoter(trio.server(3)));
-    CLEAN(trio);
-}
-
-void ScenariosFormation::aBoundNodeVotes()
-{
-    Trio trio;
-    formWithoutNode3(trio);
-    trio.restart(3);
-    trio.introduceAll();
-    trio.settle();
     trio.crash(1);
     trio.elect(2, {2, 3});
     QCOMPARE(trio.role(2), Role::Leader);
-    CLEAN(trio);
-}
-
-void ScenariosFormation::aNodeThatWasNeverMetIsNotAsked()
-{
-    // A peer list that differs is refused by the hello, so the core never meets that node.
-    Trio trio;
-    trio.introduce(1, 2);
-    trio.timeout(1);
-    QVERIFY(!trio.underWay(1, 2).empty());
-    QVERIFY(trio.underWay(1, 3).empty());
     CLEAN(trio);
 }
 
@@ -133,7 +145,7 @@ void ScenariosFormation::aWipedNodeWaitsAndDoesNotVote()
 void ScenariosFormation::aWipedNodeDoesNotFormAnew()
 {
     // PROOF.md, pitfall 1: two clusters out of one.
-    // Nodes 1 and 2 formed; node 1 is wiped and meets node 3, which never heard of anything, and node 2.
+    // Nodes 1 and 2 formed; node 1 is wiped and meets node 3, which has no entry, and node 2.
     Trio trio;
     formWithoutNode3(trio);
     trio.wipe(1);
@@ -171,14 +183,7 @@ void ScenariosFormation::aFormEntryThatReachedOneNodeDoesNotBlockFormation()
     // Found by the simulator (seed 36): the holder of the Form entry needs votes of nodes that would not vote
     // because somebody had formed already. They may: their incarnations are named in the entry.
     Trio trio;
-    trio.introduceAll();
-    trio.timeout(1);
-    trio.deliver(1, 2);
-    trio.deliver(2, 1);
-    trio.persist(1);
-    trio.deliver(1, 2);
-    trio.persist(2);
-    trio.deliver(2, 1);
+    electFounder(trio);
     QCOMPARE(trio.role(1), Role::Leader);
     trio.persist(1); // the Form entry is on node 1's disk, and nowhere else
     for (const int node : {2, 3})
@@ -217,30 +222,28 @@ void ScenariosFormation::aFormedNodeIsNotOverwrittenAfterAPowerCut()
     CLEAN(trio);
 }
 
-void ScenariosFormation::aTruncatedBindingIsRolledBack()
+void ScenariosFormation::aTruncatedConfigurationIsRolledBack()
 {
     // Raft, section 6: a configuration counts from the moment it is in the log, and no longer than that.
-    Trio trio({.nodes = 5});
-    trio.crash(5);
+    Trio trio({.nodes = 4, .spares = 1});
     trio.form();
-    trio.restart(5);
-    trio.introduce(1, 5);
+    QVERIFY(trio.change(1, {trio.adding(5, raft::MemberRole::Learner)}).ok());
     trio.persist(1);
-    QVERIFY(trio.status(1).configuration.isVoter(trio.server(5)));
+    QVERIFY(trio.members(1).find(trio.server(5)) != nullptr);
     for (int node = 2; node <= 5; ++node)
-        trio.drop(1, node); // nobody else ever hears of the binding
+        trio.drop(1, node); // nobody else ever hears of the new member
     trio.crash(1);
     trio.elect(2, {2, 3, 4});
     QCOMPARE(trio.role(2), Role::Leader);
     trio.restart(1);
-    QVERIFY(trio.status(1).configuration.isVoter(trio.server(5)));
+    QVERIFY(trio.members(1).find(trio.server(5)) != nullptr);
     trio.introduce(1, 2);
     for (int i = 0; i < 3; ++i) {
         trio.timeout(2);
         trio.settle({1, 2, 3, 4});
     }
     QCOMPARE(trio.log(1), trio.log(2));
-    QVERIFY(!trio.status(1).configuration.isVoter(trio.server(5)));
+    QVERIFY(trio.members(1).find(trio.server(5)) == nullptr);
     CLEAN(trio);
 }
 

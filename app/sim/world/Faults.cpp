@@ -92,8 +92,7 @@ bool FaultPlan::wipeIsEarly() const
     });
 }
 
-/// Blank nodes that could form a cluster must be no majority of the first members: they could form anew while
-/// the others are away, and nothing on their disks would tell them.
+/// One of the first members must keep its data: if all were blank, nothing would keep them from forming anew.
 bool FaultPlan::blankNodesStayFew(const SimNode& wiped) const
 {
     if (wiped.identity().joinsOnly)
@@ -101,7 +100,7 @@ bool FaultPlan::blankNodesStayFew(const SimNode& wiped) const
     const auto blank = std::ranges::count_if(victims_.nodes, [&](const auto& each) {
         return !each->identity().joinsOnly && (each.get() == &wiped || each->view().disk->durable.blank());
     });
-    return static_cast<std::size_t>(blank) < raft::majorityOf(lab_.cluster.initialSlots);
+    return static_cast<std::size_t>(blank) < lab_.cluster.initialSlots;
 }
 
 void FaultPlan::wipe()
