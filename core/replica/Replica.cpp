@@ -81,7 +81,7 @@ Replica::~Replica() = default;
     , deliveries_(engine_, leadership_, orders_, settings_)
     , compaction_(engine_, settings_, gaugeOf(settings_, found), found.state)
     , divergence_(engine_, identity_.server)
-    , serving_(engine_, screening_, std::bind_front(&Replica::execute, this))
+    , serving_(engine_, screening_, reads_, settings_, std::bind_front(&Replica::execute, this))
     , requestForwarding_(engine_, leadership_, serving_, identity_.server, Random(seed ^ 6).next() / 2)
     , catchUp_(engine_)
 {

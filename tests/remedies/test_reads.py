@@ -117,6 +117,17 @@ class Reads(unittest.TestCase):
                       "mqtt user list", "mqtt session list", "mqtt retained list"):
             dsmsg(self.cluster.folder, *words.split(), "--node", follower.url, "--local", code=0)
 
+    def test_a_leader_that_may_have_a_successor_shows_no_queue(self) -> None:
+        leader, _ = self.start("--election-timeout-min", "2000", "--election-timeout-max", "2500")
+        Client(leader.url).send("job", "news", msg_id="one")
+        paths = ("/queues", "/queue/news", "/queue/news/jobs", "/queue/news/dead", "/endpoints",
+                 "/cluster/room")
+        for path in paths:
+            self.assertEqual(self.link(leader).ask("GET", path).status, 200, path)
+        self.disturb(leader, kind="partition")
+        asked = [self.link(leader).begin("GET", path) for path in paths]
+        self.assertEqual([one.answer().status for one in asked], [503] * len(paths))
+
     def test_subscribers_leave_a_node_that_is_cut_off_and_local_ones_stay(self) -> None:
         leader, follower = self.start()
         nodes = f"{follower.url},{leader.url}"

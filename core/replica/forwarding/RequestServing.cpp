@@ -21,12 +21,23 @@ void cancel(const auto& served)
         served.cancelled->store(true);
 }
 
+bool onlyReads(const LeaderRequest& request)
+{
+    return std::visit(
+        []<class Request>(const Request&) {
+            return queues::ReadsQueues<Request> || std::is_same_v<Request, ShowRoom> ||
+                   std::is_same_v<Request, PreviewRetention>;
+        },
+        request);
+}
+
 } // namespace
 
 void RequestServing::serve(LeaderRequest request, const Requester& requester, AnswerTo<ToLeader> answer)
 {
     // Only a leader that serves is sure to have the cluster's tokens.
-    if (engine_.core().role() == raft::Role::Leader && engine_.core().serving()) {
+    const bool serves = engine_.core().role() == raft::Role::Leader && engine_.core().serving();
+    if (serves) {
         if (auto denial = screening_.denial(requester, request))
             return answer(std::move(*denial));
         screening_.bind(request, requester.credential);
@@ -35,7 +46,23 @@ void RequestServing::serve(LeaderRequest request, const Requester& requester, An
         dropUnknownLabels(draft, engine_);
     if (auto why = whyNotYet(needOf(request), engine_))
         return answer(std::move(*why));
+    if (serves && onlyReads(request))
+        return readWhenFresh(std::move(request), std::move(answer));
     execute_(request, std::move(answer));
+}
+
+/// A leader that was cut off or frozen still leads in its own view, and lacks what its successor has done.
+void RequestServing::readWhenFresh(LeaderRequest request, AnswerTo<ToLeader> answer)
+{
+    const auto level =
+        engine_.core().anySyncs() ? raft::ReadLevel::Linearizable : raft::ReadLevel::Acknowledged;
+    reads_.handle(
+        {level, {}, settings_.writeTimeout},
+        [this, request = std::move(request), answer = std::move(answer)](const Result<void>& fresh) {
+            if (!fresh)
+                return answer(fresh.error());
+            execute_(request, answer);
+        });
 }
 
 void RequestServing::received(ServerId from, ForwardedRequest forwarded)

@@ -7,6 +7,7 @@
 
 #include <map>
 
+#include "core/replica/Reads.h"
 #include "core/replica/Screening.h"
 #include "core/replica/forwarding/PeerMessage.h"
 
@@ -21,9 +22,12 @@ public:
     /// The interval at which a node reminds the leader of the answers that it awaits.
     static constexpr Milliseconds reminderInterval{500};
 
-    RequestServing(Engine& engine, const Screening& screening, Execute execute)
+    RequestServing(Engine& engine, const Screening& screening, Reads& reads, const Settings& settings,
+                   Execute execute)
         : engine_(engine)
         , screening_(screening)
+        , reads_(reads)
+        , settings_(settings)
         , execute_(std::move(execute))
     {
     }
@@ -51,10 +55,13 @@ private:
         Instant heard;
     };
 
+    void readWhenFresh(LeaderRequest request, AnswerTo<ToLeader> answer);
     void reply(ServerId to, CorrelationId id, LeaderAnswer answer);
 
     Engine& engine_;
     const Screening& screening_;
+    Reads& reads_;
+    const Settings& settings_;
     const Execute execute_;
     std::map<ServerId, Peer> peers_;
     std::shared_ptr<const messaging::Access> access_; ///< the tokens of the last check of the takes
