@@ -63,9 +63,10 @@ const Route* routeOf(const Request& request)
     : front_(front)
     , limits_(settings.limits)
     , allowedOrigins_(settings.allowedOrigins)
-    , answers_(
-          limits_, budget,
-          {[this] { return server_->unsentBytes(); }, [this] { return front_.submissions().waiting() > 0; }})
+    , answers_(limits_, budget,
+               {[this] { return server_->unsentBytes(); },
+                [this] { return front_.submissions().waiting() > 0; },
+                [this](std::uint64_t account) { return server_->holdsLargeAnswer(account); }})
     , sockets_(settings.socketThreads)
     , broker_(front, std::move(mqtt))
     , mqttServer_(front, sockets_, broker_, {limits_.stallTimeMax, limits_.lingerTimeMax})

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <chrono>
 
+#include "core/front/Limits.h"
+
 namespace dsmsg::api {
 
 namespace {
@@ -36,6 +38,15 @@ void LongAnswers::answered(std::size_t bytes)
         countUnsent();
     else if (bytes >= bytesPerStep / 16 && !recount_.isActive())
         recount_.start(recountInterval);
+}
+
+Result<void> LongAnswers::admitLarge(std::uint64_t account) const
+{
+    const std::size_t used = budget_.used();
+    if (used < front::largeBuffersBytesFor(true) ||
+        used < front::largeBuffersBytesFor(others_.holdsLargeAnswer(account)))
+        return {};
+    return Error{Error::Kind::Busy, "this node is sending too many large messages; retry later"};
 }
 
 void LongAnswers::countUnsent()

@@ -16,6 +16,7 @@
 
 #include "core/api/Names.h"
 #include "core/base/AnswerBudget.h"
+#include "core/base/Result.h"
 
 namespace dsmsg::api {
 
@@ -36,6 +37,7 @@ public:
     {
         std::function<std::size_t()> unsentBytes; ///< answer bytes that clients have not read yet
         std::function<bool()> send;               ///< whether a send is in flight
+        std::function<bool(std::uint64_t)> holdsLargeAnswer{}; ///< whether that account has one unread
     };
     /// `limits` and `budget` outlive this.
     LongAnswers(const HttpLimits& limits, AnswerBudget& budget, Others others);
@@ -44,6 +46,8 @@ public:
     /// counts its `bytes` until the client has read them.
     void answered(std::size_t bytes);
     const AnswerBudget& budget() const { return budget_; }
+    /// Refuses a large answer for that Account::number while too many are unread.
+    Result<void> admitLarge(std::uint64_t account) const;
 
     /// Takes the first step within the call, and more while no other answer waits and the turn lasts.
     void write(std::uint64_t connection, Step step);

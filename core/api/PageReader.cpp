@@ -37,9 +37,10 @@ std::size_t payloadBytes(const std::vector<messaging::StoredMessage>& messages)
 
 } // namespace
 
-PageReader::PageReader(messaging::MessageReader& reader, const LongAnswers& answers, Query query)
-    : reader_(reader)
-    , answers_(answers)
+PageReader::PageReader(const Caller& caller, Query query)
+    : reader_(caller.reader())
+    , answers_(caller.services.answers)
+    , account_(caller.client.account())
     , query_(std::move(query))
     , left_(std::visit([](const auto& asked) { return asked.limit; }, query_))
 {
@@ -63,9 +64,10 @@ Result<bool> PageReader::readStep(OneQuery& query, std::string& body, JsonWriter
     auto page = read(reader_, query);
     if (!page)
         return page.error();
-    if (payloadBytes(page->messages) > front::smallBufferBytesMax &&
-        answers_.budget().used() >= front::largeBuffersBytesMax)
-        return Error{Error::Kind::Busy, "this node is sending too many large messages; retry later"};
+    if (payloadBytes(page->messages) > front::smallBufferBytesMax) {
+        if (auto admitted = answers_.admitLarge(account_); !admitted)
+            return admitted.error();
+    }
     // The first step also writes, so that an answer with one large message waits for no long answer.
     if (count_ == 0 || payloadBytes(page->messages) < 2 * LongAnswers::bytesPerStep)
         return writeStep(query, *page, body, json);

@@ -7,8 +7,7 @@
 #include <functional>
 #include <variant>
 
-#include "core/api/Failures.h"
-#include "core/api/LongAnswers.h"
+#include "core/api/Caller.h"
 #include "core/base/JsonWriter.h"
 #include "core/base/Result.h"
 #include "core/front/feed/FeedNotices.h"
@@ -32,8 +31,8 @@ class PageReader
 public:
     using Query = std::variant<messaging::PageQuery, messaging::DeliveryQuery>;
 
-    /// Both references outlive this object. It must not move after the first writeMore().
-    PageReader(messaging::MessageReader& reader, const LongAnswers& answers, Query query);
+    /// The caller's reader outlives this object. It must not move after the first writeMore().
+    PageReader(const Caller& caller, Query query);
 
     /// Appends the next elements to the array that `json` has begun in `body`. False: the page is complete.
     Result<bool> writeMore(std::string& body, JsonWriter& json);
@@ -48,6 +47,7 @@ private:
 
     messaging::MessageReader& reader_;
     const LongAnswers& answers_;
+    std::uint64_t account_;
     Query query_;
     std::uint32_t left_; ///< messages that the page may still take
     std::uint32_t count_ = 0; ///< messages written so far

@@ -296,6 +296,7 @@ Outcome<std::shared_ptr<Subscription>> Client::subscribe(FeedWish wish, FeedSink
     Outcome<ClaimPtr> claimed = claim(Resource::Subscriptions);
     if (auto* refused = std::get_if<Failure>(&claimed))
         return std::move(*refused);
+    wish.account = account();
     const auto id = front_.feed_.subscribe(std::move(wish), sink);
     if (!id)
         return Failure{Code::Unavailable, "this node has reached its limit of subscribers; try another node"};

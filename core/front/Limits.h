@@ -14,6 +14,11 @@ namespace dsmsg::front {
 inline constexpr std::size_t smallBufferBytesMax = std::size_t{2} << 20;
 /// What the large buffers of one protocol and direction may hold together.
 inline constexpr std::size_t largeBuffersBytesMax = std::size_t{256} << 20;
+/// That bound for a token. The last quarter is kept for the tokens that hold no large buffer yet.
+constexpr std::size_t largeBuffersBytesFor(bool holdsSome)
+{
+    return holdsSome ? largeBuffersBytesMax / 4 * 3 : largeBuffersBytesMax;
+}
 
 struct Limits
 {

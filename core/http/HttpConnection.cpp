@@ -115,6 +115,7 @@ void HttpConnection::process()
     while (!input_.empty() && takesRequests()) {
         switch (framer_.advance(input_)) {
         case RequestFramer::Step::NeedMore:
+            bodyShare_.setAccount(owner_.accountOf(framer_.credential()));
             // Only bytes that have arrived count, so a client cannot hold the budget by announcing a length.
             if (framer_.readingBody() && !bodyShare_.resize(framer_.body(input_).size()))
                 return refuse({503, "this node is reading too many large requests; retry later"});
@@ -173,6 +174,7 @@ void HttpConnection::carryOut()
     exchanges_.back().since = clockNow();
     exchanges_.back().party = party_;
     exchanges_.back().isDispensable = framer_.head().starts_with("GET ");
+    lastCredential_ = framer_.credential();
     owner_.requested(*this, number, framer_.head(), body);
     endRequest();
 }

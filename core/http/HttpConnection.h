@@ -103,6 +103,8 @@ public:
     /// A request was malformed, too large or too slow: it is the last one.
     bool refused() const { return refused_; }
     /// The bytes of complete answers that the client has not read.
+    /// The account of the last request that was carried out.
+    std::uint64_t account() const { return owner_.accountOf(lastCredential_); }
     std::size_t heldBytes() const { return heldBytes_ + unsent(); }
     /// Whether the client uses TLS.
     bool secure() const { return origin_.secure; }
@@ -182,6 +184,7 @@ private:
     const HttpLimits& limits_;
     ConnectionOwner& owner_;
     const Clock& clock_;
+    std::size_t lastCredential_ = 0;
     front::FairAdmission::Party party_; ///< the party whose request is being admitted
     Instant arrived_;
     InputBuffer input_;

@@ -353,6 +353,14 @@ std::size_t Server::unsentBytes() const
     return bytes;
 }
 
+bool Server::holdsLargeAnswer(std::uint64_t account) const
+{
+    return std::ranges::any_of(connections_, [&](const auto& entry) {
+        const HttpConnection& connection = *entry.second;
+        return connection.heldBytes() > front::smallBufferBytesMax && connection.account() == account;
+    });
+}
+
 std::vector<front::ConnectionView> Server::connections() const
 {
     std::vector<front::ConnectionView> all;

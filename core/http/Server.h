@@ -86,6 +86,8 @@ public:
     const ServerSettings& settings() const { return settings_; }
     std::size_t connectionCount() const { return connections_.size(); }
     std::size_t unsentBytes() const; ///< answer bytes that the clients have not read
+    /// Whether a client of that Account::number has a large answer unread.
+    bool holdsLargeAnswer(std::uint64_t account) const;
     const HttpCounters& counters() const { return counters_; }
 
 private:

@@ -101,6 +101,8 @@ void Connection::authenticated(const front::Client& client, messaging::steps::Co
         return close(refusalOf(*failure).reason, refusalOf(*failure).why);
     session_ = std::get<0>(std::move(session));
     state_ = State::Joining;
+    inputShare_.setAccount(session_->client().account());
+    output_.share.setAccount(session_->client().account());
     loginFlaw_ = nullptr;
     if (const messaging::TokenPtr& token = client.principal().token())
         client_.user = token->userName();

@@ -11,6 +11,7 @@ import subprocess
 import sys
 import termios
 import unittest
+from contextlib import closing
 from pathlib import Path
 
 import wire
@@ -24,7 +25,7 @@ from wire import MqttTest
 MIB = 1 << 20
 LARGEST = 32 * MIB
 PICTURE = random.Random(1).randbytes(LARGEST)
-FITTING = 256 * MIB // LARGEST  #: of the largest messages in the buffers of a node
+FITTING = 192 * MIB // LARGEST  #: of the largest messages in one token's buffers on a node
 JAVASCRIPT = Path(__file__).resolve().parents[2] / "core/client/javascript/index.js"
 
 
@@ -164,3 +165,52 @@ class BoundsTest(LargeTest):
     def test_only_messages_may_be_large(self) -> None:
         answer = self.root.ask("PUT", "/queue/q", b" " * (8 * MIB) + b"{}")
         self.assertEqual((answer.status, answer.body["code"]), (413, "too_large"))
+
+
+class SharesTest(LargeTest):
+    """One token holds all the buffers that it gets, and another still passes a large message."""
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        super().setUpClass()
+        cls.cluster.close_to_strangers()
+        cls.greedy, cls.other = (cls.cluster.token(name, "send:*,consume:*").at_follower
+                                 for name in ("greedy", "other"))
+        cls.other.ok("POST", "/in/stored", PICTURE)
+        cls.seq = cls.other.ok("GET", "/find?recipient=stored&limit=1")["messages"][0]["seq"]
+
+    def test_mqtt_subscribers(self) -> None:
+        idle = [self.device(self.follower, token=self.greedy.secret) for _ in range(FITTING + 2)]
+        for device in idle:
+            device.subscribe("first")
+        other = self.device(self.follower, token=self.other.secret)
+        other.subscribe("second")
+        other.publish("first", PICTURE)
+        await_that(lambda: sum(unread(device.socket) > 0 for device in idle) >= FITTING - 1)
+        self.other.ok("POST", "/in/second", PICTURE)
+        self.assertTrue(other.message().payload == PICTURE)
+
+    def test_mqtt_publishers(self) -> None:
+        for _ in range(FITTING + 2):
+            device = self.device(self.follower, token=self.greedy.secret)
+            device.write(device.publish_packet("slow", PICTURE[:-MIB // 2], 1)[:100])
+        other = self.device(self.follower, token=self.other.secret)
+        self.assertEqual(other.publish("passes", PICTURE), 0)
+
+    def test_streams(self) -> None:
+        links = [self.enterContext(closing(self.greedy.link())) for _ in range(FITTING + 2)]
+        for link in links:
+            link.ask("GET", "/events?recipient=stored&after=0")
+        await_that(lambda: sum(unread(link.socket) > 10_000 for link in links) >= FITTING - 1)
+        with closing(self.other.link()) as link:
+            link.ask("GET", "/events?recipient=stored&after=0")
+            self.assertEqual(link.event()[1]["seq"], self.seq)
+
+    def test_bodies_and_takes(self) -> None:
+        path = f"/messages/{self.seq}/body"
+        for _ in range(FITTING + 2):
+            link = self.enterContext(closing(self.greedy.link())).begin("GET", path)
+            await_that(lambda link=link: unread(link.socket))
+        self.assertEqual(link.answer().status, 503)
+        self.assertEqual(self.greedy.once("POST", "/queue/stored/take", {}).status, 503)
+        self.assertEqual(self.other.once("POST", "/queue/stored/take", {}).status, 200)

@@ -42,7 +42,7 @@ OF_ONE_THING = """
     readTime reasonBytes removals reportedBytes resultBytes scheduleBytes scheduleBytesPerQueue
     schedulesPerQueue sessionFilters taken time tokenBytes userBytes wait workerBytes"""
 REFUSING_NOBODY = "feedBytes feedMessages feedTurn removedTopics"  # caches, and slices of work
-LACKING_A_SHARE = "largeBuffersBytes"  # one token can hold up the large messages of the others
+WITH_A_RESERVE = "largeBuffersBytes"  # see largeBuffersBytesFor(), and tests/mqtt/test_large.py
 
 
 class ListOfBoundsTest(unittest.TestCase):
@@ -52,7 +52,7 @@ class ListOfBoundsTest(unittest.TestCase):
         found = {name for path in headers
                  for name in re.findall(r"inline constexpr \S+ (\w+Max)\b", path.read_text())}
         found |= {*re.findall(r" (\w+Max)(?: =|\(\) const)", (CORE / "front/Limits.h").read_text())}
-        others = f"{ONLY_FOR_ADMINISTRATORS} {OF_ONE_THING} {REFUSING_NOBODY} {LACKING_A_SHARE}"
+        others = f"{ONLY_FOR_ADMINISTRATORS} {OF_ONE_THING} {REFUSING_NOBODY} {WITH_A_RESERVE}"
         listed = {*OWNED, *SHARED_ON_A_NODE, *(name + "Max" for name in others.split())}
         self.assertEqual(found, listed,
                          "give a new bound a share (core/messaging/Allowance.h), and list it here")

@@ -200,6 +200,10 @@ void readBody(const Request& request, const Caller& caller)
         return caller.refuse(readRefusal(stored.error()));
     if (!*stored || (*stored)->expired)
         return caller.refuse({404, "this node has no message with the seq " + std::to_string(seq.value)});
+    if ((*stored)->message.payload.size() > front::smallBufferBytesMax) {
+        if (const auto admitted = caller.services.answers.admitLarge(caller.client.account()); !admitted)
+            return caller.refuse(readRefusal(admitted.error()));
+    }
     messaging::Body body = messaging::bodyOf((*stored)->message.contentType, (*stored)->message.payload);
     Response response;
     response.body = std::move(body.bytes);

@@ -321,6 +321,9 @@ void takeJobs(const Request& request, const Caller& caller)
     queues::TakeJobs call;
     if (const auto refusal = readTake(request, caller, call))
         return caller.refuse(*refusal);
+    // The size of a job is known only when it is leased.
+    if (const auto admitted = caller.services.answers.admitLarge(caller.client.account()); !admitted)
+        return caller.refuse(readRefusal(admitted.error()));
     const auto show = [caller, queue = call.queue,
                        minimal = request.prefersMinimal()](const queues::TakenJobs& jobs) {
         Response response{.minimal = minimal};

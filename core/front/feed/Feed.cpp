@@ -126,7 +126,7 @@ void Feed::unsubscribe(Id id)
         return;
     found->second->ended = true;
     if (found->second->lacksBuffer)
-        std::erase(lackingBuffer_, id);
+        std::erase(lackingBuffer_, found->second);
     subscribers_.erase(found);
 }
 
@@ -409,9 +409,9 @@ bool Feed::offer(Subscriber& subscriber, const FeedItem& item)
         return false;
     }
     if (item.stored().message.payload.size() > smallBufferBytesMax && subscriber.sink->unsent().has_value() &&
-        !hasBuffer()) {
+        !largeCopies().admitOneFor(subscriber)) {
         subscriber.lacksBuffer = true;
-        lackingBuffer_.push_back(subscriber.id);
+        lackingBuffer_.push_back(subscribers_.at(subscriber.id));
         if (!bufferCheck_.isActive())
             bufferCheck_.start();
         return false;
@@ -422,29 +422,37 @@ bool Feed::offer(Subscriber& subscriber, const FeedItem& item)
     return !subscriber.ended;
 }
 
-/// Whether one more subscriber may get its copy of a large message.
-bool Feed::hasBuffer() const
+Feed::LargeCopies Feed::largeCopies() const
 {
-    std::size_t bytes = 0;
+    LargeCopies copies;
     for (const auto& [id, subscriber] : subscribers_) {
-        if (const std::size_t unsent = subscriber->sink->unsent().value_or(0); unsent > smallBufferBytesMax)
-            bytes += unsent;
+        if (const std::size_t unsent = subscriber->sink->unsent().value_or(0); unsent > smallBufferBytesMax) {
+            copies.bytes += unsent;
+            copies.accounts.push_back(subscriber->wish.account);
+        }
     }
-    return bytes < largeBuffersBytesMax;
+    return copies;
+}
+
+bool Feed::LargeCopies::admitOneFor(const Subscriber& subscriber) const
+{
+    return bytes < largeBuffersBytesFor(std::ranges::count(accounts, subscriber.wish.account) > 0);
 }
 
 void Feed::resumeOneLackingBuffer()
 {
     if (lackingBuffer_.empty())
         return bufferCheck_.stop();
-    if (!hasBuffer())
+    const auto next =
+        std::ranges::find_if(lackingBuffer_, [copies = largeCopies()](const SubscriberPtr& one) {
+            return one->ended || copies.admitOneFor(*one);
+        });
+    if (next == lackingBuffer_.end())
         return;
-    if (const auto found = subscribers_.find(lackingBuffer_.front()); found != subscribers_.end()) {
-        found->second->lacksBuffer = false;
-        enqueue(found->second);
-        pumpLater();
-    }
-    lackingBuffer_.pop_front();
+    (*next)->lacksBuffer = false;
+    enqueue(*next);
+    pumpLater();
+    lackingBuffer_.erase(next);
 }
 
 /// Tells the subscriber that its next messages up to `through` were removed. False: it must wait, or is gone.

@@ -23,6 +23,7 @@
 #include <optional>
 #include <string>
 #include <unordered_map>
+#include <vector>
 
 #include "core/front/AuditPassingReader.h"
 #include "core/front/Limits.h"
@@ -50,6 +51,7 @@ struct FeedWish
     std::shared_ptr<const messaging::Token> principal{}; ///< see messaging::PageQuery
     std::vector<messaging::TopicFilter> filters{};    ///< same
     bool isLocal = false; ///< the subscription goes on while this node is cut off or far behind
+    std::uint64_t account = 0; ///< Account::number of the subscriber; 0: it has no token
 };
 
 /// Where a subscriber's messages go. May unsubscribe itself or others within any call.
@@ -134,6 +136,14 @@ private:
     };
     using SubscriberPtr = std::shared_ptr<Subscriber>;
     using Time = std::chrono::steady_clock::time_point;
+    /// The large messages that subscribers have not read.
+    struct LargeCopies
+    {
+        std::size_t bytes = 0;
+        std::vector<std::uint64_t> accounts;
+
+        bool admitOneFor(const Subscriber& subscriber) const;
+    };
     /// One order.
     struct Line
     {
@@ -156,7 +166,7 @@ private:
     bool serveFromRing(Subscriber& subscriber);
     bool serveFromDisk(const SubscriberPtr& subscriber);
     bool offer(Subscriber& subscriber, const FeedItem& item);
-    bool hasBuffer() const;
+    LargeCopies largeCopies() const;
     void resumeOneLackingBuffer();
     bool passRemoved(Subscriber& subscriber, std::uint64_t through);
     void confirmEnd();
@@ -174,7 +184,8 @@ private:
     std::unordered_map<Id, SubscriberPtr> subscribers_;
     std::deque<SubscriberPtr> current_; ///< to be served, each once; they read from the ring
     std::deque<SubscriberPtr> behind_;  ///< same; they read from disk
-    std::deque<Id> lackingBuffer_;      ///< their next message is large, and others have too much unread
+    std::deque<SubscriberPtr>
+        lackingBuffer_;                 ///< their next message is large, and others have too much unread
     QTimer bufferCheck_;                ///< runs while there are some
     Id lastId_ = 0;
     std::uint64_t refused_ = 0;
