@@ -30,7 +30,6 @@ public:
         return invalid(tr("the headers are not a JSON object of strings, such as {\"trace\":\"1\"}"));
     }
     static Error badPriority() { return invalid(tr("priority must be a whole number from -9 to 9")); }
-    static QString clamped() { return tr("Priorities above 9 count as 9, and those below -9 as -9."); }
     static QString localTimes()
     {
         return tr("Times without a zone are read in this computer's zone, %1.")
@@ -184,10 +183,9 @@ Result<void> CsvCells::readSeconds(const QString& cell, std::optional<double>& s
 Result<void> CsvCells::readPriority(const QString& cell, std::optional<int>& priority)
 {
     const auto read = sheetNumber(cell, separator_);
-    if (!read || *read != std::floor(*read))
+    if (!read || *read != std::floor(*read) || std::abs(*read) > client::priorityMax)
         return CellText::badPriority();
-    priority = int(std::clamp<double>(*read, -client::priorityMax, client::priorityMax));
-    clamped_ = clamped_ || std::abs(*read) > client::priorityMax;
+    priority = int(*read);
     return {};
 }
 
@@ -196,8 +194,6 @@ QStringList CsvCells::notes() const
     QStringList notes;
     if (localTimes_)
         notes.append(CellText::localTimes());
-    if (clamped_)
-        notes.append(CellText::clamped());
     return notes;
 }
 

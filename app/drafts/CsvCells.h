@@ -70,7 +70,6 @@ private:
     char separator_;
     Origin origin_;
     bool localTimes_ = false; ///< some were read in this computer's zone
-    bool clamped_ = false;    ///< some priorities were out of range
 };
 
 } // namespace dsmsg::drafts

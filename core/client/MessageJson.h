@@ -8,7 +8,7 @@
 
 namespace dsmsg::client {
 
-/// Reads a priority, and clamps it as nodes do. None unless `value` is a whole number.
+/// None unless `value` is a whole number from -9 to 9.
 std::optional<int> priorityOf(const JsonValue& value);
 /// False: `object` is not a message.
 bool readMessage(const JsonObject& object, Message& message);

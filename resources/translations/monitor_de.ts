@@ -1653,10 +1653,6 @@
         <translation>priority muss eine ganze Zahl von -9 bis 9 sein</translation>
     </message>
     <message>
-        <source>Priorities above 9 count as 9, and those below -9 as -9.</source>
-        <translation>Prioritäten über 9 zählen als 9, solche unter -9 als -9.</translation>
-    </message>
-    <message>
         <source>Times without a zone are read in this computer&apos;s zone, %1.</source>
         <translation>Zeiten ohne Zeitzone gelten in der dieses Rechners, %1.</translation>
     </message>

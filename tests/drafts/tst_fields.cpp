@@ -89,7 +89,6 @@ private Q_SLOTS:
             "only if there is also a column payload or payload_json: Key, group, delay.");
         row("other things", "priority,at,content_type,payload\nhigh,home,news,x", ",'payload':'x'",
             "for that field of a message: priority, at, content_type.");
-        row("large priority", "priority,payload\n100,x", ",'priority':9,'payload':'x'", "count as 9");
         row("no name", "payload,\nx,urgent", ",'payload':'x'", "without a name are left out: number 2.");
         row("index", ",recipient,payload\n0,bob,hi", ",'recipient':'bob','payload':'hi'",
             "left out: number 1.");
@@ -131,6 +130,7 @@ private Q_SLOTS:
         row("delay and at", "delay,at,payload\n1,1797566882,x", "not both");
         row("milliseconds", "at,payload\n1797566882696,x", "not milliseconds");
         row("fraction", "priority,payload\n1.5,x", "whole number");
+        row("large priority", "priority,payload\n100,x", "from -9 to 9");
         row("no ttl", "{'ttl':0,'payload':1}", "ttl must be");
         row("ttl before delay", "ttl,delay,payload\n60,60,x", "ttl ends before");
         row("ttl before at", "{'ttl':60,'at':99999999999,'payload':1}", "ttl ends before");
