@@ -139,7 +139,7 @@ void Incoming::take(const QList<client::SendResult>& results)
         waitsForRoom_ = result.code == Code::NoRoom || (waitsForRoom_ && !result.isStored());
         // The outcome Committed does not say whether another message already had the id.
         const bool isAcknowledged = result.outcome == client::SendOutcome::Acknowledged;
-        if ((isAcknowledged && result.differs) || (result.messageAtFault && result.status == 409)) {
+        if ((isAcknowledged && result.differs) || result.isConflict()) {
             refusals_ << QStringLiteral(
                 "the id belongs to another message of the cluster: every message needs its own");
         } else if (isAcknowledged) {

@@ -58,7 +58,7 @@ void forEachMember(std::string_view validObject,
 
 /// The text of a valid string; none when it holds half of a surrogate pair, which no UTF-8 can express.
 std::optional<std::string> decodeString(std::string_view validString);
-/// The text of a JSON number, also of one that was sent in quotes, as many programs do; else empty.
+/// The text of a JSON number, also of one in quotes; else empty.
 std::string_view numberIn(const JsonValue& value);
 /// None when the number is infinite as a double.
 std::optional<double> decodeDouble(std::string_view validNumber);

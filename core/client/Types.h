@@ -156,6 +156,8 @@ struct SendResult
     bool messageAtFault = false;
     int status = 0; ///< Refused: the HTTP status that POST /send gives for it
 
+    /// Refused because a message with other content has this id.
+    bool isConflict() const { return messageAtFault && status == 409; }
     bool isStored() const
     {
         return outcome == SendOutcome::Acknowledged || outcome == SendOutcome::Committed;

@@ -131,7 +131,7 @@ CommandReader::Reply replyBy(client::Client& client, const QString& name)
                                                          const client::SendResult& result) {
             // Another message has the answer's id, so a retry cannot succeed and must not delay
             // the next question.
-            const bool idIsTaken = result.messageAtFault && result.status == 409;
+            const bool idIsTaken = result.isConflict();
             if (idIsTaken)
                 complain(filled("a question gets no answer: %1", printable(result.reason)));
             // Questions of two id spaces can have the same id and the same address.

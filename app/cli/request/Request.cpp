@@ -111,10 +111,7 @@ private:
         send();
     }
 
-    static bool isIdTaken(const client::SendResult& result)
-    {
-        return result.differs || (result.messageAtFault && result.status == 409);
-    }
+    static bool isIdTaken(const client::SendResult& result) { return result.differs || result.isConflict(); }
 
     void send()
     {
