@@ -176,8 +176,7 @@ class SharesTest(LargeTest):
         cls.cluster.close_to_strangers()
         cls.greedy, cls.other = (cls.cluster.token(name, "send:*,consume:*").at_follower
                                  for name in ("greedy", "other"))
-        cls.other.ok("POST", "/in/stored", PICTURE)
-        cls.seq = cls.other.ok("GET", "/find?recipient=stored&limit=1")["messages"][0]["seq"]
+        cls.seq = cls.other.ok("POST", "/in/stored", PICTURE)["seq"]
 
     def test_mqtt_subscribers(self) -> None:
         idle = [self.device(self.follower, token=self.greedy.secret) for _ in range(FITTING + 2)]

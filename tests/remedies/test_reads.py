@@ -119,9 +119,9 @@ class Reads(unittest.TestCase):
 
     def test_a_leader_that_may_have_a_successor_shows_no_queue(self) -> None:
         leader, _ = self.start("--election-timeout-min", "2000", "--election-timeout-max", "2500")
-        Client(leader.url).send("job", "news", msg_id="one")
-        paths = ("/queues", "/queue/news", "/queue/news/jobs", "/queue/news/dead", "/endpoints",
-                 "/cluster/room")
+        Client(leader.url).send("job", "news")
+        paths = ("/queues", "/queue/news", "/queue/news/job?seq=1", "/queue/news/dead",
+                 "/endpoints", "/cluster/room")
         for path in paths:
             self.assertEqual(self.link(leader).ask("GET", path).status, 200, path)
         self.disturb(leader, kind="partition")
