@@ -27,7 +27,8 @@ from mutation_table import MUTATIONS
 
 Trial = tuple[str, str]  # a program, and its suite or its seed
 
-SLOW_SUITES = ("simulator", "flipped_bits")  # left out; the first only runs seeds
+# Left out. The first only runs seeds, and the last needs more memory than a trial has.
+SLOW_SUITES = ("simulator", "flipped_bits", "id_space")
 SEED_TIMEOUT, SUITE_TIMEOUT = 120, 600  # seconds
 MEMORY_BYTES = 4 << 30  # of one trial
 
