@@ -4,7 +4,7 @@
 import { withSeconds } from "./drafts.js";
 import { nameInUrl } from "./errors.js";
 import { newId, newSecret } from "./ids.js";
-import { check, checkOptions, checkSettings, flag, moment, seconds, text } from "./options.js";
+import { check, checkOptions, checkSettings, flag, limitArguments, moment, seconds, text } from "./options.js";
 import { query, whichRule } from "./queues.js";
 
 /** @typedef {import("./index.js").Endpoint} Described */
@@ -74,6 +74,8 @@ export class Endpoint {
         return this.#cluster.request(method, this.#path + rest, { body });
     }
 }
+
+limitArguments(Endpoint, ["status pause resume remove secret", "configure rotate test attempts replay", "", "create"]);
 
 export async function* listEndpoints(cluster, options) {
     checkOptions(options, { prefix: text });

@@ -9,7 +9,7 @@ import { Dead, JobFailed, Postpone, Refused, Result, Retry, Unavailable } from "
 import { draftsIn, isGraph, parallel } from "./graphs.js";
 import { newId, uniqueId } from "./ids.js";
 import { kindOf } from "./json.js";
-import { anything, callback, check, checkOptions, flag, oneOf, orNull, rule, seconds, signal, text, timeout } from "./options.js";
+import { anything, callback, check, checkOptions, flag, limitArguments, oneOf, orNull, rule, seconds, signal, text, timeout } from "./options.js";
 import { asJob } from "./origin.js";
 import { Outbox } from "./outbox.js";
 import { answering, ask } from "./questions.js";
@@ -190,3 +190,6 @@ export class Client {
         if (this.#closed.signal.aborted) throw new Error("the client is closed; create a new client");
     }
 }
+
+// stop() and close() are left out: as listeners they get what the event brings.
+limitArguments(Client, ["", "queues endpoint endpoints", "sendMany sendGraph subscribe inbox queue", "send work workBatches ask answer request"]);

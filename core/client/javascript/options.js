@@ -89,6 +89,23 @@ export function checkOptions(given, rules, owner) {
     }
 }
 
+/**
+ * Lets the methods of a class refuse surplus arguments: purge({state: "dead"}) must not purge every job.
+ * @param {any} type @param {string[]} namesByCount the methods that take 0, 1, ... arguments, separated by spaces
+ */
+export function limitArguments(type, namesByCount) {
+    for (const [most, names] of namesByCount.entries()) {
+        for (const name of names.match(/\w+/g) ?? []) {
+            const method = type.prototype[name];
+            type.prototype[name] = function (...given) {
+                if (given.findLastIndex((value) => value !== undefined) < most) return method.apply(this, given);
+                const taken = ["no arguments", "at most 1 argument"][most] ?? `at most ${most} arguments`;
+                throw new TypeError(`${name}() takes ${taken}; nothing was done`);
+            };
+        }
+    }
+}
+
 /** The numbers among the settings of queues, groups and endpoints. A node would take them in quotes, too. */
 const numberRules = orNull({
     attempts: whole,

@@ -11,6 +11,7 @@ import {
     checkSettings,
     flag,
     id,
+    limitArguments,
     moment,
     oneOf,
     rule,
@@ -242,6 +243,14 @@ export class JobQueue {
         return this.#cluster.request(method, `/queue/${nameInUrl(this.name)}${rest}`, { body });
     }
 }
+
+limitArguments(JobQueue, [
+    "numbers pause resume groups names purge schedules",
+    "configure pauseGroup resumeGroup job predecessors successors runNow rerun cancelAll rerunAll unschedule",
+    "configureGroup jobs wait cancel reschedule revive purgeDead",
+    "",
+    "schedule",
+]);
 
 export async function* listQueues(cluster, options) {
     checkOptions(options, { search: text, sort: text });

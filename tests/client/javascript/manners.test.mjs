@@ -143,6 +143,20 @@ test("a missing name, or a list of names, makes no queue", async () => {
     }
 });
 
+test("no method drops a surplus argument", async () => {
+    const queue = client.queue("surplus");
+    await client.send(1, "surplus");
+    assert.throws(() => queue.purge({ state: "dead" }), /purge\(\) takes no arguments/);
+    assert.throws(() => queue.pauseGroup("a", "b"), /at most 1 argument/);
+    assert.throws(() => client.send(2, "surplus", {}, { delay: 5 }), /at most 3 arguments/);
+    for (const object of [client, queue, client.endpoint("surplus")]) {
+        const names = new Set(Object.getOwnPropertyNames(Object.getPrototypeOf(object)));
+        for (const name of names.difference(new Set(["constructor", "stop", "close"])))
+            assert.throws(() => object[name](1, 2, 3, 4, 5), /nothing was done/, name);
+    }
+    assert.equal(await queue.purge(undefined), 1);
+});
+
 test("a job is done only when its work has run", async () => {
     for (const start of ["work", "workBatches", "answer"]) {
         for (const handler of [{ jobs: 2 }, function* () {}, async function* () {}])
