@@ -38,6 +38,14 @@ void BatchWrites::submit(const Request& request, const Caller& caller, bool isGr
         return sink_.answer(to, refusalResponse(*refusal));
 
     auto& messages = std::get<std::vector<DraftOrRefusal>>(read);
+    const auto lacksId = [](const DraftOrRefusal& message) {
+        const auto* draft = std::get_if<replica::Draft>(&message);
+        return draft != nullptr && draft->msgId.empty();
+    };
+    if (!request.idempotencyKey().empty() && std::ranges::any_of(messages, lacksId))
+        return sink_.answer(
+            to, refusalResponse({400, "Idempotency-Key names one message, so a retry of these would "
+                                      "be stored again; give each message its msg_id"}));
     Group fresh;
     fresh.to = to;
     fresh.query = request.query;

@@ -64,6 +64,13 @@ struct Request
                 return text;
         return {};
     }
+    /// The header Idempotency-Key, without the quotes of a structured string (RFC 8941): many leave them out.
+    std::string_view idempotencyKey() const
+    {
+        const std::string_view key = header("idempotency-key");
+        return key.size() >= 2 && key.starts_with('"') && key.ends_with('"') ? key.substr(1, key.size() - 2)
+                                                                             : key;
+    }
     /// The client prefers a minimal answer (RFC 7240, section 4.2).
     bool prefersMinimal() const { return listHolds(header("prefer"), "return=minimal"); }
     /// The client asks to see all that the cluster had acknowledged before this request.

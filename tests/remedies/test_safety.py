@@ -78,6 +78,18 @@ class Safety(unittest.TestCase):
         self.assertIn("No leader", shown)
         self.assertNotIn("3 of 3 voters work", shown)
 
+    def test_idempotency_key_is_the_id_of_one_message(self):
+        cluster = self.enterContext(Cluster(size=1))
+        link, key = self.link(cluster.nodes[cluster.leader()]), {"Idempotency-Key": '"k9"'}
+        answers = [link.ask("POST", "/send", {"recipient": "a"}, key).body for _ in range(2)]
+        self.assertEqual([(one["msg_id"], one["duplicate"]) for one in answers],
+                         [("k9", False), ("k9", True)])
+        for path in "/send/batch", "/send/graph":
+            named = {"recipient": "a", "msg_id": path}
+            self.assertEqual(link.ask("POST", path, {"messages": [named]}, key).status, 200)
+            refusal = link.ask("POST", path, {"messages": [named, {"recipient": "a"}]}, key)
+            self.assertIn("give each message its msg_id", refusal.reason)
+
     def test_a_voter_that_has_just_frozen_does_not_count(self):
         cluster = self.enterContext(Cluster(*SLOW_ELECTIONS))
         leader = cluster.nodes[cluster.leader()]

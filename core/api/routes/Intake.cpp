@@ -50,13 +50,6 @@ EventName eventNameOf(const Request& request, const HttpLimits& limits)
     return {text(values[0]), text(values[1])};
 }
 
-/// Strips the quotes of a structured header string (RFC 8941), if it has any: many senders leave them out.
-std::string_view withoutQuotes(std::string_view text)
-{
-    return text.size() >= 2 && text.starts_with('"') && text.ends_with('"') ? text.substr(1, text.size() - 2)
-                                                                            : text;
-}
-
 std::optional<Refusal> readIntakeTimes(const Query& query, replica::Draft& draft)
 {
     if (const auto ttl = query.find("ttl")) {
@@ -107,7 +100,7 @@ std::optional<Refusal> readIntake(const Request& request, const Caller& caller, 
     else if (const std::string_view webhook = request.header("webhook-id"); !webhook.empty())
         draft.msgId = webhook;
     else
-        draft.msgId = withoutQuotes(request.header("idempotency-key"));
+        draft.msgId = request.idempotencyKey();
     if (auto refusal = readIntakeTimes(*query, draft))
         return refusal;
     if (!setPriority(draft.priority, parseSeconds(query->find("priority").value_or("0"))))

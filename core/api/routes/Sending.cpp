@@ -57,6 +57,8 @@ void sendMessage(const Request& request, const Caller& caller)
         refusal = readDraft(request.body, DraftForm::Sent, caller.limits(), draft);
     if (refusal)
         return caller.refuse(*refusal);
+    if (draft.msgId.empty())
+        draft.msgId = request.idempotencyKey();
     caller.services.singleWrites.submit(std::move(draft), ack, form, request, caller);
 }
 

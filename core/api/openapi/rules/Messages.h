@@ -11,6 +11,7 @@ inline constexpr std::string_view send = R"rules(
 - An answer of 503 has an `outcome`. `rejected`: not stored. `unknown`: in the log, but not confirmed within
   `--write-timeout`; retry with the same `msg_id`. `committed`: stored on a majority, but not on the larger
   quorum that was asked for.
+- Without `msg_id`, the header `Idempotency-Key` is the id. A batch with that header needs every `msg_id`.
 - An id that belongs to another message gets 409, even after that message was removed. A repeat has the same
   recipient, sender and payload, and the same key, group, priority, job name and unique name. Headers and
   times may differ. With `keep_first`, only the recipient must be the same.
