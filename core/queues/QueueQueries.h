@@ -60,6 +60,7 @@ struct QueueSummary
     FailureStreak failing{};
     std::uint64_t awaiting = 0; ///< the blocked jobs that wait for their predecessors
     std::uint64_t held = 0;     ///< of those, the ones with a predecessor that has ended without success
+    std::uint64_t withheld = 0; ///< see Attendance
     // With ShowQueues::names.
     std::optional<Tally> tally{};
     std::vector<NameSummary> names{};

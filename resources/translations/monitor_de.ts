@@ -12985,6 +12985,22 @@
         <translation>%1 Warteschlangen mit alten Aufträgen</translation>
     </message>
     <message>
+        <source>%1 cancels messages of devices</source>
+        <translation>%1 bricht Nachrichten von Geräten ab</translation>
+    </message>
+    <message>
+        <source>Cancelled: %1. Their MQTT user needs a right that names the topic.</source>
+        <translation>Abgebrochen: %1. Ihr MQTT-Benutzer braucht ein Recht, das das Topic nennt.</translation>
+    </message>
+    <message>
+        <source>1 queue that cancels messages of devices</source>
+        <translation>1 Warteschlange, die Nachrichten von Geräten abbricht</translation>
+    </message>
+    <message>
+        <source>%1 queues that cancel messages of devices</source>
+        <translation>%1 Warteschlangen, die Nachrichten von Geräten abbrechen</translation>
+    </message>
+    <message>
         <source>Devices are refused repeatedly</source>
         <translation>Geräte werden immer wieder abgewiesen</translation>
     </message>

@@ -108,6 +108,13 @@ class ReachTest(UsersTest):
         cancelled = self.root.ok("GET", "/queue/mail/jobs?state=cancelled")["jobs"]
         self.assertIn("give the user a right that names this topic", cancelled[0]["reason"])
 
+        def withheld():
+            return {(one["name"], one["count"])
+                    for one in self.root.at_follower.ok("GET", "/concerns")["concerns"]
+                    if one["kind"] == "withheld_jobs"}
+
+        await_that(lambda: withheld() == {("mail", 1), ("$endpoint/out", 1)})
+
     def test_its_shared_subscription_holds_back_only_what_it_will_get(self):
         self.user("away", "subscribe:#,publish:#", reach="mqtt")
         device = self.log_in("away", lasts=DAY)

@@ -117,6 +117,9 @@ constexpr auto findingWords = std::to_array<FindingWords>({
     {"late_schedules", "hourglass", QT_TRANSLATE_NOOP("WorkFindings", "Schedules of %1 are late"),
      QT_TRANSLATE_NOOP("WorkFindings", "Late schedules: %1."),
      QT_TRANSLATE_NOOP("WorkFindings", "1 queue with late schedules"), QT_TRANSLATE_NOOP("WorkFindings", "%1 queues with late schedules")},
+    {"withheld_jobs", "lock", QT_TRANSLATE_NOOP("WorkFindings", "%1 cancels messages of devices"),
+     QT_TRANSLATE_NOOP("WorkFindings", "Cancelled: %1. Their MQTT user needs a right that names the topic."),
+     QT_TRANSLATE_NOOP("WorkFindings", "1 queue that cancels messages of devices"), QT_TRANSLATE_NOOP("WorkFindings", "%1 queues that cancel messages of devices")},
     {"refused_devices", "lock", QT_TRANSLATE_NOOP("WorkFindings", "Devices are refused repeatedly"), "",
      QT_TRANSLATE_NOOP("WorkFindings", "1 refused device"), QT_TRANSLATE_NOOP("WorkFindings", "%1 refused devices"), true},
     {"denied_devices", "circle-slash", QT_TRANSLATE_NOOP("WorkFindings", "Messages or subscriptions of devices are refused"), "",
@@ -187,8 +190,9 @@ void leadToCause(Concern& concern, const Finding& finding)
     } else {
         lead("queues", "queue", finding.name);
         lead("queues", "state",
-             QLatin1String(finding.kind == u"dead_jobs"   ? "dead"
-                           : finding.kind == u"held_jobs" ? "blocked"
+             QLatin1String(finding.kind == u"dead_jobs"       ? "dead"
+                           : finding.kind == u"held_jobs"     ? "blocked"
+                           : finding.kind == u"withheld_jobs" ? "cancelled"
                            : finding.kind == u"failing_jobs"
                                ? (finding.reason.isEmpty() ? "delayed" : "failed")
                                : ""));

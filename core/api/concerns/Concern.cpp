@@ -76,6 +76,8 @@ constexpr auto concernWords = std::to_array<Concern::Words>({
      "dsmsg queue show NAME lists its workers and blocked keys"},
     {"late_schedules", "warning", "queue", "{name} has {late schedule|late schedules}",
      "the leader's log says whether a token's rate limit, a missing right or a full room delays them"},
+    {"withheld_jobs", "warning", "queue", "{name} has cancelled {message|messages} of devices whose user reaches only MQTT",
+     "give the user a right that names the topic's first level, such as publish:orders/#; dsmsg job list NAME --state cancelled shows the messages"},
     {"refused_devices", "warning", "device", "{MQTT client is|MQTT clients are} refused repeatedly",
      "dsmsg mqtt why shows the clients and reasons"},
     {"denied_devices", "warning", "device", "the messages or subscriptions of {MQTT client|MQTT clients} are refused",

@@ -53,6 +53,7 @@ struct Concern
         GrowingBacklog,
         OldJobs,
         LateSchedules,
+        WithheldJobs,
         RefusedDevices,
         DeniedDevices,
         RejectedMessages,

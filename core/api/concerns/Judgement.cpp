@@ -90,6 +90,8 @@ void judgeQueues(const front::QueueSurvey& survey, std::vector<Concern>& all)
             all.push_back({Trouble::FailingJobs, queue.queue, trend.failures});
         if (queue.lateSchedules > 0)
             all.push_back({Trouble::LateSchedules, queue.queue, queue.lateSchedules});
+        if (queue.withheld > 0)
+            all.push_back({Trouble::WithheldJobs, queue.queue, queue.withheld});
         // The age of the oldest job is checked too: unlike the idle time, it survives an election, and is
         // right for a new queue.
         if (!survey.unattended.contains(queue.queue) || queue.oldestAge < front::WorkSurvey::idleMax) {

@@ -18,6 +18,19 @@ void Attendance::note(const std::string& queue, const std::string& worker, Insta
     }
 }
 
+void Attendance::noteWithheld(const std::string& queue, Instant now)
+{
+    Visits& visits = queues_.try_emplace(queue, Visits{.until = now, .asked = {}}).first->second;
+    visits.withheld = withheld(queue, now) + 1;
+    visits.withheldUntil = now + withheldTime;
+}
+
+std::uint64_t Attendance::withheld(const std::string& queue, Instant now) const
+{
+    const auto known = queues_.find(queue);
+    return known != queues_.end() && now < known->second.withheldUntil ? known->second.withheld : 0;
+}
+
 void Attendance::tidy(const JobLedger& ledger, Instant now)
 {
     const bool hasManyForgotten = queues_.size() > 2 * ledger.all().size() + 64;

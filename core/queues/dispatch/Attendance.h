@@ -16,6 +16,8 @@ class Attendance
 public:
     /// A worker that has not asked for so long is forgotten.
     static constexpr Duration workerTime = std::chrono::minutes(5);
+    /// A withheld job counts until none has followed it for so long.
+    static constexpr Duration withheldTime = std::chrono::minutes(10);
     /// Further workers are served, but not noted. A queue may have `workersGranted` in any case.
     static constexpr std::size_t workersMax = 10'000;
     static constexpr std::size_t workersGranted = 10;
@@ -25,6 +27,8 @@ public:
     {
         Instant until{}; ///< until when a worker was last present; in the future if a take waits
         std::map<std::string, Instant> asked; ///< by worker
+        std::uint64_t withheld = 0;           ///< jobs that no worker got, because of isKeptFromWorkers()
+        Instant withheldUntil{};              ///< until when they count
     };
     using Queues = std::map<std::string, Visits>;
 
@@ -34,9 +38,11 @@ public:
     void note(const std::string& queue, const std::string& worker, Instant now, Duration wait = {});
     /// As note(), for a request that names no worker.
     void note(const std::string& queue, Instant now) { queues_[queue].until = now; }
+    void noteWithheld(const std::string& queue, Instant now);
     /// Drops what it knows of forgotten queues and workers, now and then.
     void tidy(const JobLedger& ledger, Instant now);
     Duration idle(const std::string& queue, Instant now) const;
+    std::uint64_t withheld(const std::string& queue, Instant now) const;
     /// May still have workers that are older than `workerTime`.
     const Queues& all() const { return queues_; }
 

@@ -104,6 +104,7 @@ Result<QueueSummary> QueueInspector::summary(const TrackedQueue& queue, std::siz
     if (queue.oldestDue)
         summary.oldestAge = std::max(time_.stamp - *queue.oldestDue, Duration::zero());
     summary.idle = idle(queue);
+    summary.withheld = attendance_.withheld(queue.name, time_.now);
     const QueueHead* head = queues_.ledger().find(queue.name);
     summary.exists = head != nullptr;
     if (head != nullptr) {
@@ -237,7 +238,8 @@ Result<QueueInspector::Shown<ShowQueues>> QueueInspector::list(const ShowQueues&
         const QueueHead* head = queues_.ledger().find(*name);
         if ((request.idle && !lacksWorkers(queue, *request.idle)) ||
             (request.onlyBusy && !isBusy(queue, head, time_.stamp) &&
-             queues_.schedules().late(*name, time_.stamp) == 0))
+             queues_.schedules().late(*name, time_.stamp) == 0 &&
+             attendance_.withheld(*name, time_.now) == 0))
             continue;
         addTo(report, queue, head);
         if (request.after.empty() || *name > request.after)

@@ -226,6 +226,8 @@ TakenJobs Takes::handOut(Decision& decision, const TakeJobs& request, std::size_
                            .at = batch_.time().stamp,
                            .note = hasExpired ? "its ttl ended before a worker took it" : mqttOnlyReason,
                            .expired = hasExpired});
+            if (!hasExpired)
+                attendance_.noteWithheld(decision.queue(), batch_.time().now);
             continue;
         }
         if (!before && cancelOutdated(decision, next->seq))

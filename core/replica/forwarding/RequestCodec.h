@@ -121,7 +121,7 @@ void parts(auto& io, A<queues::QueueSummary> auto& v)
 {
     record(io, v.queue, v.rule, v.counted, v.ready, v.leased, v.delayed, v.dead, v.blocked, v.oldestAge,
            v.leases, v.keys, v.totals, v.exists, v.idle, later(v.health), v.failedAttempts, v.lateSchedules,
-           v.failing, v.tally, v.names, v.hasMoreNames, v.awaiting, v.held);
+           v.failing, v.tally, v.names, v.hasMoreNames, v.awaiting, v.held, v.withheld);
 }
 
 void parts(auto& io, A<queues::QueueReport> auto& v)

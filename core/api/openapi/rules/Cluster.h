@@ -44,6 +44,8 @@ The answer has the worst 20 concerns of each kind. The leader reports these kind
 - `growing_backlog`: the backlog grew by 10 or more in each half of the last minute.
 - `old_jobs`: a job has been due for 15 minutes. `paused`, a note: jobs wait in a paused queue.
 - `late_schedules`: a tick has been due for 30 s.
+- `withheld_jobs`: in the last 10 minutes, a queue or endpoint has cancelled a device's message because of the
+  `reach` of its user.
 - `failing_endpoint`: an endpoint's last 2 attempts have failed. `disabled_endpoint`: the cluster has paused
   an endpoint.
 - `inbox_behind`: 1000 messages are unread, the oldest for 60 s.
