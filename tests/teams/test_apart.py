@@ -58,6 +58,15 @@ class ReservedNamesTest(UsersTest):
             self.assert_status(sender.ask("POST", "/send", {"recipient": "all"}), status)
             self.assert_status(sender.ask("POST", "/in/all", b"x"), status)
 
+    def test_a_new_hook_locks_out_no_sender_unasked(self):
+        self.root.send("orders", "from the shop")
+        create = ("hook", "create", "pay", "--from", "github", "--secret-file", "-", "--to", "orders")
+        secret = "a secret that is long enough"
+        self.assertIn("--not-exclusive", self.root.dsmsg(*create, stdin=secret, code=2).stderr)
+        self.root.send("orders", "still allowed")
+        self.root.dsmsg(*create, "--yes", stdin=secret, code=0)
+        self.assert_status(self.root.ask("POST", "/send", {"recipient": "orders"}), 403)
+
     def test_an_exclusive_hook_is_the_only_sender_also_beside_earlier_wills_and_schedules(self):
         mortal = self.device(self.root, "mortal", will=("pushes", "forged"))
         self.root.ok("PUT", "/queue/pushes/schedules", {"name": "a", "every": 2})

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // `dsmsg hook`: creates, lists, changes and removes the addresses of sources of webhooks.
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QRegularExpression>
@@ -10,6 +11,7 @@
 #include "app/cli/calls/OneRequest.h"
 #include "app/cli/hook/Hook.h"
 #include "app/cli/hook/HookList.h"
+#include "app/cli/output/Confirm.h"
 #include "app/cli/output/Texts.h"
 #include "app/cli/words/Names.h"
 #include "app/program/WebhookSecrets.h"
@@ -64,6 +66,8 @@ CommandLine commandLine()
         {"url", "URL", "the public URL, if the source signs it and a proxy changes its host or path"},
         {"verify-token", "TEXT", "the token that a source sends when it verifies the URL with a GET"},
         {"overlap", "DURATION", "rotate, set: how long the previous secret stays valid from now (24h)"},
+        {"yes", "",
+         "create: go on without asking, even if the present senders of the recipient are locked out"},
         CommandLine::localOption,
     };
     return CommandLine(page, {options});
@@ -149,6 +153,24 @@ QString inWords(const QJsonObject& hook, const QUrl& node)
     return printable(text);
 }
 
+/// What an exclusive hook would do to the others that send to its recipient.
+Result<Impact> impactOfHook(const CommandLine& line, const QString& recipient)
+{
+    const auto page =
+        lookAhead(line, QStringLiteral("/messages"),
+                  filled("recipient=%1&before=%2&limit=1", encoded(recipient), QString::number(numberMax)));
+    // The request for the hook says better why this token may not make one.
+    if (!page && page.error().kind == Error::Kind::Busy)
+        return page.error();
+    const QJsonValue newest = page ? page->value(u"messages")[0] : QJsonValue();
+    if (!newest.isObject() || newest[u"id_space"].toString().startsWith(u"hook:"))
+        return Impact{{}, Impact::Consent::None};
+    return Impact{
+        printable(filled("%1 has messages from %2. With this hook, nobody else may send there. To allow "
+                         "it, add --not-exclusive; or name another recipient with --to",
+                         recipient, newest[u"sender"].toString()))};
+}
+
 int run(const CommandLine& line)
 {
     const QStringList words = line.positional();
@@ -168,6 +190,9 @@ int run(const CommandLine& line)
     const QString& name = words.at(1);
     client::Call::Request request{Method::Post, QStringLiteral("/cluster/hooks"), {}, {}};
     if (action == u"create") {
+        const auto impact = [&] { return impactOfHook(line, body->value(u"to").toString(name)); };
+        if (const auto code = body->contains(u"exclusive") ? std::nullopt : withoutConsent(line, impact))
+            return *code;
         body->insert(u"name", name);
     } else {
         request.method = action == u"remove" ? Method::Delete : Method::Put;
