@@ -24,7 +24,7 @@ Result<std::string> normaliseUrl(const std::string& text)
     if (!url.isValid() || url.host().isEmpty())
         return bad("it has no valid host.");
     if (url.scheme() != QLatin1String("http"))
-        return bad("only http is supported.");
+        return bad("a node's own address begins with http, also in a cluster with TLS.");
     if (!url.path().isEmpty() && url.path() != QLatin1String("/"))
         return bad("it must not have a path.");
     if (url.hasQuery() || url.hasFragment() || !url.userInfo().isEmpty())

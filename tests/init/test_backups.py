@@ -41,6 +41,14 @@ class Backups(unittest.TestCase):
         self.back_up(1)
         self.assertEqual(self.numbers(), [4])
 
+    def test_a_slip_names_its_cause(self):
+        for words, cause in ((("backup", self.folder), "add --keep N"),
+                             (("backup", "-"), "standard output"),
+                             (("backup", "file", "--profile", ""), "--profile is empty"),
+                             (("queue", "purge", "q", "--dead", "--limit", "1"), "--limit cannot"),
+                             (("queue", "purge", "", "--yes"), "the form is")):
+            self.assertIn(cause, self.cli(*words, code=2).stderr)
+
     def test_a_metric_has_the_time_of_the_last_backup(self):
         def last_backup():
             with urllib.request.urlopen(self.cluster.urls[0] + "/metrics") as answer:

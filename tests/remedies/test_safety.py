@@ -101,6 +101,8 @@ class Safety(unittest.TestCase):
         self.assertEqual(self.link(leader).ask("POST", "/send", {"recipient": "all"}).status, 200)
         refusal = self.link(leader).ask("DELETE", f"/cluster/members?id={healthy.name}")
         self.assertEqual(refusal.status, 409)
+        shown = dsmsg(cluster.folder, "status", "--node", cluster.addresses).stdout
+        self.assertNotIn("3 of 3 voters work", shown)
         frozen.resume()
 
     def test_a_stopping_node_answers_until_it_says_that_it_closes(self):

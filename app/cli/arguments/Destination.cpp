@@ -76,6 +76,8 @@ Result<QByteArray> tokenIn(const QString& path)
 Result<Destination> findDestination(const Named& named)
 {
     using namespace destinationParts;
+    if (named.profile && named.profile->isEmpty())
+        return Error{Error::Kind::Invalid, "--profile is empty; name a profile, or leave the option out"};
     const auto read = readProfile(named.profile.value_or(qEnvironmentVariable("DSMSG_PROFILE")));
     if (!read)
         return read.error();

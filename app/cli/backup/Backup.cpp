@@ -186,6 +186,11 @@ int writeBackup(const CommandLine& line)
     if (line.isSet("warn-after") && line.isSet("local"))
         return line.wrongUsage(u"a backup with --local may be stale, so it cannot count for --warn-after"_s);
     QString path = line.positional().first();
+    if (path == u"-")
+        return line.wrongUsage(
+            u"a backup is verified as a file, so it cannot go to standard output; name a file"_s);
+    if (*keep == 0 && (path.endsWith(u'/') || QFileInfo(path).isDir()))
+        return line.wrongUsage(u"to write into a directory, add --keep N; or name a file"_s);
     BackupSeries series;
     if (*keep != 0) {
         if (path.isEmpty())

@@ -89,13 +89,13 @@ QString redundancyOf(const std::deque<Row>& rows)
             !seen.isEmpty() && (!least || spare(seen) < spare(*least)))
             least = seen;
     }
-    // The others count a member as working for some seconds after it has lost its leader.
-    const auto leaderless = std::ranges::count_if(rows, [](const Row& row) {
-        return row.answered && row.status.leaderId.isEmpty() &&
-               textAt(row.report, "membership") == "member"_L1;
+    // The others count a member as working for some seconds after it has lost its leader, or has frozen.
+    const auto troubled = std::ranges::count_if(rows, [](const Row& row) {
+        if (!row.answered)
+            return !row.refused && !row.status.nodeId.isEmpty();
+        return row.status.leaderId.isEmpty() && textAt(row.report, "membership") == "member"_L1;
     });
-    if (!least || spare(*least) < 0 ||
-        integerAt(*least, "working") + leaderless > integerAt(*least, "voters"))
+    if (!least || spare(*least) < 0 || integerAt(*least, "working") + troubled > integerAt(*least, "voters"))
         return {};
     if (integerAt(*least, "voters") == 1)
         return u"the cluster has one voter, and stops with it"_s;

@@ -69,7 +69,8 @@ QString misfit(const Form& form, const CommandLine& line, const QStringList& ope
         }
     }
     // An unset variable of a script must not turn one rule into the rule of all messages.
-    const bool isEmpty = operands.contains(QString()) && QLatin1String(form.means).endsWith(u'=');
+    const bool isEmpty = QLatin1String(form.means).endsWith(u'=') ? operands.contains(QString())
+                                                                  : operands.indexOf(QString()) == 0;
     if (!isSelected || isEmpty || operands.size() < least || operands.size() > most)
         return filled("the form is: dsmsg %1 %2", line.page().name, form.usage());
     for (const CommandLine::Described& option : line.options()) {
@@ -173,9 +174,11 @@ std::optional<int> rephrase(CommandLine& line, const QString& noun)
         const auto operands = operandsFor(*form, line.positional());
         if (!operands)
             continue;
-        wrong = misfit(*form, line, *operands);
-        if (!wrong.isEmpty())
+        if (const QString why = misfit(*form, line, *operands); !why.isEmpty()) {
+            // An option that a matching form refuses is the cause, whatever the later forms say.
+            wrong = wrong.startsWith(u'-') ? wrong : why;
             continue;
+        }
         if (isComplete) {
             const Noun* named = firstName(command);
             if (named == nullptr || qstrcmp(form->verb, "list") != 0)
