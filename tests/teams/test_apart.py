@@ -60,7 +60,8 @@ class ReservedNamesTest(UsersTest):
 
     def test_a_new_hook_locks_out_no_sender_unasked(self):
         self.root.send("orders", "from the shop")
-        create = ("hook", "create", "pay", "--from", "github", "--secret-file", "-", "--to", "orders")
+        create = ("hook", "create", "pay", "--from", "github", "--secret-file", "-",
+                  "--to", "orders")
         secret = "a secret that is long enough"
         self.assertIn("--not-exclusive", self.root.dsmsg(*create, stdin=secret, code=2).stderr)
         self.root.send("orders", "still allowed")

@@ -98,7 +98,7 @@ export function limitArguments(type, namesByCount) {
         for (const name of names.match(/\w+/g) ?? []) {
             const method = type.prototype[name];
             type.prototype[name] = function (...given) {
-                if (given.findLastIndex((value) => value !== undefined) < most) return method.apply(this, given);
+                if (given.length <= most || given.slice(most).every((value) => value === undefined)) return method.apply(this, given);
                 const taken = ["no arguments", "at most 1 argument"][most] ?? `at most ${most} arguments`;
                 throw new TypeError(`${name}() takes ${taken}; nothing was done`);
             };
