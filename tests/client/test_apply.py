@@ -70,9 +70,12 @@ class ApplyTest(unittest.TestCase):
         site = Site(self)
         hook = ROOT + '[hook.pay]\nfrom = "github"\nsecret = { file = "secrets/pay" }\n'
         for line, expected in (("", True), ("exclusive = false", False), ("", True)):
-            site.apply(hook + line)
+            site.apply(hook + line, "--yes")
             self.assertIs(site.get("/cluster/hooks")["hooks"][0]["exclusive"], expected)
             self.assertEqual("exclusive" in site.dsmsg("export").stdout, not expected)
+        site.apply(hook + "exclusive = false")
+        self.assertIn("locks out", site.apply(hook, code=2).stderr)
+        site.apply(hook + "exclusive = true")
 
     def test_all_mistakes_are_named_with_their_lines_and_nothing_changes(self):
         site = Site(self)

@@ -45,7 +45,7 @@ CommandLine commandLine()
         {"rotate", "", "apply the file's secrets, even if the cluster has since replaced or revoked them"},
         {"prune", "", "also remove everything that is not in the file"},
         {"yes", "",
-         "prune, or remove messages by a rule or the room, without asking; a script needs it for that"},
+         "prune, remove messages by a rule or the room, or lock out senders, without asking; a script needs it for that"},
     };
     return CommandLine(page, {options});
 }
@@ -113,7 +113,7 @@ Impact impactOf(const Steps& steps, const Target& target)
 {
     QStringList removals;
     for (const Step& step : steps) {
-        if (step.prunes || step.losesMessages)
+        if (step.prunes || step.needsConsent)
             removals.append(inWords(step, target));
     }
     return {removals.join(u'\n'), removals.isEmpty() ? Impact::Consent::None : Impact::Consent::Always};

@@ -288,6 +288,10 @@ private:
             return;
         if (body.has("secret"))
             step.note = u"the previous secret stays valid for a day, if the kind of signature allows that"_s;
+        if (step.after.is("exclusive", "true") && !thing.lines.contains(u"exclusive"_s)) {
+            step.note = u"locks out the other senders of its recipient; exclusive = false keeps them"_s;
+            step.needsConsent = true;
+        }
         step.request = requestFor(thing, route, replaces ? thing.settings : body);
         step.prunes = thing.line == 0;
         add(step);
@@ -322,7 +326,7 @@ private:
             const QString removes =
                 target_.ask({filled("%1/preview", kind.create), {}, {}, step.request.body}).at("removes");
             const quint64 count = membersOf(removes).value(u"messages"_s, removes).toULongLong();
-            step.losesMessages = count > 0;
+            step.needsConsent = count > 0;
             if (count > 0)
                 step.note = filled(
                     kind.is("room") ? "removes %1 bytes of messages now" : "removes %1 messages now", count);
