@@ -37,10 +37,11 @@ std::size_t payloadBytes(const std::vector<messaging::StoredMessage>& messages)
 
 } // namespace
 
-PageReader::PageReader(const Caller& caller, Query query)
-    : reader_(caller.reader())
-    , answers_(caller.services.answers)
-    , account_(caller.client.account())
+PageReader::PageReader(messaging::MessageReader& reader, const LongAnswers& answers, Query query,
+                       std::uint64_t account)
+    : reader_(reader)
+    , answers_(answers)
+    , account_(account)
     , query_(std::move(query))
     , left_(std::visit([](const auto& asked) { return asked.limit; }, query_))
 {

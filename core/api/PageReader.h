@@ -7,7 +7,8 @@
 #include <functional>
 #include <variant>
 
-#include "core/api/Caller.h"
+#include "core/api/Failures.h"
+#include "core/api/LongAnswers.h"
 #include "core/base/JsonWriter.h"
 #include "core/base/Result.h"
 #include "core/front/feed/FeedNotices.h"
@@ -31,8 +32,10 @@ class PageReader
 public:
     using Query = std::variant<messaging::PageQuery, messaging::DeliveryQuery>;
 
-    /// The caller's reader outlives this object. It must not move after the first writeMore().
-    PageReader(const Caller& caller, Query query);
+    /// Both references outlive this object. It must not move after the first writeMore(). `account`: see
+    /// LongAnswers::admitLarge().
+    PageReader(messaging::MessageReader& reader, const LongAnswers& answers, Query query,
+               std::uint64_t account = 0);
 
     /// Appends the next elements to the array that `json` has begun in `body`. False: the page is complete.
     Result<bool> writeMore(std::string& body, JsonWriter& json);

@@ -192,7 +192,8 @@ void writePage(const Caller& caller, const MessagesQuery& asked)
     PageReader::Query query = asked.page;
     if (asked.byDelivery)
         query = deliveryQuery(asked.page);
-    const auto answer = std::make_shared<PageAnswer>(PageReader(caller, std::move(query)));
+    const auto answer = std::make_shared<PageAnswer>(
+        PageReader(caller.reader(), caller.services.answers, std::move(query), caller.client.account()));
     caller.services.answers.write(caller.to.connection,
                                   [caller, asked, answer] { return writeMore(caller, asked, *answer); });
 }

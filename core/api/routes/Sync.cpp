@@ -41,7 +41,8 @@ void syncMessages(const Request& request, const Caller& caller)
         return caller.refuse(*refusal);
     const messaging::PageQuery query{
         .after = since, .limit = caller.limits().pageMax, .sender = {}, .recipient = {}};
-    const auto answer = std::make_shared<PageAnswer>(PageReader(caller, query));
+    const auto answer = std::make_shared<PageAnswer>(
+        PageReader(caller.reader(), caller.services.answers, query, caller.client.account()));
     caller.services.answers.write(caller.to.connection, [caller, since, answer] {
         const auto more = answer->page.writeMore(answer->response.body, answer->json);
         if (more && *more)
