@@ -15,25 +15,10 @@ using std::chrono::seconds;
 
 namespace {
 
-/// Node 1 has the votes of all, and its Form entry is still in memory.
-void electFounder(Trio& trio)
-{
-    trio.introduceAll();
-    trio.timeout(1);
-    for (int ballot = 0; ballot < 2; ++ballot) {
-        trio.persist(1);
-        for (const int node : {2, 3}) {
-            trio.deliver(1, node);
-            trio.persist(node);
-            trio.deliver(node, 1);
-        }
-    }
-}
-
 /// Node 3 votes, and crashes before it has an entry.
 void formWithoutNode3(Trio& trio)
 {
-    electFounder(trio);
+    trio.electFounder();
     trio.crash(3);
     trio.settle();
 }
@@ -95,7 +80,7 @@ void ScenariosFormation::aStaleGreetingFormsNoSecondCluster()
 {
     // Nodes 2 and 3 have met node 1 while it was empty, and never hear of its Form entry.
     Trio trio;
-    electFounder(trio);
+    trio.electFounder();
     trio.persist(1);
     for (const int node : {2, 3})
         trio.drop(1, node);
@@ -183,7 +168,7 @@ void ScenariosFormation::aFormEntryThatReachedOneNodeDoesNotBlockFormation()
     // Found by the simulator (seed 36): the holder of the Form entry needs votes of nodes that would not vote
     // because somebody had formed already. They may: their incarnations are named in the entry.
     Trio trio;
-    electFounder(trio);
+    trio.electFounder();
     QCOMPARE(trio.role(1), Role::Leader);
     trio.persist(1); // the Form entry is on node 1's disk, and nowhere else
     for (const int node : {2, 3})

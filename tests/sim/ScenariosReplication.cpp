@@ -393,8 +393,7 @@ void ScenariosReplication::anEmptyFollowerCatchesUp()
 {
     // Found by the simulator (seed 1): a probe at the very beginning of the log was never answered.
     Trio trio;
-    trio.introduce(1, 2);
-    trio.timeout(1);
+    trio.electFounder();
     trio.settle({1, 2});
     QCOMPARE(trio.role(1), Role::Leader);
     trio.introduce(1, 3);

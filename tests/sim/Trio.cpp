@@ -397,6 +397,20 @@ void Trio::form()
     settle();
 }
 
+void Trio::electFounder()
+{
+    introduceAll();
+    timeout(1);
+    for (int ballot = 0; ballot < 2; ++ballot) {
+        persist(1);
+        for (int node = 2; node <= count(); ++node) {
+            deliver(1, node);
+            persist(node);
+            deliver(node, 1);
+        }
+    }
+}
+
 void Trio::elect(int node, std::set<int> nodes)
 {
     for (int other = 1; other <= count(); ++other) {

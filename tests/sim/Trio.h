@@ -115,6 +115,8 @@ public:
     // --- what happens ---
     /// Forms the cluster with node 1 as its leader; everything is settled afterwards.
     void form();
+    /// Node 1 gets the votes of all; its Form entry is still in memory afterwards.
+    void electFounder();
     /// Makes `node` the leader, with the help of `nodes` (all when empty), settled afterwards.
     void elect(int node, std::set<int> nodes = {});
     std::variant<raft::Proposed, raft::Refusal> propose(int node, const std::string& data = "x",

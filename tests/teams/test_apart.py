@@ -120,7 +120,7 @@ class ReachTest(UsersTest):
 
         def withheld():
             return {(one["name"], one["count"])
-                    for one in self.root.at_follower.ok("GET", "/concerns")["concerns"]
+                    for one in self.root.ok("GET", "/concerns")["concerns"]
                     if one["kind"] == "withheld_jobs"}
 
         await_that(lambda: withheld() == {("mail", 1), ("$endpoint/out", 1)})
