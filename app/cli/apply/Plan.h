@@ -23,7 +23,7 @@ struct Step
     QString note{};
     QString newSecretFile{}; ///< gets a new secret, which becomes the member `token` of the request
     bool prunes = false;     ///< the file does not have the thing
-    bool needsConsent = false; ///< it removes messages, or locks out senders
+    bool needsConsent = false;         ///< it removes messages, or locks out senders
     const char* needsRotate = nullptr; ///< why: the step may bring back a secret that has leaked
 };
 
