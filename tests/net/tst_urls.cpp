@@ -48,7 +48,7 @@ private Q_SLOTS:
         };
         row("nothing", "", "host");
         row("only a scheme", "http://", "host");
-        row("another scheme", "https://host:8000", "only http");
+        row("another scheme", "https://host:8000", "begins with http");
         row("a path", "http://host:8000/peer", "path");
         row("a query", "http://host:8000?a=1", "host and port only");
         row("a fragment", "http://host:8000#a", "host and port only");

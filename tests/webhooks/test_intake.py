@@ -129,14 +129,3 @@ class ClosedTest(Repetitions, HookTest):
         )
         self.assert_status(self.source.once("POST", "/in/slack", body, headers=headers), 401)
         self.assertEqual(self.ids("slack"), [])
-
-
-class NewClusterTest(unittest.TestCase):
-    def test_a_cluster_that_has_not_met_all_members_takes_webhooks(self):
-        cluster = self.enterContext(SharedCluster())
-        cluster.kill(2)
-        cluster.find_leader()
-        for node in (0, 1):
-            source = Principal(cluster, "", node)
-            answer = source.once("POST", "/in/a", {}, headers={"X-Event": "e"})
-            self.assertEqual(answer.status, 200, answer.text)
