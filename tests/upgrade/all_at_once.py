@@ -55,15 +55,14 @@ class AllAtOnce(unittest.TestCase):
 
     def test_a_new_cluster_tells_a_node_of_1_0_to_upgrade(self) -> None:
         nodes = self.three_nodes(options.programs)
-        for node in nodes[:2]:
-            node.start()
-        nodes[0].do("POST /send", {"recipient": "jobs"})
         late = nodes[2]
         late.programs = older_programs(RELEASES["1.0"], options.older)
-        late.start()
+        for node in nodes:
+            node.start()
         await_that(lambda: "Upgrade that node" in late.logged(), late.logged)
         self.assertFalse(late.affirms("/readyz"))
         late.restart_with(options.programs)
+        nodes[0].do("POST /send", {"recipient": "jobs"})
         self.assertEqual(len(late.messages()), 1)
 
     def test_a_cluster_goes_on_without_a_forgotten_node_of_1_0(self) -> None:
