@@ -6,7 +6,7 @@ import json
 import unittest
 
 from sources import HookTest, body_of, headers_of
-from teams import Principal, SharedCluster
+from teams import SharedCluster
 
 
 class Repetitions:
