@@ -102,9 +102,9 @@ public:
     bool passOn(std::string head, const net::Acceptor::Destination& destination);
     /// A request was malformed, too large or too slow: it is the last one.
     bool refused() const { return refused_; }
-    /// The bytes of complete answers that the client has not read.
     /// The account of the last request that was carried out.
     std::uint64_t account() const { return owner_.accountOf(lastCredential_); }
+    /// The bytes of complete answers that the client has not read.
     std::size_t heldBytes() const { return heldBytes_ + unsent(); }
     /// Whether the client uses TLS.
     bool secure() const { return origin_.secure; }
