@@ -84,6 +84,10 @@ class Safety(unittest.TestCase):
         answers = [link.ask("POST", "/send", {"recipient": "a"}, key).body for _ in range(2)]
         self.assertEqual([(one["msg_id"], one["duplicate"]) for one in answers],
                          [("k9", False), ("k9", True)])
+        with socket.create_connection(("127.0.0.1", cluster.nodes[0].port)) as raw:
+            raw.sendall(b"POST /send HTTP/1.1\r\nHost: 127.0.0.1\r\nIdempotency-Key: a\xffb\r\n"
+                        b'Connection: close\r\nContent-Length: 17\r\n\r\n{"recipient":"a"}')
+            self.assertIn(b"must be UTF-8", b"".join(iter(lambda: raw.recv(4096), b"")))
         for path in "/send/batch", "/send/graph":
             named = {"recipient": "a", "msg_id": path}
             self.assertEqual(link.ask("POST", path, {"messages": [named]}, key).status, 200)

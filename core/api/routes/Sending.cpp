@@ -57,8 +57,11 @@ void sendMessage(const Request& request, const Caller& caller)
         refusal = readDraft(request.body, DraftForm::Sent, caller.limits(), draft);
     if (refusal)
         return caller.refuse(*refusal);
-    if (draft.msgId.empty())
+    if (draft.msgId.empty()) {
         draft.msgId = request.idempotencyKey();
+        if (!isUtf8(draft.msgId))
+            return caller.refuse({400, "Idempotency-Key must be UTF-8, because it becomes the msg_id"});
+    }
     caller.services.singleWrites.submit(std::move(draft), ack, form, request, caller);
 }
 
