@@ -27,6 +27,7 @@ OpenBatch::OpenBatch(const StateView& machine, QueueState& queues, messaging::Me
 void OpenBatch::begin(const QueueTime& time, LogIndex previous)
 {
     time_ = time;
+    arrivals_.reset();
     if (machine_.applied().index >= previous)
         previous_.clear();
 }
@@ -44,6 +45,9 @@ Decision& OpenBatch::decision(const std::string& queue)
     if (const auto previous = previous_.find(queue); previous != previous_.end()) {
         decision.previous = &previous->second;
         decision.leases = std::max(decision.leases, previous->second.leases);
+    } else if (arrivals_ && head == nullptr) {
+        ++arrivals_->all;
+        ++arrivals_->byClaimant[decision.claimant];
     }
     return decision;
 }
@@ -174,6 +178,31 @@ bool OpenBatch::hasRoom() const
     return used_.changes < messaging::changesMax && used_.noteBytes < noteBytesMax && fits;
 }
 
+OpenBatch::Arrivals& OpenBatch::arrivals() const
+{
+    if (arrivals_)
+        return *arrivals_;
+    Arrivals& counted = arrivals_.emplace();
+    for (const auto* batch : {&previous_, &decisions_}) {
+        for (const auto& [name, decision] : *batch) {
+            if (decision.previous == nullptr && ledger().find(name) == nullptr) {
+                ++counted.all;
+                ++counted.byClaimant[decision.claimant];
+            }
+        }
+    }
+    return counted;
+}
+
+void OpenBatch::setClaimant(Decision& decision, std::string claimant)
+{
+    if (arrivals_ && decision.head == nullptr && decision.previous == nullptr) {
+        --arrivals_->byClaimant[decision.claimant];
+        ++arrivals_->byClaimant[claimant];
+    }
+    decision.claimant = std::move(claimant);
+}
+
 std::optional<Error> OpenBatch::whyNotCreate(const std::string& queue) const
 {
     const JobLedger& ledger = queues_.ledger();
@@ -187,18 +216,15 @@ std::optional<Error> OpenBatch::whyNotCreate(const std::string& queue) const
         return std::nullopt;
 
     const std::string token = ownerName();
-    std::map<std::string_view, std::string_view> arriving; // with their claimants
-    for (const auto* batch : {&previous_, &decisions_}) {
-        for (const auto& [name, decision] : *batch) {
-            if (name != queue && ledger.find(name) == nullptr)
-                arriving.try_emplace(name, decision.claimant);
-        }
+    std::size_t used = ledger.all().size() + arrivals().all;
+    std::size_t own = arrivals().byClaimant[token];
+    const auto earlier = previous_.find(queue);
+    if (const Decision* itself = earlier != previous_.end() ? &earlier->second : lastDecision(queue)) {
+        --used;
+        own -= itself->claimant == token ? 1U : 0U;
     }
-    const std::size_t used = ledger.all().size() + arriving.size();
-    const auto own = std::ranges::count_if(arriving, [&](const auto& one) { return one.second == token; });
     // Clients repeat a request after OverLimit, as a worker should. But a person awaits an endpoint.
-    if (auto why = queues_.owners().refusal(*machine_.access(), token, thing.kind, used,
-                                            static_cast<std::size_t>(own)))
+    if (auto why = queues_.owners().refusal(*machine_.access(), token, thing.kind, used, own))
         return traitsOf(queue).origin == QueueTraits::Origin::Request
                    ? Error{Error::Kind::Forbidden, why->text}
                    : why;
@@ -213,7 +239,7 @@ std::optional<Error> OpenBatch::create(const std::string& queue)
 {
     auto why = whyNotCreate(queue);
     if (!why && ledger().find(queue) == nullptr && !std::exchange(decision(queue).creates, true))
-        decision(queue).claimant = ownerName();
+        setClaimant(decision(queue), ownerName());
     return why;
 }
 
@@ -237,10 +263,10 @@ void OpenBatch::claim(const QueueRequest& request)
     const bool uses =
         std::holds_alternative<TakeJobs>(request) || (schedule != nullptr && schedule->schedule);
     if (decision.head == nullptr || (uses && queues_.owners().lacksUse(thing, ownerName()))) {
-        decision.claimant = ownerName();
+        setClaimant(decision, ownerName());
     } else if (change != nullptr && change->setsFilter()) { // that makes the queue anew
         const std::string keeper = queues_.owners().keeperOf(thing);
-        decision.claimant = keeper.empty() ? ownerName() : keeper;
+        setClaimant(decision, keeper.empty() ? ownerName() : keeper);
     }
 }
 

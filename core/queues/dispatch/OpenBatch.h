@@ -107,6 +107,15 @@ public:
     void setRule(Decision& decision, std::optional<QueueRule> rule);
 
 private:
+    /// The queues that have a decision in this batch or the one before, and are not in the ledger.
+    struct Arrivals
+    {
+        std::size_t all = 0;
+        std::map<std::string, std::size_t> byClaimant;
+    };
+
+    Arrivals& arrivals() const;
+    void setClaimant(Decision& decision, std::string claimant);
     void movePosition(Decision& decision);
 
     const StateView& machine_;
@@ -127,6 +136,8 @@ private:
     /// The decisions of the last batch that had operations. begin() drops them once its entry is applied, so
     /// the applied state never counts them a second time.
     std::map<std::string, Decision> previous_;
+    /// None until whyNotCreate() needs them in this batch.
+    mutable std::optional<Arrivals> arrivals_;
     /// The queues that may have leases from before this object, which `leases_` does not time yet. Only
     /// prepare() takes a queue out, and every take calls it first.
     std::set<std::string> unadopted_;
