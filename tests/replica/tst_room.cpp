@@ -190,6 +190,21 @@ private Q_SLOTS:
         QVERIFY(!cluster.gate && cluster.accounts().bytes() < roomBytes * 9 / 10);
     }
 
+    void aSmallQueueBesideACrowdOfNamesIsNeitherRefusedNorBlamed()
+    {
+        Cluster cluster;
+        cluster.set("mail");
+        cluster.sendNeeded("mail", 2, 4000);
+        for (int name = 0; name < 300; ++name)
+            cluster.sendNeeded("reply." + std::to_string(name), 1, 4000);
+        cluster.trim();
+        QVERIFY(cluster.refuses("reply.7") && cluster.refuses("reply.new") && !cluster.refuses("mail"));
+        QVERIFY(cluster.report().mainHolder == Holder{Holder::Kind::Unclaimed});
+        cluster.sendNeeded("mail", 2, 4000);
+        cluster.trim();
+        QVERIFY(cluster.refuses("mail"));
+    }
+
     void onlyARuleForHistoryReleasesUnclaimedMessages()
     {
         const auto keptUnder = [](const messaging::RetentionRule& rule) {

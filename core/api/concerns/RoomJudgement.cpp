@@ -81,7 +81,15 @@ Concern concernAbout(const messaging::Holder& holder, Concern::Kind kind, std::u
                     std::string(enlargeRoom) + words.remedy};
     if (!name.empty())
         concern.reason += " \"" + name + '"';
-    if (holder.kind == Unclaimed && name.ends_with('*')) // a rule would take the name for a prefix
+    if (holder.name.empty() && words.command != nullptr) {
+        concern.reason = std::string("it is filled by many small accounts, each with ") + words.what;
+        concern.advice =
+            std::string(enlargeRoom) +
+            "see their names in dsmsg room, and start their consumers. If nobody is to read them: "
+            "dsmsg retention set 'PREFIX*' --max-age 1h";
+        if (holder.kind != Unclaimed)
+            concern.advice = std::string(enlargeRoom) + words.remedy + words.command + " NAME";
+    } else if (holder.kind == Unclaimed && name.ends_with('*')) // a rule would take the name for a prefix
         concern.advice = std::string(enlargeRoom) + "start a consumer";
     else if (words.command != nullptr)
         concern.advice += words.command + (name.empty() ? " NAME" : lastArgument(name));

@@ -39,7 +39,7 @@ struct RoomReport
     std::uint64_t refusedAccounts = 0;    ///< also those beyond `largest`
     bool refusesNewNames = false;         ///< recipients without an account are refused
     bool isFullOfIds = false;             ///< all recipients are refused
-    Holder mainHolder{};                  ///< holds the most bytes, over all accounts
+    Holder mainHolder{};                  ///< holds the most bytes, over all accounts; no name: a crowd does
     std::uint64_t mainHeld = 0;           ///< an estimate of those bytes
 };
 

@@ -22,6 +22,18 @@ std::pair<Holder, double> mainOf(const HeldBytes& held)
     return main;
 }
 
+/// As mainOf(), but a holder that is small beside a crowd of one kind is not at fault. The crowd has no name.
+std::pair<Holder, double> mainOrCrowdOf(const HeldBytes& held)
+{
+    constexpr double crowdFactor = 10;
+    HeldBytes byKind;
+    for (const auto& [holder, bytes] : held)
+        byKind[{holder.kind}] += bytes;
+    const auto single = mainOf(held);
+    const auto crowd = mainOf(byKind);
+    return crowd.second > crowdFactor * single.second ? crowd : single;
+}
+
 /// The bytes that an account loses if none keeps history beyond the size `level`.
 std::uint64_t lossAt(std::uint64_t level, const AccountNeed& need)
 {
@@ -142,7 +154,7 @@ RoomReport RoomSurvey::report(const RoomGate* gate) const
     }
     report.refusesNewNames = gate != nullptr && gate->refusesUnlisted;
     report.isFullOfIds = gate != nullptr && gate->isFullOfIds;
-    const auto [holder, bytes] = mainOf(held);
+    const auto [holder, bytes] = mainOrCrowdOf(held);
     report.mainHolder = holder;
     report.mainHeld = static_cast<std::uint64_t>(bytes);
     return report;
