@@ -43,6 +43,7 @@ struct CommandRules
     bool keepsOwners = true; ///< what a token makes is noted in the OwnerLedger, and charged by it
     bool talliesJobs = true; ///< see queues::JobTallies
     bool keepsPurges = true; ///< see queues::PurgeTable
+    bool fixesPurges = true; ///< an owner's Owner::through is set when it leaves
 };
 
 struct Batch

@@ -456,7 +456,7 @@ Result<OrderOutcome> StateMachine::carryOut(const Forgetting& order, AppliedStat
     return OrderOutcome{true};
 }
 
-Result<OrderOutcome> StateMachine::carryOut(const SetToken& order, AppliedState&, AppliedEntry&)
+Result<OrderOutcome> StateMachine::carryOut(const SetToken& order, AppliedState& state, AppliedEntry&)
 {
     if (access_->objection(order))
         return OrderOutcome{};
@@ -469,7 +469,7 @@ Result<OrderOutcome> StateMachine::carryOut(const SetToken& order, AppliedState&
         access_ = changedAccess_ = std::make_shared<Access>(*access_);
     changedAccess_->change(order);
     if (revoked)
-        ownership_.revoked(*revoked);
+        ownership_.revoked(*revoked, state.lastSeq);
     return OrderOutcome{true};
 }
 
@@ -480,7 +480,7 @@ Result<OrderOutcome> StateMachine::carryOut(const Claim& order, AppliedState&, A
 
 Result<OrderOutcome> StateMachine::carryOut(const Departure& order, AppliedState& state, AppliedEntry& out)
 {
-    if (auto why = ownership_.depart(order))
+    if (auto why = ownership_.depart(order, state.lastSeq))
         return OrderOutcome::refused(std::move(*why));
     return order.token.empty() ? OrderOutcome{true}
                                : carryOut(SetToken{order.token, std::nullopt}, state, out);

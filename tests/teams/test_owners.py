@@ -117,7 +117,7 @@ class OwningAndLeavingTest(OwningTest):
         self.assert_status(self.root.ask("DELETE", f"/orphans/{dropped}?purge=true"), 404)
         self.revoke("taker", "?purge=true")
 
-    def test_a_purge_spares_what_others_use_or_name(self):
+    def test_a_purge_spares_the_names_and_queues_of_others_but_no_own_message(self):
         leaver = self.customer("both", "send:foreign,send:watched,read:watched")
         worker = self.cluster.token("everywhere", "consume:*")
         self.cluster.token("watcher", "read:watched")
@@ -128,9 +128,34 @@ class OwningAndLeavingTest(OwningTest):
         for recipient in recipients:
             leaver.send(recipient, f"to-{recipient}")
         self.revoke("both", "?purge=true")
-        self.assertEqual([self.kept(one) for one in recipients], [1, 1, 1, 1, 0])
+        self.assertEqual([self.kept(one) for one in recipients], [0, 0, 1, 1, 0])
         self.assertEqual(self.owned("everywhere"), {"queues": 1, "cursors": 1})
-        self.assertEqual(len(worker.take("both.jobs")), 1)
+        self.root.send("both.jobs", "later")
+        self.assertEqual([job["msg_id"] for job in worker.take("both.jobs", max=9)], ["later"])
+
+    def test_a_purge_awaits_a_running_job_and_takes_the_predecessors_of_graphs(self):
+        leaver, worker = self.customer("graph"), self.cluster.token("shared", "consume:*")
+        leaver.ok("POST", "/send/graph", {"messages": [
+            {"recipient": "graph.parts", "msg_id": "done"},
+            {"recipient": "graph.parts", "msg_id": "running"},
+            {"recipient": "graph.totals", "job": {"after": ["done", "running"]}}]})
+        worker.settle("graph.parts", worker.take("graph.parts"))
+        running = worker.take("graph.parts")
+        self.root.ok("DELETE", "/tokens/graph?purge=true")
+        await_that(lambda: self.kept("graph.parts") == 1)
+        self.assertTrue(self.orphans("graph"))
+        worker.settle("graph.parts", running)
+        await_that(lambda: not self.orphans("graph"))
+        self.assertEqual((self.kept("graph.parts"), self.kept("graph.totals")), (0, 0))
+
+    def test_a_purge_leaves_what_came_after_the_revocation(self):
+        self.furnish(self.customer("former"), "former")
+        self.revoke("former")
+        self.root.send("former.jobs", "for the next owner")
+        self.root.ok("DELETE", f"/orphans/{self.orphans('former')['id']}?purge=true")
+        await_that(lambda: not self.orphans("former"))
+        jobs = self.customer("former").take("former.jobs", max=9)
+        self.assertEqual([job["msg_id"] for job in jobs], ["for the next owner"])
 
     def test_a_purge_lets_no_finished_job_run_again(self):
         shop = self.cluster.token("shop", "send:pay")

@@ -83,7 +83,7 @@ struct Owner
     bool isPurged = false;
     std::uint32_t rate = 0;     ///< of its token, which its schedules keep
     std::vector<Grant> names{}; ///< see namesOf(); with `isPurged`, those whose messages are removed
-    Seq through{};              ///< the last message that a purge removes
+    Seq through{};              ///< the last message that a purge removes: the last before it left
 
     std::uint64_t count(Possession kind) const { return owns[static_cast<std::size_t>(kind)]; }
     /// Its things that count towards the same limit as one of that kind.

@@ -291,7 +291,7 @@ void OwnerLedger::release(const Thing& thing)
     rows_.erase(keyOf(thing));
 }
 
-Owner OwnerLedger::leave(const messaging::Token& token, UnixTime now, bool always)
+Owner OwnerLedger::leave(const messaging::Token& token, UnixTime now, Seq through, bool always)
 {
     Owner leaver = ownerNamed(token.name);
     if (leaver.number == 0 && !always)
@@ -300,6 +300,7 @@ Owner OwnerLedger::leave(const messaging::Token& token, UnixTime now, bool alway
     leaver.number = leaver.number != 0 ? leaver.number : newNumber();
     leaver.name = token.name;
     leaver.left = now;
+    leaver.through = through;
     leaver.work = leaver.ownsNothing() && !always ? Owner::Work::None : Owner::Work::Things;
     leaver.rate = token.limits.rate;
     leaver.names = messaging::namesOf(token);

@@ -62,8 +62,8 @@ public:
     void release(const Thing& thing);
 
     /// Makes a leaver of the owner that had this token, and returns it. With `always`, also if it has
-    /// nothing.
-    Owner leave(const messaging::Token& token, UnixTime now, bool always = false);
+    /// nothing. `through`: see Owner::through.
+    Owner leave(const messaging::Token& token, UnixTime now, Seq through, bool always = false);
     /// The tokens that begin with `prefix`, and own or use something.
     std::vector<std::string> tokensWith(std::string_view prefix) const;
     /// Stores an owner, or erases it if nothing depends on it any more.

@@ -17,6 +17,7 @@ std::string ownerOfEndpoint(const QueueRule& rule)
 void Ownership::beginCommand(const CommandRules& rules, UnixTime stamp)
 {
     keepsOwners_ = rules.keepsOwners;
+    fixesPurges_ = rules.fixesPurges;
     stamp_ = stamp;
     if (!keepsOwners_ || std::exchange(isInStep_, true))
         return;
@@ -95,18 +96,18 @@ void Ownership::dismissOwnersWithoutToken(std::string_view prefix, Token former)
     for (std::string& name : owners_.tokensWith(prefix)) {
         former.name = std::move(name);
         if (former.name != nodeAdministrator && !access_->named(former.name))
-            owners_.leave(former, stamp_);
+            owners_.leave(former, stamp_, {});
     }
 }
 
-void Ownership::revoked(const Token& token)
+void Ownership::revoked(const Token& token, Seq lastSeq)
 {
-    owners_.leave(token, stamp_);
+    owners_.leave(token, stamp_, fixesPurges_ ? lastSeq : Seq());
     if (token.name == anyCertifiedUser)
         dismissOwnersWithoutToken(userPrefix, token);
 }
 
-std::optional<Error> Ownership::depart(const Departure& order)
+std::optional<Error> Ownership::depart(const Departure& order, Seq lastSeq)
 {
     const TokenPtr token = order.token.empty() ? nullptr : access_->named(order.token);
     Owner leaver = order.token.empty() ? owners_.owner(order.number) : Owner();
@@ -133,7 +134,7 @@ std::optional<Error> Ownership::depart(const Departure& order)
 
     if (token) {
         adoptQueuesOf(*token);
-        leaver = owners_.leave(*token, stamp_, true);
+        leaver = owners_.leave(*token, stamp_, fixesPurges_ ? lastSeq : Seq(), true);
     }
     leaver.work = Owner::Work::Things;
     leaver.heir = order.heir;
@@ -203,7 +204,9 @@ Result<void> Ownership::upkeep(const OwnerUpkeep& order, Seq lastSeq, std::vecto
     const bool hasMessages = order.work == Owner::Work::Things && leaver.isPurged && !leaver.names.empty();
     leaver.work = hasMessages ? Owner::Work::Messages : Owner::Work::None;
     leaver.isPurged = hasMessages;
-    leaver.through = lastSeq;
+    // An owner that has left before 2.0 has no extent until it is purged.
+    if (!fixesPurges_ || (hasMessages && !leaver.through))
+        leaver.through = lastSeq;
     owners_.put(leaver);
     return {};
 }

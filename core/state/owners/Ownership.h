@@ -37,9 +37,9 @@ public:
     bool claim(const Claim& order);
 
     /// Call this when the token is gone from `access`.
-    void revoked(const Token& token);
+    void revoked(const Token& token, Seq lastSeq);
     /// Decides what becomes of an owner's things, or says why not. Its token is still to be revoked.
-    std::optional<Error> depart(const Departure& order);
+    std::optional<Error> depart(const Departure& order, Seq lastSeq);
     /// Appends the shared subscriptions that have ended to `changes`.
     Result<void> upkeep(const OwnerUpkeep& order, Seq lastSeq, std::vector<JobChange>& changes);
 
@@ -63,6 +63,7 @@ private:
     BridgeRegistry& bridges_;
     // Of the command being applied.
     bool keepsOwners_ = false;
+    bool fixesPurges_ = false;
     UnixTime stamp_{};
     bool isInStep_ = false; ///< the ledger has been compared with the rest of the state since load()
 };

@@ -27,13 +27,10 @@ Result<RetentionScan::Found> PurgeScan::find(Holders& holders, RemovalQuota quot
     for (const StoredMessage& stored : page->messages) {
         if (stored.seq > leaver.through)
             break;
-        if (!stored.delivery) // it can be removed in a moment
+        const bool isOwn = stored.message.recipient != everybody;
+        if (isOwn && holders.of(stored, {.consumers = false})) // the ordering window or a lease, which end
             return RetentionScan::Found{draft.ranges()};
-        const Hold hold = holders.of(stored, {.room = true});
-        const bool isNeeded =
-            stored.message.recipient == everybody ||
-            (hold && hold.kind != Holder::Kind::Unclaimed && hold.kind != Holder::Kind::Result);
-        if (!isNeeded && !draft.take(stored))
+        if (isOwn && !draft.take(stored))
             break;
         walked_ = draft.empty() ? stored.seq : walked_;
     }

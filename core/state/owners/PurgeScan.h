@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Finds the messages of an owner that is purged: those to its own names (messaging/owners/OwnerNames.h). It
-// passes over what a queue, an inbox or a bridge of somebody else still needs.
+// Finds the messages of an owner that is purged: those to its own names (messaging/owners/OwnerNames.h), up
+// to its revocation. No consumer holds them back, but a worker's lease is awaited.
 #pragma once
 
 #include "core/state/retention/Holders.h"
