@@ -128,7 +128,7 @@ QString meantBy(const QString& name, const QStringList& all)
 {
     for (const QString& known : messageColumns())
         if (known.size() > 3 && name.startsWith(known[0], Qt::CaseInsensitive) &&
-            slips(name.toLower(), known) == 1)
+            slips(name.toLower(), known, 1) == 1)
             return known;
     // In other tables "to" is part of the payload. Here it would be dropped, and the message broadcast.
     const bool isRecipient =

@@ -9,8 +9,8 @@
 
 namespace dsmsg {
 
-/// The edit distance between the two.
-qsizetype slips(const QString& a, const QString& b);
+/// The edit distance between the two, or some number above `most` if it is larger.
+qsizetype slips(const QString& a, const QString& b, qsizetype most);
 
 /// The nearest candidate; empty when none is near enough to be what was meant.
 QString nearest(const QString& typed, const QStringList& candidates);
