@@ -11,7 +11,7 @@
 #include <variant>
 
 #include "app/bridge/Engines.h"
-#include "core/base/PlainText.h"
+#include "app/program/TomlText.h"
 #include "core/client/Endpoints.h"
 
 namespace dsmsg::bridge {
@@ -32,7 +32,7 @@ public:
         if (!file.open(QIODevice::ReadOnly))
             return Error{Error::Kind::Invalid,
                          "cannot read " + path_.toStdString() + ": " + file.errorString().toStdString()};
-        const auto text = plainText(file.readAll().toStdString());
+        const auto text = app::tomlText(file.readAll().toStdString());
         if (!text)
             return Error{Error::Kind::Invalid, path_.toStdString() + ": " + text.error().text};
         try {

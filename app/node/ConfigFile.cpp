@@ -10,7 +10,7 @@
 #include <QFile>
 #include <QFileInfo>
 
-#include "core/base/PlainText.h"
+#include "app/program/TomlText.h"
 
 namespace dsmsg::app {
 
@@ -118,7 +118,7 @@ ConfigFile readConfigFile(const std::string& path)
                                 " cannot be read: correct --config, or the file's permissions");
         return file;
     }
-    const auto text = plainText(source.readAll().toStdString());
+    const auto text = app::tomlText(source.readAll().toStdString());
     if (!text) {
         file.problems.push_back("the configuration file " + path + ": " + text.error().text);
         return file;

@@ -77,6 +77,14 @@ class ApplyTest(unittest.TestCase):
         self.assertIn("locks out", site.apply(hook, code=2).stderr)
         site.apply(hook + "exclusive = true")
 
+    def test_a_key_with_very_many_parts_is_refused(self):
+        site = Site(self)
+        for key in "a." * 200_000 + "a", '"a" . ' * 200_000 + "a":
+            for line in f"{key} = 1", f"[{key}]", f"x = {{b = 1, {key} = 1}}":
+                self.assertIn("line 2 has a key", site.apply("\n" + line, code=2).stderr)
+        text = "a." * 99
+        site.apply(ROOT + f'[schedule.q.a]\nevery = 60\nmessage.payload = "{text}"')
+
     def test_all_mistakes_are_named_with_their_lines_and_nothing_changes(self):
         site = Site(self)
         site.apply(ROOT)

@@ -11,7 +11,7 @@
 #include <QLocale>
 
 #include "app/cli/output/Texts.h"
-#include "core/base/PlainText.h"
+#include "app/program/TomlText.h"
 
 namespace dsmsg::cli {
 
@@ -62,7 +62,7 @@ void convert(const toml::node& node, TomlValue& value)
 
 Result<TomlValue> readToml(const QString& path, const QByteArray& content)
 {
-    const auto text = plainText({content.constData(), std::size_t(content.size())});
+    const auto text = app::tomlText({content.constData(), std::size_t(content.size())});
     if (!text)
         return Error{Error::Kind::Invalid, path.toStdString() + ": " + text.error().text};
     try {
