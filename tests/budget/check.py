@@ -11,7 +11,6 @@ import tomllib
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
-TARGETS = {"first_message": ["dsmsg-node", "dsmsg"], "everything": ["all"]}
 # Timers add instructions to a slow run, and nothing lowers a count, so the least one is the truest.
 RUNS_MAX = {"instructions": 4}
 sys.path.append(str(HERE.parent / "support/python"))
@@ -25,8 +24,7 @@ def counts_of(guard: str, build: Path) -> dict[str, float]:
     if guard == "bytes_written":
         from writes import writes
         return writes(build)
-    from compile_cost import compile_cost
-    return compile_cost(build, TARGETS[guard])
+    raise ValueError(f"nothing counts {guard}")
 
 
 def least_counts(guard: str, budget: dict[str, int], build: Path) -> dict[str, float]:
