@@ -41,13 +41,16 @@ class TestCeleryOutages(CeleryTest):
 
         def add_history():
             topic = f"{self.namespace}.chords/{uuid4()}/filler"
-            self.client.send_many([Draft("x" * 20_000, topic, ttl=3600, from_job=True)])
+            self.client.send_many([Draft("x" * 20_000, topic, from_job=True)])
+            self.client.request("DELETE", "/queue/fillers")
             return topic
 
         def fill_until(condition):
             await_that(lambda: add_history() and condition(), self.logs)
 
         self.client.request("POST", "/cluster/room", {"bytes": 2**20})
+        fillers = {"filter": f"{self.namespace}.chords/+/filler"}
+        self.client.request("PUT", "/queue/fillers", fillers)
         self.start_worker()
         id = self.evaluate("chord([add.s(1, 1), hold.s('go')], echo.s())().id")
         await_that(lambda: parts("values") == 1, self.logs)

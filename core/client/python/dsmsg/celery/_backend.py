@@ -21,7 +21,7 @@ from .._threads import new_queue
 from ._chords import Chord
 from ._follower import Follower
 from ._options import warn_of_backend_settings
-from ._site import AT_ONCE, FOR_EVER, Site, site_at
+from ._site import AT_ONCE, Site, site_at
 from ._url import Url
 
 Meta = dict[str, Any]
@@ -63,7 +63,7 @@ class Backend(KeyValueStoreBackend):
 
     def set(self, key: bytes, value: str | bytes | None) -> None:
         payload = None if value is None else ensure_bytes(value)
-        self.site.send(Draft(payload, self._topic(key), ttl=self.expires or FOR_EVER))
+        self.site.send(Draft(payload, self._topic(key), ttl=self.expires or None))
 
     def delete(self, key: bytes) -> None:
         self.set(key, None)

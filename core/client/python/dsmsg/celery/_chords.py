@@ -5,8 +5,8 @@ The beginning of a chord, its size, each added part and each ended part are mark
 one topic. All workers read them in the same order, so exactly one finds that its part was the last.
 A part that runs twice counts once.
 
-The marks and the values are two series, which a full room keeps until the body is called, for up to
-a week. The parts also carry the size, in the signature of the body, so a chord that waits longer
+The marks and the values are two series, which a full room keeps until the body is called or their
+ttl ends. The parts also carry the size, in the signature of the body, so a chord that waits longer
 behind a backlog needs no mark."""
 
 import math
@@ -21,9 +21,10 @@ from celery.utils.log import get_logger
 from kombu.utils.encoding import ensure_bytes
 
 from .._messages import Draft
-from ._site import DAY, FOR_EVER, Site
+from ._site import DAY, Site
 
 SHORTEST_LIFE = 7 * DAY  #: of a mark; a chord that outlives its first marks would never end
+FOR_EVER = 36_500 * DAY  #: a series needs a ttl
 SIZE = "dsmsg_chord_size"
 SERIES, SERIES_END = "dsmsg.series", "dsmsg.series.end"  #: groups that the room knows
 
@@ -120,8 +121,8 @@ class Chord:
             count.note(mark.seq, *mark.payload)
         if is_new and not count.begun and not count.caller:
             logger.warning(
-                "Chord %r has lost its first parts, and may never call its body. Give the cluster "
-                "more room, or raise result_chord_expires", self._id,
+                "Chord %r has lost its first parts, and may never call its body. Raise "
+                "result_chord_expires", self._id,
             )
 
     def _call_body(self, body: Any, span: tuple[int, int], size: int) -> None:
@@ -143,8 +144,7 @@ class Chord:
                 return list(header.get(timeout=backend.app.conf.result_chord_join_timeout))
         parts = list({part["id"]: part for part in parts}.values())
         if len(parts) < size:
-            advice = "raise result_chord_expires, or give the cluster more room"
-            raise ChordError(f"The first results have expired; {advice}")
+            raise ChordError("The first results have expired; raise result_chord_expires")
         parts.sort(key=lambda part: math.inf if part["index"] is None else part["index"])
         for part in parts:
             if part["state"] in states.EXCEPTION_STATES:

@@ -59,12 +59,11 @@ class Envelope:
             return max(eta.timestamp(), 1) if eta.tzinfo and self.is_task else None
         return None
 
-    def job(self, queue: str, payload: bytes, number: int, longest_wait: float | None) -> Draft:
+    def job(self, queue: str, payload: bytes, number: int) -> Draft:
         """`number` tells the copies for several queues apart."""
         due, ttl = self.due(), self.expiration()
         if not ttl and self.is_transient:
             ttl = DAY
-        ttl = ttl or longest_wait
         if ttl and due:
             ttl += max(0, due - datetime.now().timestamp())
         priority = min(int(self.properties.get("priority") or 0), HIGHEST_PRIORITY)

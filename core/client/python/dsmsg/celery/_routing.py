@@ -13,19 +13,16 @@ from typing import Any
 
 from celery import current_app
 
-from .._clock import monotonic
 from .._errors import Refused, logger
 from .._messages import Draft
 from ._bindings import Binding, Bindings
 from ._declarations import Change, Declarations
 from ._envelope import Envelope
-from ._site import DAY, Site
+from ._site import Site
 
 ATTEMPTS = 20  #: a worker that is killed also uses one of each task that it has prefetched
 KEEP_DONE = 600  #: seconds for which the monitor still shows a task
-LONGEST_WAIT = 14 * DAY  #: in a queue that would keep its done tasks for ever
 BROADCAST_TTL = 300
-SETTINGS_AGE = 300
 UUID = r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"
 
 
@@ -60,7 +57,6 @@ class Router:
         self.bindings = Bindings(site)
         self._site = site
         self._declarations = Declarations(site)
-        self._waits: dict[str, tuple[float, float | None]] = {}
 
     def drafts(self, envelope: Envelope, exchange: str, kind: str | None, key: str) -> list[Draft]:
         """`kind` is None for an exchange that this connection has not declared."""
@@ -73,7 +69,7 @@ class Router:
             )
         payload = envelope.payload(exchange, key)
         drafts = [
-            envelope.job(self._site.queue(queue), payload, number, self._longest_wait(queue))
+            envelope.job(self._site.queue(queue), payload, number)
             for number, queue in enumerate(queues)
         ]
         if exchange and not (is_for_queues and queues):
@@ -84,37 +80,21 @@ class Router:
 
     def prepare(self, queue: str) -> dict[str, Any]:
         """Sets the queue's keep_done, unless it is set. Returns the queue's numbers."""
-        numbers, wait = {}, None
+        numbers = {}
         try:
             numbers = self._site.ask_queue("GET", queue)
             if numbers["settings"]["keep_done"] is None:
-                wait = LONGEST_WAIT
                 if not numbers["exists"]:  # retention spares the jobs of a queue with settings
                     self._set(queue, "attempts", ATTEMPTS)
                 self._set(queue, "keep_done", KEEP_DONE)
-                wait = None
         except Refused as refusal:
-            if refusal.status != 403:
+            if refusal.status != 403:  # then done tasks stay until the room or a rule removes them
                 raise
-        if wait and queue not in self._waits:
-            logger.warning(
-                "the queue has no keep_done setting, and this token may not set it. So "
-                "each task is removed 14 days after it is due, even if it has not run. Ask an "
-                "administrator to run: dsmsg queue set %s --keep-done 10m", self._site.queue(queue),
-            )
-        self._waits[queue] = monotonic(), wait
         return numbers
 
     def _set(self, queue: str, setting: str, value: int) -> None:
         subject, path = f"the setting {setting} of the queue {queue}", self._site.path_of(queue)
         self._declarations.store(Change(subject, "PUT", path, {setting: value}))
-
-    def _longest_wait(self, queue: str) -> float | None:
-        read_at, wait = self._waits.get(queue, (0, None))
-        if wait and monotonic() > read_at + SETTINGS_AGE:
-            self.prepare(queue)
-            return self._waits[queue][1]
-        return wait
 
 
 @cache

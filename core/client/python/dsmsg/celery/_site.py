@@ -37,8 +37,6 @@ from .._reading import messages_of
 from ._url import Url
 
 DAY = 86400
-#: The ttl of what never expires. Without one, the room would hold it as a job without a worker.
-FOR_EVER = 36_500 * DAY
 TIMEOUT = 10  #: seconds
 #: A task that cannot store its result or send its successor would break its chain or chord.
 TASK_TIMEOUT = 600
