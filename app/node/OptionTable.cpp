@@ -40,7 +40,10 @@ void addMqtt(std::vector<OptionSpec>& all)
               }));
     addOption(all, "mqtt-max-backlog", "N", "0",
               "maximum messages waiting for an MQTT session; the oldest are dropped. 0: no limit",
-              whole(0, UINT32_MAX, [](NodeSettings& s, std::uint64_t v) { s.server.mqtt.backlogMax = v; }));
+              whole(0, UINT32_MAX, [](NodeSettings& s, std::uint64_t v) {
+                  s.server.mqtt.backlogMax = v;
+                  s.server.node.sessionsHold = v == 0;
+              }));
     addOption(all, "mqtt-urgent", "FILTER,...", "",
               "topics that overtake the backlog of an MQTT client, such as alarm/#", list(storeUrgent));
     addOption(all, "mqtt-copy-per-id", "", "off",
@@ -210,7 +213,7 @@ void addLimits(std::vector<OptionSpec>& all)
     addOption(all, "retention-interval", "MS", "1000",
               "time between two removals of messages by retention or ttl",
               milliseconds(1, [](NodeSettings& s, Milliseconds v) { s.server.node.retentionInterval = v; }));
-    addOption(all, "room", "SIZE", "none",
+    addOption(all, "room", "SIZE", "auto",
               "the room (storage quota) of a new cluster: a size such as 20G, auto (a quarter of the free "
               "disk space), auto/N if N nodes share the disk, or none; dsmsg room changes it later",
               storeRoom, "auto");

@@ -11,6 +11,8 @@ std::string problemOf(const node::NodeStatus& status)
         return "this node was removed from the cluster";
     if (status.catchUp.snapshot && !status.leaderUrl.empty())
         return status.catchUp.text;
+    if (status.health.stall)
+        return "this node has stopped applying entries; dsmsg status names the cause";
     if (status.membership == node::MembershipStatus::Kind::Joining)
         return node::readRefusal(status.membership);
     if (status.raft.role == raft::Role::Leader && !status.raft.serving)

@@ -15,6 +15,10 @@ namespace {
 constexpr std::size_t sharedMessagesMin = 1024;
 /// A message that is held back for longer is refused.
 constexpr std::chrono::seconds heldMax{5};
+/// The same for a message with copies.
+constexpr std::chrono::seconds slicedMax{30};
+/// The party of the clients without an account. They have one only while they send messages with copies.
+constexpr std::uint64_t anonymousParty = UINT64_MAX;
 constexpr const char* tooManyMessages = "too many messages are waiting on this node; retry later";
 
 std::size_t costOfMessage(std::size_t bytes)
@@ -72,23 +76,41 @@ void SubmissionQueue::submit(replica::Submission&& submission, OutcomeReceiver& 
         return receiver.settled({tag, bytes, rejected(why.empty() ? tooManyMessages : std::move(why))});
     }
     waitingBytes_ += bytes;
-    if (account == nullptr) {
+    if (collected_.empty())
+        fanOut_ = gateway_.fanOut();
+    const std::uint64_t copies = fanOut_ ? fanOut_->copiesOf(submission.draft.recipient) : 0;
+    if (account == nullptr && copies == 0 && (holding_ == 0 || !parties_.contains(anonymousParty))) {
         submission.token = waiting_.add({&receiver, tag, bytes, submission.draft.keepFirst});
         return passOn(std::move(submission));
     }
-
-    const auto now = std::chrono::steady_clock::now();
-    submission.token =
-        waiting_.add({&receiver, tag, bytes, submission.draft.keepFirst, account->number, now});
-    Party& party = parties_[account->number];
+    const Waiting waiting{&receiver,
+                          tag,
+                          bytes,
+                          submission.draft.keepFirst,
+                          account != nullptr ? account->number : anonymousParty,
+                          std::chrono::steady_clock::now(),
+                          copies};
+    submission.token = waiting_.add(Waiting(waiting));
+    Party& party = parties_[waiting.account];
     ++party.messages;
     party.bytes += bytes;
-    if (party.inFlight < share(now) && party.held.empty()) {
-        party.inFlight += costOfMessage(bytes);
+    if (const std::size_t most = share(waiting.since); party.held.empty() && admit(party, waiting, most))
         return passOn(std::move(submission));
-    }
     holding_ += party.held.empty() ? 1U : 0U;
     party.held.push_back(std::move(submission));
+}
+
+/// Beside another party a slice is small, because that party's messages wait behind it.
+bool SubmissionQueue::admit(Party& party, const Waiting& waiting, std::size_t share)
+{
+    const std::uint64_t slice = std::min<std::uint64_t>(share, 4 * messaging::copiesPerEntry);
+    const bool isSliceFull = party.copies > 0 && copies_ + waiting.copies > slice;
+    if (party.inFlight >= share || (waiting.copies > 0 && isSliceFull))
+        return false;
+    party.inFlight += costOfMessage(waiting.bytes);
+    party.copies += waiting.copies;
+    copies_ += waiting.copies;
+    return true;
 }
 
 std::size_t SubmissionQueue::share(FairWindow::Time now)
@@ -114,13 +136,12 @@ void SubmissionQueue::passOnHeld()
     for (auto& [account, party] : parties_) {
         for (; !party.held.empty(); party.held.pop_front()) {
             Waiting& waiting = *waiting_.find(party.held.front().token);
-            if (now - waiting.since >= heldMax) {
+            if (now - waiting.since >= (waiting.copies > 0 ? slicedMax : heldMax)) {
                 overdue.push_back(party.held.front().token);
                 continue;
             }
-            if (party.inFlight >= most)
+            if (!admit(party, waiting, most))
                 break;
-            party.inFlight += costOfMessage(waiting.bytes);
             waiting.since = now;
             passOn(std::move(party.held.front()));
         }
@@ -164,7 +185,10 @@ void SubmissionQueue::receive(const std::vector<replica::Outcome>& outcomes)
     for (const replica::Outcome& outcome : outcomes) {
         if (const Waiting* waiting = waiting_.find(outcome.token);
             waiting != nullptr && waiting->account != 0) {
-            parties_.at(waiting->account).inFlight -= costOfMessage(waiting->bytes);
+            Party& party = parties_.at(waiting->account);
+            party.inFlight -= costOfMessage(waiting->bytes);
+            party.copies -= waiting->copies;
+            copies_ -= waiting->copies;
             window_.answered(costOfMessage(waiting->bytes), waiting->since, now, holding_ > 0);
         }
         settle(outcome.token, outcome.result);

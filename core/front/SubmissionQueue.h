@@ -6,6 +6,7 @@
 // each submission has a receiver, which turns the outcome into its own kind of answer.
 //
 // While several tokens write, each has an even share in flight, and the rest of its messages waits here.
+// Messages that many queues take are passed on in slices, also if their sender is alone.
 #pragma once
 
 #include <QObject>
@@ -69,9 +70,9 @@ private:
         ReplyTag tag;
         std::size_t bytes = 0;
         bool keepsFirst = false;   ///< Draft::keepFirst
-        std::uint64_t account = 0; ///< its number
-        FairWindow::Time
-            since{}; ///< when it was held back, and later when it was passed on; only with an account
+        std::uint64_t account = 0; ///< its number, or that of the clients without one; 0: it is in no party
+        FairWindow::Time since{}; ///< when it was held back, and later when it was passed on; only in a party
+        std::uint64_t copies = 0; ///< see messaging::FanOut
     };
     /// The pending messages of one account.
     struct Party
@@ -79,11 +80,14 @@ private:
         std::size_t messages = 0;
         std::size_t bytes = 0;
         std::size_t inFlight = 0; ///< the cost of its messages that are not held back
+        std::uint64_t copies = 0; ///< of the same messages
         std::deque<replica::Submission> held;
     };
 
     std::string whyNoRoom(std::size_t bytes, const Account* account) const;
     std::size_t share(FairWindow::Time now);
+    /// Counts the message as in flight, unless that would exceed the party's `share` or a slice.
+    bool admit(Party& party, const Waiting& waiting, std::size_t share);
     void passOn(replica::Submission&& submission);
     void passOnHeld();
     void settle(replica::CorrelationId token, const SendResult& result);
@@ -98,6 +102,8 @@ private:
     std::map<std::uint64_t, Party> parties_; ///< by the number of their account
     std::size_t holding_ = 0;                ///< parties with messages that are held back
     FairWindow window_;
+    std::shared_ptr<const messaging::FanOut> fanOut_; ///< as of the beginning of this turn
+    std::uint64_t copies_ = 0;                        ///< in flight, of all parties
     std::uint64_t refused_ = 0;
     std::optional<std::pair<OutcomeReceiver*, std::uint64_t>> refusedOwner_; ///< last refused in this turn
 };

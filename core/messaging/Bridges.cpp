@@ -34,12 +34,12 @@ Bridge updated(Bridge before, Bridge report)
 
 } // namespace
 
-bool Bridge::needs(Seq seq, std::string_view recipient) const
+bool Bridge::needs(std::string_view to, std::optional<std::string_view> from) const
 {
-    const auto reaches = [recipient](const std::string& names) {
-        return Grant{Act::Read, names}.reaches(recipient, {});
-    };
-    return needed && outgoing && seq > through && (holds.empty() || std::ranges::any_of(holds, reaches));
+    const auto reaches = [to](const std::string& names) { return Grant{Act::Read, names}.reaches(to, {}); };
+    const bool isSelected = (recipient.empty() || recipient == to) && (!filter || filter->matches(to)) &&
+                            (sender.empty() || sender == from.value_or(sender));
+    return needed && outgoing && isSelected && (holds.empty() || std::ranges::any_of(holds, reaches));
 }
 
 bool BridgeRegistry::owns(const StatePart& part)

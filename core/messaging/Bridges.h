@@ -18,6 +18,7 @@
 #include "core/base/Result.h"
 #include "core/messaging/StatePart.h"
 #include "core/messaging/records/Record.h"
+#include "core/messaging/topics/TopicFilter.h"
 
 namespace dsmsg::messaging {
 
@@ -43,9 +44,13 @@ struct Bridge
     std::uint64_t lost = 0;   ///< messages that will never be moved; kept until an operator accepts the loss
     std::string loss{};       ///< the latest loss, in words
     bool acceptsLoss = false; ///< only in a command, which then just clears `lost` and `loss`
+    // What an outgoing bridge selects. An empty one of these selects all.
+    std::string recipient{};
+    std::optional<TopicFilter> filter{};
+    std::string sender{};
 
-    /// Whether retention must keep this message for the bridge.
-    bool needs(Seq seq, std::string_view recipient) const;
+    /// Whether such a message must be kept until the bridge has passed it. No `from`: any sender.
+    bool needs(std::string_view to, std::optional<std::string_view> from) const;
 
     /// Whether progress is measured by `through` instead of `waiting`. The engines of webhooks use queues.
     bool hasPosition() const { return outgoing && engine != "webhook" && engine != "endpoints"; }

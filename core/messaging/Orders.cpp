@@ -428,6 +428,8 @@ Need needOf(const Order& order)
         return needOfOwners;
     const auto* steps = std::get_if<SessionSteps>(&order);
     const auto* upkeep = std::get_if<SessionUpkeep>(&order);
+    if (steps != nullptr && steps->lacksRoom)
+        return {Release::V2_0, "no_room"};
     if (steps != nullptr && std::ranges::any_of(steps->steps, &Step::lacksRoom))
         return {Release::V1_2, "no_room"};
     if (hasLongFilter(order))

@@ -166,6 +166,7 @@ struct RemovedMessage
     std::uint64_t bytes = 0; ///< contentBytes()
     std::optional<UnixTime> idNeededUntil{}; ///< set if the message has Properties::briefId
     bool isOwed = false;                     ///< see isOwedToSessions()
+    std::uint32_t keyBytes = 0;
     bool operator==(const RemovedMessage&) const = default;
 };
 

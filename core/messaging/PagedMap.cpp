@@ -137,11 +137,11 @@ PagedMap::Nodes::iterator PagedMap::nodeOf(std::string_view key) const
     // The first seven bytes name the space, the queue and the list. The lists of a queue get different
     // fingers.
     const std::uint64_t list = key.size() >= sizeof list ? loadBigEndian(key.data()) >> 8 : 0;
-    std::optional<Nodes::iterator>& finger = fingers_[(list + 11 * (list >> 8)) % fingers_.size()];
-    const auto node = finger && !isBefore(key, (*finger)->first) && isBefore(key, (*finger)->second.end)
-                          ? *finger
-                          : search(key);
-    finger = node;
+    Finger& finger = fingers_[(list + 11 * (list >> 8)) % fingerCount];
+    if (finger.generation != generation_ || isBefore(key, finger.node->first) ||
+        !isBefore(key, finger.node->second.end))
+        finger = {search(key), generation_};
+    const auto node = finger.node;
     node->second.used = ++uses_;
     return node;
 }
@@ -177,7 +177,10 @@ PagedMap::Nodes::iterator PagedMap::load(std::string_view key) const
         node = {std::string(key) + '\0', {}, {}};
     }
     grown_ += node.entries.size() + nodeOverheadBytes;
-    return nodes_.try_emplace(std::move(leaf->first), std::move(node)).first;
+    const auto [loaded, isNew] = nodes_.try_emplace(std::move(leaf->first), std::move(node));
+    if (isNew)
+        loaded->second.measured = sizeOf(loaded);
+    return loaded;
 }
 
 /// Shrinks the cache to its limit by dropping the least recently used leaves. Unwritten leaves stay.
@@ -186,7 +189,7 @@ void PagedMap::evict() const
     if (grown_ <= sizes_.cacheBytes / 4)
         return;
     grown_ = 0;
-    fingers_ = {};
+    ++generation_;
     std::vector<Nodes::iterator> clean;
     for (auto node = nodes_.begin(); node != nodes_.end(); ++node) {
         if (!node->second.dirty)
@@ -231,6 +234,49 @@ void PagedMap::touch(Nodes::iterator node)
 {
     if (!std::exchange(node->second.dirty, true))
         dirty_.push_back(node);
+    if (!std::exchange(node->second.resized, true))
+        resized_.push_back(node);
+}
+
+std::size_t PagedMap::sizeOf(Nodes::const_iterator node) const
+{
+    constexpr std::size_t rowBytes = 48;
+    const auto& [first, leaf] = *node;
+    if (leaf.entries.empty() || first >= measuredBefore_)
+        return 0;
+    // The store has the first key twice more, in its indexes. Its pages are about four fifths full, but a row
+    // above half a page shares its page with no other.
+    constexpr std::size_t pageBytes = 4096;
+    const std::size_t row = leaf.entries.size() + leaf.end.size() + first.size() + rowBytes;
+    return std::max(row * 5 / 4, row > pageBytes / 2 ? pageBytes * 3 / 4 : 0) + first.size() * 5 / 2;
+}
+
+void PagedMap::remeasure(Nodes::iterator node) const
+{
+    const std::size_t size = sizeOf(node);
+    leafSizes_.resize(node->first, std::exchange(node->second.measured, size), size);
+}
+
+const LeafSizes& PagedMap::leafSizes() const
+{
+    for (const Nodes::iterator node : resized_) {
+        node->second.resized = false;
+        remeasure(node);
+    }
+    resized_.clear();
+    return leafSizes_;
+}
+
+void PagedMap::measure(std::size_t& budget)
+{
+    constexpr std::size_t workOfLeaf = 16;
+    for (; budget > 0 && !failure_ && measuredBefore_ != spaceEnd(space_);
+         budget -= std::min(budget, workOfLeaf)) {
+        evict();
+        const auto node = nodeOf(measuredBefore_.empty() ? spaceBegin(space_) : measuredBefore_);
+        measuredBefore_ = node->second.end;
+        remeasure(node);
+    }
 }
 
 void PagedMap::put(std::string_view key, std::string_view value)
@@ -298,7 +344,10 @@ void PagedMap::absorbNext(Nodes::iterator node)
         absorbed_.push_back(next->first);
     if (right.dirty)
         std::erase(dirty_, next);
-    fingers_ = {};
+    if (right.resized)
+        std::erase(resized_, next);
+    leafSizes_.resize(next->first, right.measured, 0);
+    ++generation_;
     nodes_.erase(next);
 }
 
@@ -320,6 +369,7 @@ Result<void> PagedMap::write()
 
 void PagedMap::committed()
 {
+    leafSizes(); // before a leaf can leave the cache
     for (const Nodes::iterator node : dirty_) {
         node->second.dirty = false;
         node->second.stored = true;
@@ -330,9 +380,12 @@ void PagedMap::committed()
 
 void PagedMap::reset()
 {
+    resized_.clear();
+    leafSizes_ = {};
+    measuredBefore_.clear();
     dirty_.clear();
     absorbed_.clear();
-    fingers_ = {};
+    ++generation_;
     nodes_.clear();
     grown_ = 0;
     failure_.reset();

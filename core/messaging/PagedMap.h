@@ -7,13 +7,13 @@
 // Changes stay in memory until write(). After a failed read the map seems empty there, and health() says why.
 #pragma once
 
-#include <array>
 #include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "core/messaging/LeafSizes.h"
 #include "core/messaging/Store.h"
 
 namespace dsmsg::messaging {
@@ -51,6 +51,11 @@ public:
     Result<void> health() const { return failure_ ? Result<void>(*failure_) : Result<void>(); }
     /// Reports a value that cannot be read.
     void damaged() const;
+    /// What the leaves take, or will take when they are written. Too little until measure() has ended.
+    const LeafSizes& leafSizes() const;
+    /// Reads leaves from before reset() for leafSizes(), and subtracts the work from `budget`.
+    void measure(std::size_t& budget);
+
     /// Whether the unwritten changes are large enough for a transaction of their own.
     bool isOverdue() const { return dirty_.size() * sizes_.leafBytes > sizes_.cacheBytes / 4; }
     /// Writes the changes, within a transaction. They count as unwritten until committed().
@@ -71,6 +76,8 @@ private:
         std::uint64_t used = 0;
         bool dirty = false;
         bool stored = false;          ///< the store has a leaf with its first key
+        bool resized = false;         ///< it is in `resized_`
+        std::size_t measured = 0;     ///< its part of `leafSizes_`
         mutable std::size_t hint = 0; ///< the last result of lowerBound()
 
         Item at(std::size_t index) const;
@@ -81,12 +88,21 @@ private:
         bool parse();
     };
     using Nodes = std::map<std::string, Node, std::less<>>;
+    static constexpr std::size_t fingerCount = 1024; ///< a message may go to hundreds of queues
+    struct Finger
+    {
+        Nodes::iterator node;
+        std::uint64_t generation = 0; ///< `node` is valid only in that one
+    };
 
     Nodes::iterator nodeOf(std::string_view key) const;
     Nodes::iterator search(std::string_view key) const;
     Nodes::iterator load(std::string_view key) const;
     void evict() const;
     void touch(Nodes::iterator node);
+    /// What the leaf is to count in `leafSizes_`.
+    std::size_t sizeOf(Nodes::const_iterator node) const;
+    void remeasure(Nodes::iterator node) const;
     void split(Nodes::iterator node, std::size_t inserted);
     void absorbNext(Nodes::iterator node);
 
@@ -95,11 +111,15 @@ private:
     const Sizes sizes_;
     mutable Nodes nodes_; ///< by their first keys
     /// The node last used for each key prefix: most accesses walk along a few lists.
-    mutable std::array<std::optional<Nodes::iterator>, 32> fingers_{};
+    mutable std::vector<Finger> fingers_ = std::vector<Finger>(fingerCount);
+    mutable std::uint64_t generation_ = 1; ///< rises whenever a node is dropped
     mutable std::uint64_t uses_ = 0;
     mutable std::size_t grown_ = 0; ///< bytes that were added to the cache since the last eviction
     mutable std::optional<Error> failure_;
     std::vector<Nodes::iterator> dirty_;
+    mutable LeafSizes leafSizes_;
+    mutable std::vector<Nodes::iterator> resized_; ///< the dirty leaves that `leafSizes_` is behind on
+    std::string measuredBefore_;                   ///< `leafSizes_` has the leaves that begin before this key
     std::vector<std::string> absorbed_; ///< leaves that are to be removed from the store
     std::string entry_;                 ///< a scratch buffer
 };

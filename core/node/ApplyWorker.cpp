@@ -84,7 +84,8 @@ Result<ApplyReport> ApplyWorker::openState(const LostTail& lostTail)
     state_ = std::make_unique<replica::State>(*store_, *reader_,
                                               queues::QueueLimits{.pages = {},
                                                                   .removalBytes = brake_.sliceBytes(),
-                                                                  .shared = settings_.sharedLimits},
+                                                                  .shared = settings_.sharedLimits,
+                                                                  .sessionsHold = settings_.sessionsHold},
                                               settings_.answerBudget, &directory_.tail());
     if (auto loaded = state_->load(); !loaded)
         return loaded.error();

@@ -63,6 +63,7 @@ public:
         Milliseconds scrubInterval{};
         std::shared_ptr<AnswerBudget> answerBudget;
         messaging::SharedLimits sharedLimits = messaging::usualSharedLimits();
+        bool sessionsHold = true;
     };
 
     ApplyWorker(const storage::DataDirectory& directory, Settings settings, Callbacks callbacks);

@@ -18,6 +18,15 @@ struct MemberHealth
     std::uint64_t quorum = 0;    ///< its configured quorum; 0: unknown
 };
 
+/// The apply thread has not come back from one piece of work.
+struct Stall
+{
+    Duration lasts{};
+    std::uint64_t entries = 0;  ///< that are committed, and wait
+    std::uint64_t messages = 0; ///< of the largest request among them; 0: unknown
+    std::string token{};        ///< of that request; empty: it had none
+};
+
 struct ClusterHealth
 {
     ClusterId cluster{};
@@ -29,6 +38,7 @@ struct ClusterHealth
     std::string whyNoLeader{};   ///< empty: there is one, or an election may still bring one
     std::string foreignCaller{}; ///< see net::PeerHub
     std::string disagreement{};  ///< between the states of the nodes; empty: there is none
+    std::optional<Stall> stall{};
 };
 
 } // namespace dsmsg::node

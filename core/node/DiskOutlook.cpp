@@ -123,8 +123,8 @@ void advise(DiskOutlook& outlook, const messaging::KeptMessages& kept, const Kee
         outlook.command = "dsmsg queue list";
     } else if (rule.bytes > 0 && kept.bytes / 2 > rule.bytes) {
         outlook.advice =
-            "Messages take most of the space, although the rule allows fewer: unsettled jobs, or a bridge "
-            "with needed = true, hold them. To see the queues: ";
+            "Messages take most of the space, although the rule allows fewer: unsettled jobs, or a bridge, "
+            "hold them. To see the queues: ";
         outlook.command = "dsmsg queue list";
     } else {
         adviseAboutHistory(outlook, keeping, spare);

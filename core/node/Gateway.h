@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "core/base/AnswerBudget.h"
+#include "core/messaging/topics/FanOut.h"
 #include "core/node/Requests.h"
 #include "core/node/UnstoredInbox.h"
 #include "core/replica/TokenKnowledge.h"
@@ -54,6 +55,8 @@ public:
     {
         return std::make_shared<const messaging::Access>();
     }
+    /// As far as this node has applied the log; null: no queue has a filter. Any thread.
+    virtual std::shared_ptr<const messaging::FanOut> fanOut() const { return {}; }
     /// Whether access() is up to date with the cluster. Any thread.
     virtual replica::TokenKnowledge tokenKnowledge() const { return replica::TokenKnowledge::Current; }
     /// The receiver is called in the front's thread when access() or tokenKnowledge() has changed.

@@ -54,13 +54,13 @@ public:
     /// Reports the free space now and each second from now on, and checks what is stored, a stretch at a
     /// time.
     void startWatching();
+    void checkSpace();
     void close();
 
 private:
     void commitPending();
     void watch();
     void scrub();
-    void checkSpace();
     void maintain();
     void tidyUp(const Result<void>& done);
     void fail(const Error& error);

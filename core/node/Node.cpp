@@ -123,10 +123,11 @@ void Node::startThread(QThread& thread, const char* name)
     apply_ = std::make_unique<ApplyWorker>(
         *directory_,
         ApplyWorker::Settings{options_.diskReserveBytes, options_.scrubInterval, answerBudget_,
-                              options_.sharedLimits},
+                              options_.sharedLimits, options_.sessionsHold},
         ApplyWorker::Callbacks{
             [this, toDriver](ApplyReport report) {
                 access_.set(report.access);
+                access_.set(report.fanOut);
                 seqs_.follow(report.state);
                 toDriver([report = std::move(report)](RaftDriver& driver) { driver.applied(report); });
             },
@@ -174,6 +175,7 @@ void Node::startThread(QThread& thread, const char* name)
         warnOfNamesakes(*directory_);
     restored->applied = applied->state.index;
     access_.set(applied->access);
+    access_.set(applied->fanOut);
     seqs_.follow(applied->state);
 
     raft::Identity identity{directory_->server(), options_.id, options_.advertiseUrl, options_.peerUrls,

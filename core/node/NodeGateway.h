@@ -31,6 +31,7 @@ public:
     void submit(std::vector<replica::Submission> submissions) override;
     void setProgressReceiver(std::function<void(Progress)> receiver) override;
     std::shared_ptr<const messaging::Access> access() const override { return access_.tokens(); }
+    std::shared_ptr<const messaging::FanOut> fanOut() const override { return access_.fanOut(); }
     replica::TokenKnowledge tokenKnowledge() const override { return access_.knowledge(); }
     void setAccessReceiver(std::function<void()> receiver) override;
     void stateRead() override;

@@ -40,6 +40,7 @@ struct NodeOptions : replica::Settings
     /// After a failed TLS handshake, other machines are called in the clear. Whoever can break a handshake
     /// then reads secrets, so --tls optional must be given by name.
     bool fallsBackToClear = false;
+    bool sessionsHold = true; ///< see queues::QueueLimits
     net::PeerHub::Timings peers;
     Milliseconds scrubInterval{1000}; ///< in which about 1 MB of each database is checked
 };

@@ -212,6 +212,12 @@ void RaftDriver::logRead(const raft::LogReadRequest& request, std::vector<raft::
 void RaftDriver::applied(const ApplyReport& report)
 {
     reusableInState_ = report.reusableBytes;
+    // Jobs can fill the reserve between two timed checks, while the log hardly grows.
+    rowBytes_ = std::min(rowBytes_, report.rowBytes);
+    if (report.rowBytes - rowBytes_ > options_.diskReserveBytes / 16) {
+        rowBytes_ = report.rowBytes;
+        QMetaObject::invokeMethod(workers_.log, &LogWorker::checkSpace, Qt::QueuedConnection);
+    }
     replica_.applied(report);
     reporter_.applied(report);
 }
@@ -224,6 +230,7 @@ void RaftDriver::diskSpace(DiskLook look)
     look.largestExtra = stateLook_.extras.largest;
     reporter_.diskIs(look, stateLook_.keeping);
     replica_.spaceIs({look.free, look.reusableInLog, reusableInState_});
+    reporter_.stateAsked();
     // The state frees pages after a removal, and gives them back later. There may be no applied entry whose
     // report would show that.
     inApply([this](ApplyWorker& apply) {
@@ -233,6 +240,7 @@ void RaftDriver::diskSpace(DiskLook look)
                 stateLook_ = found;
                 reusableInState_ = found.reusableBytes;
                 reporter_.stocksAre(found.stocks);
+                reporter_.stateAnswered();
             },
             Qt::QueuedConnection);
     });

@@ -164,6 +164,8 @@ private:
     SharedAccess& access_;
     const std::shared_ptr<UnstoredInbox> unstored_ = std::make_shared<UnstoredInbox>();
     std::uint64_t reusableInState_ = 0; ///< bytes
+    std::uint64_t rowBytes_ =
+        0; ///< the fewest since the last check of the space that their growth has caused
     StateLook stateLook_;               ///< as of a moment ago
     std::atomic<bool> silent_ = false;  ///< simulates a killed process; see silence()
 };

@@ -46,6 +46,9 @@ public:
     void backedUp() { disk_.lastBackup = clock_.wall(); }
     void diskIs(const DiskLook& look, const Keeping& keeping);
     void stocksAre(const Stocks& stocks) { stocks_ = stocks; }
+    /// The apply thread is asked about once a second. While it owes an answer, it stands still.
+    void stateAsked() { askedAt_ = std::min(askedAt_, clock_.now()); }
+    void stateAnswered() { askedAt_ = Instant::max(); }
     /// The storage failed.
     void failed(const std::string& why);
     void faultsChanged(std::vector<ActiveFault> active);
@@ -68,6 +71,7 @@ private:
     MemberHealth healthOf(const raft::Member& member, const raft::Status& status,
                           std::span<const net::PeerLinkStatus> links) const;
     ClusterHealth health(const raft::Status& status) const;
+    std::optional<Stall> stall() const;
     std::string slowLinks() const; ///< advice on slow links; empty when they are fast enough
     std::string explain(const raft::Status& status) const;
     std::string explainWaiting(const raft::Status& status) const;
@@ -90,6 +94,7 @@ private:
     std::vector<RecentDelivery> recent_;
     std::size_t held_ = 0;       ///< messages that wait for their delivery
     Duration slowLinksLogged_{}; ///< the round trip in the last warning
+    Instant askedAt_ = Instant::max(); ///< see stateAsked()
     Instant leaderSeen_;         ///< when a leader was last seen; initially, when this node started
     std::optional<ServerId>
         acknowledges_; ///< the sender of the message being processed, if it is an acknowledgement

@@ -89,6 +89,16 @@ MemberHealth Reporter::healthOf(const raft::Member& member, const raft::Status& 
     return health;
 }
 
+std::optional<Stall> Reporter::stall() const
+{
+    const Instant now = clock_.now();
+    if (askedAt_ > now || now - askedAt_ < options_.writeTimeout || replica_.stopped())
+        return std::nullopt;
+    const replica::Workload::Load load = replica_.workload().heaviest(replica_.applyThrough());
+    return Stall{now - askedAt_, replica_.applyThrough() - replica_.applied().index, load.messages,
+                 load.token ? load.token->name : std::string()};
+}
+
 ClusterHealth Reporter::health(const raft::Status& status) const
 {
     const raft::Configuration& members = status.configuration;
@@ -96,7 +106,8 @@ ClusterHealth Reporter::health(const raft::Status& status) const
                          .syncs = replica_.core().anySyncs(),
                          .isRemoved = status.removed || replica_.leadership().removed(),
                          .foreignCaller = hub_.foreignCaller(),
-                         .disagreement = replica_.divergence().unsettled()};
+                         .disagreement = replica_.divergence().unsettled(),
+                         .stall = stall()};
     if (health.isRemoved || replica_.stopped())
         return health;
     if (!status.leader && clock_.now() - leaderSeen_ >= silenceMax())

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The tokens of a node and whether they are current, for its front. The apply thread sets the tokens before
-// it tells of the messages that it has applied with them, so that a revoked token gets none of those.
+// What the front admits by: the tokens of a node, whether they are current, and the fan-out. The apply thread
+// sets the tokens before it tells of the messages that it has applied with them, so that a revoked token gets
+// none of those.
 #pragma once
 
 #include <functional>
@@ -10,6 +11,7 @@
 #include <utility>
 
 #include "core/messaging/Access.h"
+#include "core/messaging/topics/FanOut.h"
 #include "core/replica/TokenKnowledge.h"
 
 namespace dsmsg::node {
@@ -22,6 +24,13 @@ public:
 
     Tokens tokens() const { return get(tokens_); }
     replica::TokenKnowledge knowledge() const { return get(knowledge_); }
+    std::shared_ptr<const messaging::FanOut> fanOut() const { return get(fanOut_); }
+
+    void set(const std::shared_ptr<const messaging::FanOut>& fanOut)
+    {
+        const std::lock_guard lock(mutex_);
+        fanOut_ = fanOut;
+    }
     void set(const Tokens& tokens) { change(tokens_, tokens); }
     void set(replica::TokenKnowledge knowledge) { change(knowledge_, knowledge); }
 
@@ -56,6 +65,7 @@ private:
     mutable std::mutex mutex_;
     Tokens tokens_ = std::make_shared<const messaging::Access>();
     replica::TokenKnowledge knowledge_ = replica::TokenKnowledge::Awaited;
+    std::shared_ptr<const messaging::FanOut> fanOut_;
     std::function<void()> changed_;
 };
 

@@ -31,4 +31,5 @@ dsmsg_layer(queues WITHOUT_MOC
           state/compat/LegacyQueues.cpp state/compat/LegacyQueues.h
           dispatch/JobSearch.cpp dispatch/JobSearch.h dispatch/QueueFigures.cpp
           dispatch/QueueRemoval.cpp dispatch/QueueRemoval.h state/JobEnds.cpp state/PurgeTable.cpp state/PurgeTable.h
+          state/FormerConsumers.cpp state/FormerConsumers.h
   DEPENDS dsmsg_base dsmsg_messaging)

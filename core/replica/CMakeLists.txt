@@ -11,7 +11,7 @@ dsmsg_layer(replica WITHOUT_MOC HEADERS dsmsg_precompiled_gateway
           Stamping.cpp Stamping.h State.cpp State.h Submission.h TimeStatus.h Timekeeper.cpp Timekeeper.h TokenKnowledge.h TokenWatch.cpp
           TokenOwners.cpp
           TokenWatch.h Tokens.cpp Tokens.h Writes.cpp Writes.h
-          Backups.cpp Backups.h FirstRoom.cpp FirstRoom.h
+          Backups.cpp Backups.h FirstRoom.cpp FirstRoom.h Workload.h
           compat/RecordPlaces.h
           forwarding/Codec.h forwarding/Forwarding.cpp forwarding/Forwarding.h forwarding/LeaderRequest.cpp forwarding/LeaderRequest.h
           forwarding/PeerMessage.cpp forwarding/PeerMessage.h forwarding/RequestCodec.h forwarding/RequestForwarding.cpp forwarding/RequestForwarding.h

@@ -56,7 +56,7 @@ Replica::~Replica() = default;
     , orders_(
           engine_, leadership_, settings_,
           [this](const messaging::AppliedEntry& entry, Duration took) { writes_.countStored(entry, took); })
-    , screening_(engine_, quotas_)
+    , screening_(engine_, quotas_, workload_)
     , clocks_(engine_, time_)
     , members_(engine_, leadership_, clock, settings_)
     , forwarding_(engine_, leadership_, identity_.server, settings_.writeTimeout, Random(seed ^ 5).next() / 2,

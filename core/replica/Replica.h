@@ -123,6 +123,7 @@ public:
     const Sessions& sessions() const { return sessions_; }
     const std::shared_ptr<const messaging::RoomReport>& room() const { return roomWatch_.report(); }
     const QuotaGate& quotas() const { return quotas_; }
+    const Workload& workload() const { return workload_; }
     Timekeeper& time() { return time_; }
     const Timekeeper& time() const { return time_; }
     bool stopped() const { return engine_.stopped(); }
@@ -134,7 +135,7 @@ private:
         return std::tie(leadership_, firstRoom_, orders_, screening_, roomWatch_, clocks_, members_,
                         forwarding_, writes_, inboxes_, reads_, retention_, deliveries_, compaction_,
                         divergence_, tokens_, tokenWatch_, bridges_, queues_, graphs_, sessions_, serving_,
-                        requestForwarding_, catchUp_, backups_);
+                        requestForwarding_, catchUp_, backups_, workload_);
     }
     template <class Call>
     void each(const Call& call)
@@ -154,6 +155,7 @@ private:
     FirstRoom firstRoom_;
     Orders orders_;
     QuotaGate quotas_;
+    Workload workload_;
     Screening screening_;
     RoomWatch roomWatch_{engine_, leadership_, screening_};
     Clocks clocks_;

@@ -5,7 +5,7 @@ namespace dsmsg::replica {
 
 void RoomWatch::seen(const RoomLook& look)
 {
-    screening_.setRoomGate(look.gate);
+    screening_.follow(look);
     report_ = look.report;
 }
 

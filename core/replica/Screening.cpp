@@ -8,11 +8,27 @@
 #include "core/messaging/ReservedNames.h"
 #include "core/replica/Levels.h"
 
+#include <ranges>
+
 namespace dsmsg::replica {
 
 void Screening::applied(const StateReport& report)
 {
     access_ = report.access;
+    fanOut_ = report.fanOut;
+}
+
+void Screening::noteLoad(std::span<const Submission> submissions) const
+{
+    workload_.noteSmallRequest();
+    const auto isSameClient = [](const Submission& one, const Submission& next) {
+        return &*one.credential.secretHash == &*next.credential.secretHash ||
+               *one.credential.secretHash == *next.credential.secretHash;
+    };
+    for (const auto run : submissions | std::views::chunk_by(isSameClient)) {
+        if (run.size() > 1)
+            workload_.note(principalOf(run.front().credential), run.size());
+    }
 }
 
 std::function<std::string(std::string_view, std::size_t)> Screening::copyOfGates() const
@@ -108,8 +124,9 @@ std::optional<SendResult> Screening::refusal(const Submission& submission, UnixT
     if (submission.draft.hasPredecessors())
         return Denied{Denied::Cause::Invalid,
                       "this message cannot wait for others; send it by POST /send/graph"};
-    std::string why = whyNoRoom(submission.draft.recipient);
-    if (why.empty() || submission.draft.fromJob)
+    const Draft& draft = submission.draft;
+    std::string why = draft.fromJob ? whyNoRoomForWorker(draft.recipient) : whyNoRoom(draft.recipient);
+    if (why.empty())
         return std::nullopt;
     // Only the state knows the ids, so the repeat of a stored message is refused as well.
     why += ". Keep the msg_id when you repeat it: an earlier attempt may be stored";

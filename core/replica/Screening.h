@@ -11,6 +11,7 @@
 #include "core/replica/Engine.h"
 #include "core/replica/Part.h"
 #include "core/replica/QuotaGate.h"
+#include "core/replica/Workload.h"
 #include "core/replica/forwarding/LeaderRequest.h"
 
 namespace dsmsg::replica {
@@ -18,14 +19,24 @@ namespace dsmsg::replica {
 class Screening final : public Part
 {
 public:
-    Screening(const Engine& engine, QuotaGate& quotas)
+    Screening(const Engine& engine, QuotaGate& quotas, Workload& workload)
         : engine_(engine)
         , quotas_(quotas)
+        , workload_(workload)
     {
     }
 
-    /// Null: the room refuses nobody.
-    void setRoomGate(std::shared_ptr<const messaging::RoomGate> gate) { roomGate_ = std::move(gate); }
+    void follow(const RoomLook& look)
+    {
+        roomGate_ = look.gate;
+        isFullOfSessions_ = look.isFullOfSessions;
+    }
+    bool isFullOfSessions() const { return isFullOfSessions_; }
+    /// As whyNoRoom(), for a message that a worker sends from inside a job.
+    std::string whyNoRoomForWorker(std::string_view recipient) const
+    {
+        return roomGate_ && roomGate_->isOverrun ? roomGate_->refusal(recipient) : std::string();
+    }
     /// Why there is no room for a message to `recipient`; empty: there is.
     std::string whyNoRoom(std::string_view recipient) const
     {
@@ -41,8 +52,17 @@ public:
         if (!quotas_.empty())
             quotas_.accepted(draft.recipient, messaging::contentBytes(draft));
     }
+    /// See messaging::FanOut.
+    std::uint64_t copiesOf(std::string_view recipient) const
+    {
+        return fanOut_ ? fanOut_->copiesOf(recipient) : 0;
+    }
+    Workload& workload() const { return workload_; }
+    /// Workload::note() for the longest run of one client among `submissions`.
+    void noteLoad(std::span<const Submission> submissions) const;
     /// whyNoRoom() and charge() in one, on a copy of the gates, for another thread.
     std::function<std::string(std::string_view recipient, std::size_t bytes)> copyOfGates() const;
+    messaging::TokenPtr tokenNamed(const std::string& name) const { return access_->named(name); }
     /// Whether Draft::fromJob counts for this client.
     bool isWorker(const messaging::Credential& credential) const;
     /// The answer to a submission that arrives at `now` and is not taken; none: it is taken.
@@ -69,7 +89,10 @@ private:
 
     const Engine& engine_;
     QuotaGate& quotas_;
-    std::shared_ptr<const messaging::RoomGate> roomGate_;
+    Workload& workload_;
+    std::shared_ptr<const messaging::RoomGate> roomGate_; ///< null: the room refuses nobody
+    bool isFullOfSessions_ = false;
+    std::shared_ptr<const messaging::FanOut> fanOut_;
     std::shared_ptr<const messaging::Access> access_ = std::make_shared<const messaging::Access>();
 };
 

@@ -86,6 +86,8 @@ StateReport State::report() const
     report.access = machine_.access();
     report.bridges = machine_.bridges().all();
     report.backup = machine_.backup();
+    report.fanOut = machine_.queues().ledger().fanOut();
+    report.rowBytes = machine_.queues().rowBytes();
 
     return report;
 }
@@ -99,8 +101,9 @@ Result<std::vector<Foreseen>> State::admit(const std::vector<messaging::IdHash>&
 Result<messaging::RetentionScan::Found> State::findRemovals(messaging::Holders& holders, UnixTime now,
                                                             Duration mqttKeep, UnixTime stamp)
 {
-    const auto quota =
+    auto quota =
         messaging::RemovalQuota::after(std::exchange(arrivedMessages_, 0), std::exchange(arrivedBytes_, 0));
+    quota.fanOut = machine_.queues().ledger().fanOut().get();
     const auto search = [&](std::size_t cause) -> Result<messaging::RetentionScan::Found> {
         switch (cause) {
         case 0:
@@ -144,16 +147,25 @@ Result<State::Removals> State::removals(UnixTime now, Duration mqttKeep, UnixTim
         return committed.error();
     if (auto counted = machine_.accounts().upkeep(reader_, machine_.queues().limits().slice); !counted)
         return counted.error();
-    messaging::Holders holders(machine_, reader_, *rules, now);
+    const messaging::Room& room = machine_.room();
+    if (room.isSet() && usedOfRoom(machine_) >= room.percent(messaging::RoomReport::watchedPercent)) {
+        // Until all sessions are read, any message may be owed to one, and its senders would be refused.
+        if (machine_.sessions().outlook().counts.filters > 0 && !machine_.sessions().sessionHolds().read())
+            return Removals{{{}, true}, machine_.applied().index, {}, scan_.quotas(*rules)};
+        if (auto charged = shares_.chargeIfDue(); !charged)
+            return charged.error();
+    }
+    messaging::Holders holders(machine_, reader_, now);
     auto found = findRemovals(holders, now, mqttKeep, stamp);
     if (!found)
         return found.error();
     std::optional<RoomLook> look;
-    if (nextCause_ == 0 && machine_.room().isSet()) {
+    if (nextCause_ == 0 && room.isSet()) {
         if (auto sampled = survey_.sampleNext(holders, now); !sampled)
             return sampled.error();
         look = {room_.gate(),
-                std::make_shared<const messaging::RoomReport>(survey_.report(room_.gate().get()))};
+                std::make_shared<const messaging::RoomReport>(survey_.report(room_.gate().get())),
+                machine_.sessions().rows().bytes() >= room.percent(messaging::sessionsPercent)};
     }
     if (auto health = holders.health() ? machine_.queues().health() : holders.health(); !health)
         return health.error();
@@ -170,10 +182,9 @@ Result<State::Removals> State::removals(UnixTime now, Duration mqttKeep, UnixTim
 
 Result<messaging::RoomReport> State::showRoom(const messaging::Room& previewed, UnixTime now)
 {
-    const auto rules = store_.rules();
-    if (!rules)
-        return rules.error();
-    messaging::Holders holders(machine_, reader_, *rules, now);
+    if (auto charged = shares_.charge(); !charged)
+        return charged.error();
+    messaging::Holders holders(machine_, reader_, now);
     if (auto sampled = survey_.sampleAll(holders, now); !sampled)
         return sampled.error();
     if (previewed.isSet())
@@ -190,7 +201,7 @@ Result<messaging::RetentionEffect> State::continuePreview()
 {
     if (!preview_)
         return Error{Error::Kind::Busy, "the leader has changed; try again"};
-    messaging::Holders holders(machine_, reader_, {}, preview_->time());
+    messaging::Holders holders(machine_, reader_, preview_->time());
     if (const auto stepped = preview_->step(holders); !stepped)
         return stepped.error();
     if (!holders.health())

@@ -19,6 +19,7 @@
 #include "core/state/retention/ForgettingScan.h"
 #include "core/state/retention/RetentionPreview.h"
 #include "core/state/retention/RetentionScan.h"
+#include "core/state/room/QueueShares.h"
 #include "core/state/room/RoomScan.h"
 #include "core/state/room/RoomSurvey.h"
 #include "core/state/snapshots/SnapshotSource.h"
@@ -48,6 +49,8 @@ struct StateReport
     std::shared_ptr<const messaging::BridgeRegistry::Bridges> bridges =
         std::make_shared<const messaging::BridgeRegistry::Bridges>();
     messaging::BackupNote backup{};
+    std::shared_ptr<const messaging::FanOut> fanOut{}; ///< null: no queue has a filter
+    std::uint64_t rowBytes = 0;                        ///< of the rows of queues and sessions
 };
 
 /// What a search for history has found out.
@@ -55,6 +58,7 @@ struct RoomLook
 {
     std::shared_ptr<const messaging::RoomGate> gate;
     std::shared_ptr<const messaging::RoomReport> report;
+    bool isFullOfSessions = false; ///< see messaging::SessionSteps::lacksRoom
 };
 
 class State
@@ -139,6 +143,7 @@ private:
     messaging::DoneScan done_;
     messaging::AgeScan aged_;
     messaging::PurgeScan purged_{machine_.queues().owners(), reader_};
+    messaging::QueueShares shares_{machine_, reader_};
     messaging::RoomScan room_{machine_, reader_};
     messaging::RoomSurvey survey_{machine_, reader_};
     messaging::ForgettingScan forgetting_;

@@ -41,6 +41,7 @@ void Writes::submit(std::vector<Submission> submissions)
     const messaging::Correction ofOwnTime = correctionOf({}, time_); // shared by all, like receiveTs
     const std::optional<Unavailable> diskFull = leadership_.lackOfRoom(raft::Cost::Grows);
     std::vector<Outcome> refused;
+    screening_.noteLoad(submissions);
     for (Submission& submission : submissions) {
         if (submission.draft.fromJob && !screening_.isWorker(submission.credential))
             submission.draft.fromJob = false;

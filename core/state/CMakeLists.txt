@@ -12,7 +12,8 @@ dsmsg_layer(state WITHOUT_MOC
           room/Account.cpp room/Account.h room/AccountTrim.cpp room/AccountTrim.h room/RoomAccountRows.cpp room/RoomAccounts.cpp
           room/RoomAccounts.h room/RoomPolicy.cpp room/RoomPolicy.h room/RoomPart.h room/RoomScan.cpp room/RoomScan.h room/RoomSurvey.cpp room/RoomSurvey.h
           sessions/Retained.cpp sessions/Retained.h sessions/SessionRows.cpp sessions/SessionRows.h sessions/SessionState.cpp
-          sessions/SessionOwners.cpp
+          room/QueueShares.cpp room/QueueShares.h
+          sessions/SessionHolds.cpp sessions/SessionHolds.h sessions/SessionOwners.cpp
           sessions/SessionState.h sessions/RemovedTopics.cpp sessions/RemovedTopics.h
           sessions/compat/CoveredQueues.cpp sessions/compat/CoveredQueues.h
           snapshots/RecentRemovals.cpp snapshots/RecentRemovals.h snapshots/Snapshot.cpp snapshots/Snapshot.h snapshots/SnapshotBuilder.cpp

@@ -10,7 +10,7 @@ void Cursors::load(const std::vector<StatePart>& parts)
     filtered_.clear();
     for (const StatePart& part : parts) {
         if (part.key.starts_with(inboxFilterMark))
-            filtered_.insert(part.key.substr(inboxFilterMark.size()));
+            filtered_.emplace(part.key.substr(inboxFilterMark.size()), part.value);
     }
 }
 
@@ -62,6 +62,11 @@ Result<OrderOutcome> Cursors::carryOut(const SetCursor& order, const Context& co
 
 Result<void> Cursors::remove(const std::string& inbox)
 {
+    const auto cursor = store_.findCursor(inbox);
+    if (!cursor)
+        return cursor.error();
+    if (!filtered_.contains(inbox)) // what it has not read waits for the next consumer of that name
+        former_.add({inbox, false, {}, cursor->value_or(Seq())});
     owners_.release({Possession::Cursor, inbox});
     const Result<void> removed = store_.removeCursors(inbox);
     return removed ? setFilter(inbox, std::nullopt) : removed;
@@ -86,9 +91,12 @@ Result<OrderOutcome> Cursors::place(const InboxCursor& cursor, bool isNew, const
 
 Result<void> Cursors::setFilter(const std::string& inbox, const std::optional<TopicFilter>& filter)
 {
+    const auto before = filtered_.extract(inbox);
+    if (before && (!filter || filter->text() != before.mapped()))
+        former_.add({before.mapped(), true, {}, Seq(UINT64_MAX)});
     if (filter)
-        filtered_.insert(inbox);
-    else if (filtered_.erase(inbox) == 0)
+        filtered_.emplace(inbox, filter->text());
+    else if (!before)
         return {};
     return store_.setPart({std::string(inboxFilterMark) + inbox, filter ? filter->text() : std::string()});
 }

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "core/messaging/Store.h"
+#include "core/queues/state/FormerConsumers.h"
 #include "core/queues/state/OwnerLedger.h"
 
 namespace dsmsg::messaging {
@@ -13,10 +14,11 @@ namespace dsmsg::messaging {
 class Cursors
 {
 public:
-    /// Both arguments outlive this. It writes only while the store has a transaction open.
-    Cursors(Store& store, queues::OwnerLedger& owners)
+    /// All arguments outlive this. It writes only while the store has a transaction open.
+    Cursors(Store& store, queues::OwnerLedger& owners, queues::FormerConsumers& former)
         : store_(store)
         , owners_(owners)
+        , former_(former)
     {
     }
 
@@ -40,7 +42,8 @@ private:
 
     Store& store_;
     queues::OwnerLedger& owners_;
-    std::set<std::string> filtered_;
+    queues::FormerConsumers& former_;
+    std::map<std::string, std::string> filtered_; ///< the filter of each inbox that has one
 };
 
 } // namespace dsmsg::messaging

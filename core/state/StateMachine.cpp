@@ -255,6 +255,7 @@ Result<void> StateMachine::applyBatch(TailEntry& added, AppliedState& state, App
     out.stamp = batch->stamp;
     if (auto begun = beginCommand(*batch); !begun)
         return begun;
+    queues_.formerConsumers().beginCommand(state, batch->rules.keepsOwed);
     const auto effect = applySessions(*batch, state, out);
     order_.advance(watermarkOf(entry.data), state.delivery);
     Result<void> done = addMessages(*batch, effect ? &*effect : nullptr, added, state, out);
@@ -332,7 +333,7 @@ Result<void> StateMachine::addMessages(const Batch& batch, const SessionState::E
         order_.add({message.orderTs(), state.lastSeq}, state.delivery);
         ++state.kept.messages;
         state.kept.bytes += contentBytes(message);
-        accounts_.added(message.recipient, state.lastSeq, contentBytes(message));
+        accounts_.added(message.recipient, state.lastSeq, contentBytes(message) + message.key.size());
         queues_.added(message, state.lastSeq);
         if (!message.job.empty() && queues_.takeName(message, state.lastSeq, batch.orders, out.jobs))
             successors.push_back(position);
@@ -349,6 +350,10 @@ Result<void> StateMachine::addMessages(const Batch& batch, const SessionState::E
     }
     for (const std::size_t position : successors)
         queues_.link(read->messages, out.messages, position);
+    for (std::size_t position = 0; queues_.options().wasUsed() && position < messages.size(); ++position) {
+        if (!read->messages[position].job.empty() && !out.messages[position].duplicate)
+            accounts_.addedOptions(read->messages[position].recipient, out.messages[position].seq);
+    }
     return {};
 }
 

@@ -154,7 +154,7 @@ private:
     SessionState sessions_{queues_};
     RoomAccounts accounts_{queues_};
     BridgeRegistry bridges_;
-    Cursors cursors_{store_, queues_.owners()};
+    Cursors cursors_{store_, queues_.owners(), queues_.formerConsumers()};
     Ownership ownership_{store_, access_, queues_, sessions_, cursors_, bridges_};
     Room room_;
     BackupNote backup_;

@@ -57,7 +57,8 @@ std::optional<SessionState::Effect> StateMachine::applySessions(const Batch& bat
                                         batch.rules.checksShares,
                                         batch.rules.sparesWills,
                                         room().isSet(),
-                                        batch.rules.keepsOwners};
+                                        batch.rules.keepsOwners,
+                                        batch.rules.keepsOwed};
     std::optional<SessionState::Effect> effect;
     if (const auto* steps = std::get_if<SessionSteps>(&batch.orders.front()))
         effect = sessions_.apply(*steps, context);

@@ -134,6 +134,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} stopped writing"
           description: "Its disk failed. Until it restarts on a working disk, the node serves only reads and is in no quorum."
+      - alert: DsmsgNodeStalled
+        expr: max without (severity, kind, name) (dsmsg_concern{kind="stalled_node"})
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has stopped applying entries"
+          description: "The node is not ready. dsmsg status names the cause."
       - alert: DsmsgSlowDisk
         expr: histogram_quantile(0.99, rate(dsmsg_fsync_seconds_bucket[5m])) > 0.25
         for: 5m
@@ -205,7 +212,7 @@ groups:
         expr: >-
           max without (severity) (dsmsg:concern{severity!="note",
             kind!~"inbox_behind|dead_jobs|old_jobs|refusing_hook|stuck_bridge|set_aside|lost_messages|stopped_backups",
-            kind!~"no_quorum|no_leader|damaged_node|failed_storage|other_cluster|no_redundancy|low_redundancy|silent_member",
+            kind!~"no_quorum|no_leader|damaged_node|failed_storage|stalled_node|other_cluster|no_redundancy|low_redundancy|silent_member",
             kind!~"removed_node|differing_mode|differing_quorum|filling_disk|near_limit|full_room|held_room|ids_in_room|small_disk"})
         for: 5m
         labels: {severity: warning}

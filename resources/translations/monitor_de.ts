@@ -208,8 +208,16 @@
         <translation>Etwa %1 werden bis zu einer Woche aufbewahrt.</translation>
     </message>
     <message>
-        <source>About %1 is kept, mostly for a first consumer. A retention rule for this name releases it.</source>
-        <translation>Etwa %1 werden aufbewahrt, vor allem für einen ersten Abnehmer. Eine Aufbewahrungsregel für diesen Namen gibt sie frei.</translation>
+        <source>About %1 is kept, mostly for a first consumer. A retention rule can remove it.</source>
+        <translation>Etwa %1 werden aufbewahrt, vor allem für einen ersten Abnehmer. Eine Aufbewahrungsregel kann sie entfernen.</translation>
+    </message>
+    <message>
+        <source>About %1 is kept, mostly until its ttl ends.</source>
+        <translation>Etwa %1 werden aufbewahrt, vor allem bis zum Ende ihrer Lebensdauer.</translation>
+    </message>
+    <message>
+        <source>About %1 is still needed, mostly by the MQTT session %2.</source>
+        <translation>Etwa %1 werden noch gebraucht, vor allem von der MQTT-Sitzung %2.</translation>
     </message>
     <message>
         <source>About %1 is kept for a short time.</source>
@@ -13123,6 +13131,10 @@
     <message>
         <source>%1 has stopped writing</source>
         <translation>%1 schreibt nicht mehr</translation>
+    </message>
+    <message>
+        <source>%1 has stopped applying entries</source>
+        <translation>%1 wendet keine Einträge mehr an</translation>
     </message>
     <message>
         <source>%1 and its peers belong to different clusters</source>

@@ -55,7 +55,7 @@ public:
     std::uint64_t version = formatsOf(thisRelease).command; ///< of the commands that apply() writes
     Result<RetentionScan::Found> find(UnixTime now)
     {
-        Holders holders(machine, reader, {}, now);
+        Holders holders(machine, reader, now);
         return scan.find(holders, now);
     }
     /// What the leader would remove at `now`, removed, until there is nothing more.

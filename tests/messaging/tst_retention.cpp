@@ -126,7 +126,7 @@ private Q_SLOTS:
             rule.recipient = recipient.toStdString();
         const UnixTime now = start + 200min;
         RetentionPreview preview(node.reader, rule, now, node.store.applied().kept);
-        Holders holders(node.machine, node.reader, {}, now);
+        Holders holders(node.machine, node.reader, now);
         for (Result<bool> more = true; *more;) {
             more = preview.step(holders);
             QVERIFY(more.ok());

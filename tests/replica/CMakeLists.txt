@@ -8,6 +8,7 @@ dsmsg_test(dropping SOURCES tst_dropping.cpp APART DEPENDS dsmsg_replica dsmsg_m
 foreach(subject giving_way group_limits job_graphs job_options job_histories job_names job_outcomes lone_leader purges queue_dispatcher queue_limits queue_numbers queue_policies queue_retiming queue_batches queue_upgrade refused_batch room settled_lists)
   dsmsg_test(${subject} SOURCES tst_${subject}.cpp Office.h DEPENDS dsmsg_replica dsmsg_memory_store)
 endforeach()
+dsmsg_test(keeping SOURCES tst_keeping.cpp KeepingWorld.h Office.h DEPENDS dsmsg_replica dsmsg_memory_store LABELS sim)
 foreach(subject reseed_policy batch_linger delivery_pacer divergence entry_waits forwarding gathering inbox_acks lease_clock log_gauge member_guard peer_message read_waits reads recovery_watch replica request_forwarding retention_pacer space_gauge timekeeper token_watch)
   dsmsg_test(${subject} SOURCES tst_${subject}.cpp DEPENDS dsmsg_replica)
 endforeach()

@@ -110,6 +110,18 @@ private Q_SLOTS:
         QVERIFY(fleet.has("sensor") && !fleet.has("panel"));
     }
 
+    void aSessionThatMayBeOwedMessagesDoesNotGiveWay()
+    {
+        Fleet fleet;
+        fleet.hasRoom = true;
+        fleet.apply({{1, steps::Connect{"lock", {}, false, 1h}},
+                     {1, messaging::Subscription{"door", 1}},
+                     {1, steps::Disconnect{}}});
+        fleet.pretend({.sessions = messaging::sessionsMax, .filters = 1});
+        QCOMPARE(fleet.apply({{2, steps::Connect{"new"}}}), 1U);
+        QVERIFY(fleet.has("lock"));
+    }
+
     void namesThatAreUsedOnceDoNotHideALoss()
     {
         Fleet fleet;

@@ -23,8 +23,8 @@ struct Cluster : Office
     void sendHistory(const std::string& recipient, int count)
     {
         sendMany(recipient, count, [](Message& message, int) {
-            message.payload.assign(9900, '1');
-            message.ttl = 10'000h;
+            message.payload.assign(9890, '1');
+            message.idSpace = messaging::mqttIdSpace; // without a subscription it is owed to nobody
         });
     }
     /// Carries out all that the leader finds.
@@ -150,7 +150,7 @@ private Q_SLOTS:
         for (int second = 0; second < 40; ++second) {
             cluster.sendMany("home/lamp", second == 0 ? 12 : 1, [](Message& message, int) {
                 message.payload.assign(9900, '1');
-                message.ttl = 1h;
+                message.idSpace = messaging::mqttIdSpace;
                 message.originalTs += 2s; // so that it waits in the ordering window
             });
             cluster.trim();
@@ -173,7 +173,7 @@ private Q_SLOTS:
         QVERIFY(cluster.refuses("second") && !cluster.refuses("small"));
     }
 
-    void aCrowdOfNamesIsRefusedUntilItsWeekIsOver()
+    void aCrowdOfNamesIsRefusedUntilARuleRemovesIt()
     {
         Cluster cluster;
         cluster.send("small");
@@ -182,10 +182,11 @@ private Q_SLOTS:
             cluster.sendNeeded("reply." + std::to_string(name), 1, 4000);
         cluster.trim();
         QVERIFY(cluster.refuses("reply.new") && !cluster.refuses("empty") && !cluster.refuses("small"));
-        cluster.pass(messaging::unclaimedTime - 1s);
+        cluster.pass(365 * 24h);
         cluster.trim();
         QCOMPARE(cluster.accounts().messages(), 301U);
-        cluster.pass(1s);
+        cluster.commit(
+            {}, {messaging::RetentionRule{.recipient = "reply.*", .limits = {.age = 1h}, .isPrefix = true}});
         cluster.trim();
         QVERIFY(!cluster.gate && cluster.accounts().bytes() < roomBytes * 9 / 10);
     }
@@ -198,27 +199,72 @@ private Q_SLOTS:
         for (int name = 0; name < 300; ++name)
             cluster.sendNeeded("reply." + std::to_string(name), 1, 4000);
         cluster.trim();
-        QVERIFY(cluster.refuses("reply.7") && cluster.refuses("reply.new") && !cluster.refuses("mail"));
+        cluster.trim(); // the first search takes all for the ordering window
+        QVERIFY(cluster.refuses("reply.107") && cluster.refuses("reply.new") && !cluster.refuses("mail"));
         QVERIFY(cluster.report().mainHolder == Holder{Holder::Kind::Unclaimed});
         cluster.sendNeeded("mail", 2, 4000);
         cluster.trim();
         QVERIFY(cluster.refuses("mail"));
     }
 
-    void onlyARuleForHistoryReleasesUnclaimedMessages()
+    void noLimitLetsTheRoomRemoveAMessageEarly()
     {
-        const auto keptUnder = [](const messaging::RetentionRule& rule) {
+        Cluster cluster;
+        cluster.commit({}, {messaging::RetentionRule{"orders", {.age = 24h, .messages = 1000}}});
+        cluster.sendMany("orders", 100, [](Message& message, int) {
+            message.payload.assign(9900, '1');
+            message.ttl = 1h;
+        });
+        cluster.trim();
+        QVERIFY(cluster.refuses("orders") && cluster.kept("orders") == 100);
+        QVERIFY(cluster.report().mainHolder == (Holder{Holder::Kind::Ttl, "orders"}));
+    }
+
+    void aNameWaitsForItsOwnConsumerAndATopicForAny()
+    {
+        const auto staysFor = [](const std::string& recipient, const std::string& queue, bool isEndpoint) {
             Cluster cluster;
-            cluster.commit({}, {rule});
-            cluster.sendNeeded("shop.orders", 100);
+            messaging::QueueRule rule{.filter = messaging::TopicFilter::parse(recipient).value()};
+            rule.endpoint = isEndpoint ? messaging::Endpoint{"https://shop.example"}.encoded() : "";
+            cluster.commit({}, {messaging::SetQueue{queue, rule}});
+            cluster.sendNeeded(recipient, 100);
+            cluster.commit({}, {messaging::JobChange{queue, Seq(100), true, {}, {}, {}}});
             cluster.trim();
-            return cluster.kept("shop.orders");
+            return cluster.accounts().messages() == 100;
         };
-        QCOMPARE(keptUnder({"shop.orders", {.age = 30 * 24h}}), 100U);
-        QCOMPARE(keptUnder({"shop.orders", {.messages = 1000, .isQuota = true}}), 100U);
-        QCOMPARE(keptUnder({.recipient = "shop.*", .limits = {.age = 24h}, .isPrefix = true}), 100U);
-        QVERIFY(keptUnder({"shop.orders", {.age = messaging::unclaimedTime}}) < 90);
-        QVERIFY(keptUnder({"shop.orders", {.messages = 1000}}) < 90);
+        QVERIFY(staysFor("orders", "statistics", false));
+        QVERIFY(!staysFor("orders/paid", "statistics", false));
+        QVERIFY(!staysFor("orders", "orders", false));
+        QVERIFY(!staysFor("orders", "$endpoint/shop", true));
+    }
+
+    void theRowsOfFilteredQueuesAreChargedToTheirTopic()
+    {
+        Cluster cluster;
+        for (int queue = 0; queue < 50; ++queue)
+            cluster.set("q" + std::to_string(queue),
+                        {.filter = messaging::TopicFilter::parse("+/paid").value()});
+        cluster.sendNeeded("mail", 5);
+        cluster.sendMany("orders/paid", 200);
+        cluster.trim();
+        QVERIFY(cluster.accounts().bytes() < roomBytes / 10);
+        QVERIFY(cluster.refuses("orders/paid") && !cluster.refuses("mail") && !cluster.refuses("bills/paid"));
+        const std::uint64_t used = cluster.report().used;
+        cluster.restart();
+        while (cluster.state().upkeep().value()) {
+        }
+        QVERIFY(cluster.report().used > used * 9 / 10 && cluster.report().used < used * 11 / 10);
+    }
+
+    void workersAreRefusedOnlyFarBeyondTheRoom()
+    {
+        Cluster cluster;
+        cluster.sendNeeded("next", 140);
+        cluster.trim();
+        QVERIFY(cluster.refuses("next") && !cluster.gate->isOverrun);
+        cluster.sendNeeded("next", 12);
+        cluster.trim();
+        QVERIFY(cluster.gate->isOverrun);
     }
 
     void aCursorHoldsWhatItHasNotPassed()
@@ -229,6 +275,25 @@ private Q_SLOTS:
         cluster.trim();
         QCOMPARE(cluster.kept("bob"), 113U);
         QVERIFY(cluster.report().largest.at(0).oldestHolder == (Holder{Holder::Kind::Inbox, "bob"}));
+    }
+
+    void aBridgeHoldsOnlyWhatItSelects()
+    {
+        using messaging::Bridge;
+        const auto isHeldBy = [](Bridge bridge) {
+            Cluster cluster;
+            cluster.sendHistory("camera", 120);
+            bridge.needed = true;
+            cluster.commit({}, {messaging::SetBridge{"out", bridge}});
+            cluster.trim();
+            return cluster.kept("camera") == 120;
+        };
+        const auto filter = messaging::TopicFilter::parse("orders/#").value();
+        QVERIFY(
+            isHeldBy({.engine = "nats", .through = {}, .trouble = {}, .recipient = "camera", .sender = "s"}));
+        QVERIFY(!isHeldBy({.engine = "nats", .through = {}, .trouble = {}, .recipient = "orders"}));
+        QVERIFY(!isHeldBy({.engine = "nats", .through = {}, .trouble = {}, .filter = filter}));
+        QVERIFY(!isHeldBy({.engine = "nats", .through = {}, .trouble = {}, .sender = "shop"}));
     }
 
     void onlyANeededBridgeHoldsWhatItHasNotPassed()
@@ -245,7 +310,7 @@ private Q_SLOTS:
         }
     }
 
-    void aPausedEndpointHoldsItsEventsForAWeek()
+    void anEndpointHoldsItsEventsUntilItIsRemoved()
     {
         for (const bool isPaused : {false, true}) {
             Cluster cluster;
@@ -255,19 +320,20 @@ private Q_SLOTS:
                                                 messaging::Endpoint{"https://shop.example"}.encoded()};
             cluster.commit({}, {messaging::SetQueue{"$endpoint/shop", rule}});
             cluster.sendNeeded("orders", 100);
-            cluster.pass(messaging::unclaimedTime - 1s);
+            cluster.pass(365 * 24h);
             cluster.trim();
             QVERIFY(cluster.refuses("orders") && cluster.kept("orders") == 100);
-            cluster.pass(1s);
+            cluster.commit({}, {messaging::SetQueue{"$endpoint/shop", std::nullopt}});
+            cluster.restore();
             cluster.trim();
-            QCOMPARE(cluster.kept("orders") < 90, isPaused);
+            QVERIFY(!cluster.gate && cluster.kept("orders") < 90);
         }
     }
 
     void historyIsFoundBehindManyNeededMessages()
     {
         Cluster cluster;
-        cluster.sendNeeded("q", 2000, 400);
+        cluster.sendNeeded("q", 2000, 280);
         std::vector<LeasedMessage> last;
         for (int takes = 0; takes < 4; ++takes)
             last = cluster.take("q", 500);
@@ -284,17 +350,17 @@ private Q_SLOTS:
     {
         for (const bool hasFilter : {false, true}) {
             Cluster cluster;
-            const std::string queue = hasFilter ? "audit" : "q";
+            const std::string queue = hasFilter ? "audit" : "q/1";
             cluster.set(queue,
                         {.filter = hasFilter ? std::optional(messaging::TopicFilter::all()) : std::nullopt});
-            cluster.sendMany("q", 100);
+            cluster.sendMany("q/1", 100);
             cluster.finishWithResults(queue, 100);
             cluster.pass(messaging::resultTime - 1s);
             cluster.trim();
-            QVERIFY(cluster.refuses("q") && cluster.kept("q") == 100);
+            QVERIFY(cluster.refuses("q/1") && cluster.accounts().messages() == 100);
             cluster.pass(1s);
             cluster.trim();
-            QVERIFY(!cluster.gate && cluster.kept("q") < 90);
+            QVERIFY(!cluster.gate && cluster.accounts().messages() < 90);
         }
     }
 

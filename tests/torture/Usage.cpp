@@ -16,7 +16,7 @@ namespace {
 constexpr qint64 diskAllowanceKilobytes = 16 << 10;
 constexpr qint64 memoryAllowanceKilobytes = test::NodeProcess::holdsFreedMemory ? 1 << 20 : 8 << 10;
 constexpr std::size_t samplesMin = 8;
-constexpr qint64 bytesOfLoneId = 220; ///< as docs/reference/keeping.md says
+constexpr qint64 bytesOfLoneId = 220; ///< as docs/reference/retention.md says
 constexpr QLatin1String diskSuffix(" disk, KiB");
 
 /// As du counts, because free space is returned as holes.

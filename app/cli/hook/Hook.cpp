@@ -211,11 +211,6 @@ int run(const CommandLine& line)
             const QJsonDocument hook = QJsonDocument::fromJson(answer);
             if (const QString warning = hook[u"warning"].toString(); !warning.isEmpty())
                 complain(printable(warning));
-            if (action == u"create" && !line.isSet("json"))
-                complain(filled(
-                    "events wait a week for their first worker. To keep them until a worker takes them, run: "
-                    "dsmsg queue create %1",
-                    printable(hook[u"to"].toString())));
         });
     return action == u"create" ? code : withNearest(line, nouns::hook, name, code);
 }

@@ -23,6 +23,8 @@ QString holderAt(const QJsonObject& account, const char* key)
     const QString kind = textAt(holder, "kind").replace(u'_', u' ');
     if (kind == u"unclaimed") // the audit trail is read, and never consumed
         return textAt(account, "name") == u"dsmsg.audit" ? u"up to a week"_s : u"its first consumer"_s;
+    if (kind == u"ttl")
+        return u"its ttl"_s;
     return printable(filled("%1 %2", kind, textAt(holder, "name")).trimmed());
 }
 

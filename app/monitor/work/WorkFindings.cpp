@@ -36,6 +36,8 @@ constexpr auto findingWords = std::to_array<FindingWords>({
      QT_TRANSLATE_NOOP("WorkFindings", "1 damaged node"), QT_TRANSLATE_NOOP("WorkFindings", "%1 damaged nodes")},
     {"failed_storage", "hard-drive", QT_TRANSLATE_NOOP("WorkFindings", "%1 has stopped writing"), "",
      "", ""},
+    {"stalled_node", "hard-drive", QT_TRANSLATE_NOOP("WorkFindings", "%1 has stopped applying entries"), "",
+     "", ""},
     {"other_cluster", "unplug", QT_TRANSLATE_NOOP("WorkFindings", "%1 and its peers belong to different clusters"), "",
      QT_TRANSLATE_NOOP("WorkFindings", "1 node of another cluster"), QT_TRANSLATE_NOOP("WorkFindings", "%1 nodes of other clusters")},
     {"no_redundancy", "shield-alert", QT_TRANSLATE_NOOP("WorkFindings", "The next failure stops the cluster"), "",

@@ -151,7 +151,7 @@ struct AccountsView
     std::uint64_t messages = 0;
     std::uint64_t bytes = 0;
     messaging::KeptMessages kept{};
-    std::uint64_t historyBytes = 0;
+    std::uint64_t historyBytes = 0; ///< and what else a message takes: its key, its topic, its options
 };
 
 /// The id and the recipient of a message. No two clients send the same pair.

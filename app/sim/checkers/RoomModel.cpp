@@ -14,14 +14,11 @@ void RoomModel::follow(const messaging::Order& order, LogIndex index, Seq last)
         Seq& cursor = edit(index).cursors[move->recipient];
         cursor = std::max(cursor, move->seq);
     } else if (const auto* set = std::get_if<messaging::SetCursor>(&order); set && set->seq <= last) {
-        edit(index).cursors.erase(set->recipient);
+        const auto before = edit(index).cursors.extract(set->recipient);
+        if (Seq& read = edit(index).read[set->recipient]; before && !set->seq)
+            read = std::max(read, before.mapped());
         if (const std::optional<Seq> seq = set->seq)
             edit(index).cursors[set->recipient] = *seq;
-    } else if (const auto* rule = std::get_if<messaging::RetentionRule>(&order)) {
-        const std::string recipient = rule->recipient.value_or("");
-        edit(index).ruled.erase(recipient);
-        if (rule->limits.age > Duration() || rule->limits.messages > 0 || rule->limits.bytes > 0)
-            edit(index).ruled.insert(recipient);
     }
 }
 
@@ -49,9 +46,9 @@ std::string RoomModel::needOf(Seq seq, LogIndex index, UnixTime latest) const
             return text("the cursor of ", inbox, " is at ", cursor);
         hasConsumer = true;
     }
-    const bool waits = !message.ttl && message.idSpace != messaging::mqttIdSpace &&
-                       !at(index).ruled.contains(message.recipient);
-    return waits && !hasConsumer ? "it waits for its first consumer" : "";
+    const auto read = at(index).read.find(message.recipient);
+    hasConsumer = hasConsumer || (read != at(index).read.end() && seq <= read->second);
+    return message.idSpace != messaging::mqttIdSpace && !hasConsumer ? "it waits for its first consumer" : "";
 }
 
 std::uint64_t RoomModel::usedAtLeast(const messaging::KeptMessages& kept)
@@ -62,14 +59,16 @@ std::uint64_t RoomModel::usedAtLeast(const messaging::KeptMessages& kept)
 std::uint64_t RoomModel::usedAtMost(const messaging::KeptMessages& kept, LogIndex index) const
 {
     constexpr std::uint64_t bytesPerPart = 150; // beside a reason, the texts of simulated workers are short
+    constexpr std::uint64_t rowBytesPerMessage = 500; // also of a removed one, until its rows are tidied
+    constexpr std::uint64_t rowBytesOfRecords = 20'000;
     const JobModel& jobs = committed_.queues();
-    std::uint64_t used =
-        usedAtLeast(kept) + (jobs.lastSeq().value - kept.messages) * messaging::bytesPerRemovedId;
+    std::uint64_t used = rowBytesOfRecords + jobs.lastSeq().value * rowBytesPerMessage + usedAtLeast(kept) +
+                         (jobs.lastSeq().value - kept.messages) * messaging::bytesPerRemovedId;
     for (Seq seq = kept.first; seq <= jobs.lastSeq(); ++seq) {
         const messaging::JobHistory& history = jobs.history(seq, index);
         used += history.result.empty() && history.progress.empty() ? 0 : bytesPerPart;
         for (const messaging::Attempt& attempt : history.attempts)
-            used += bytesPerPart + attempt.reason.size();
+            used += bytesPerPart + 2 * attempt.reason.size();
     }
     return used;
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The room after each entry, and who needs a message then, worked out from the committed log alone. It
-// shares no code with the product's holders. No simulation lasts a week, so an unclaimed message stays.
+// shares no code with the product's holders.
 #pragma once
 
 #include "app/sim/checkers/CommittedLog.h"
@@ -25,7 +25,8 @@ public:
     std::string needOf(Seq seq, LogIndex index, UnixTime latest) const;
     /// What the messages take without their histories.
     static std::uint64_t usedAtLeast(const messaging::KeptMessages& kept);
-    /// With the histories and ids. Only the product knows their exact size.
+    /// With the histories, the ids and the rows of queues and sessions. Only the product knows their exact
+    /// size.
     std::uint64_t usedAtMost(const messaging::KeptMessages& kept, LogIndex index) const;
 
 private:
@@ -33,7 +34,7 @@ private:
     {
         std::uint64_t room = 0;
         std::map<std::string, Seq> cursors;
-        std::set<std::string> ruled; ///< the recipients that a rule with a limit names
+        std::map<std::string, Seq> read; ///< by inboxes that were removed
     };
     const Version& at(LogIndex index) const { return std::prev(versions_.upper_bound(index))->second; }
     Version& edit(LogIndex index) { return versions_.try_emplace(index, at(index)).first->second; }

@@ -83,7 +83,8 @@ MemoryStore::remove(std::span<const messaging::SeqRange> ranges)
                 continue;
             const messaging::MessageView message = whole(seq);
             removed.push_back({seq, std::string(message.recipient), messaging::contentBytes(message),
-                               message.idNeededUntil(), messaging::isOwedToSessions(message)});
+                               message.idNeededUntil(), messaging::isOwedToSessions(message),
+                               static_cast<std::uint32_t>(message.key.size())});
             if (const auto expiry = message.expiry())
                 change().expiries.erase({*expiry, seq});
             change().removed.insert(seq);

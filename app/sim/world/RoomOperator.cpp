@@ -79,7 +79,7 @@ void RoomOperator::start()
     lab_.events.after(Milliseconds(random_.between(100, 5000)), [this] {
         if (finished_)
             return makeRoomForTicks();
-        const std::uint64_t bytes = 4000 + usedAtMost() * (20 + random_.below(110)) / 100;
+        const std::uint64_t bytes = 4000 + usedAtLeast() * (40 + random_.below(260)) / 100;
         command(&SimProcess::setRoom, {random_.chance(1, 6) ? 0 : bytes});
         start();
     });

@@ -191,8 +191,18 @@ void SimProcess::reportAccounts()
     if (!machine.accounts().isCounted())
         return lab_.coverage.seen(Kind::RoomUncounted);
     AccountsView view{machine.accounts().messages(), machine.accounts().bytes(), machine.applied().kept};
-    for (Seq seq = view.kept.first; seq <= machine.applied().lastSeq; ++seq)
-        view.historyBytes += machine.queues().ledger().histories().bytesOf(seq);
+    messaging::PageQuery query;
+    query.limit = messaging::pageMessagesMax;
+    for (bool more = true; more;) {
+        const auto page = machine_.state->reader().page(query);
+        if (!page)
+            return;
+        for (const messaging::StoredMessage& stored : page->messages)
+            view.historyBytes += machine.queues().rowBytesOf(stored.seq) + stored.message.key.size() +
+                                 (stored.message.recipient.contains('/') ? messaging::bytesPerTopic : 0);
+        query.after = page->scannedThrough;
+        more = page->more;
+    }
     lab_.judge.accounts(machine_.view, view);
 }
 

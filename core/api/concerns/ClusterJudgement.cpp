@@ -51,6 +51,27 @@ void judgeOwnState(const node::NodeStatus& node, std::vector<Concern>& all)
                        "give it more space, or keep less history: " + outlook.smallerRoom});
 }
 
+/// Only an administrator may know the names of tokens.
+Concern concernAboutStall(const std::string& node, const node::Stall& stall, const messaging::Token* viewer)
+{
+    constexpr std::uint64_t messagesOfLargeRequest = 100;
+    Concern concern{Kind::StalledNode, node, 1, stall.lasts};
+    if (stall.entries == 0) {
+        concern.reason = "its apply thread is reading or writing the database";
+        return concern;
+    }
+    concern.reason = std::to_string(stall.entries) + " committed entries wait";
+    if (stall.messages < messagesOfLargeRequest)
+        return concern;
+    concern.reason += "; the largest request in them has " + std::to_string(stall.messages) + " messages";
+    if (!stall.token.empty() && (viewer == nullptr || viewer->administers())) {
+        concern.reason += ", of the token \"" + stall.token + '"';
+        concern.advice =
+            "check whether its disk answers; if it does, limit or revoke that token once the node goes on";
+    }
+    return concern;
+}
+
 void judgeRedundancy(const replica::Redundancy& redundancy, std::vector<Concern>& all)
 {
     if (!redundancy.suffices())
@@ -124,10 +145,13 @@ void judgeBackups(const node::NodeStatus& node, std::vector<Concern>& all)
 
 } // namespace
 
-std::vector<Concern> judgeCluster(const node::NodeStatus& node, std::span<const Bound> bounds)
+std::vector<Concern> judgeCluster(const node::NodeStatus& node, std::span<const Bound> bounds,
+                                  const messaging::Token* viewer)
 {
     std::vector<Concern> all;
     judgeOwnState(node, all);
+    if (node.health.stall)
+        all.push_back(concernAboutStall(node.nodeId, *node.health.stall, viewer));
     if (node.health.redundancy)
         judgeRedundancy(*node.health.redundancy, all);
     judgeMembers(node.health, all);

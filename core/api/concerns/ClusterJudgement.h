@@ -10,6 +10,7 @@
 
 namespace dsmsg::api {
 
-std::vector<Concern> judgeCluster(const node::NodeStatus& node, std::span<const Bound> bounds);
+std::vector<Concern> judgeCluster(const node::NodeStatus& node, std::span<const Bound> bounds,
+                                  const messaging::Token* viewer = nullptr);
 
 } // namespace dsmsg::api

@@ -18,6 +18,8 @@ constexpr auto concernWords = std::to_array<Concern::Words>({
      "keep the other nodes running; dsmsg verify DIR shows the damage"},
     {"failed_storage", "critical", "node", "the node {name} has stopped writing",
      "check its disk and the kernel's log, then restart it"},
+    {"stalled_node", "critical", "node", "the node {name} has applied nothing for {time}",
+     "check whether its disk answers; if it does, restart the node, and report this as a bug"},
     {"other_cluster", "critical", "node", "the node {name} and its peers belong to different clusters",
      "choose the cluster to keep (after a restore, the restored one). Back up the other cluster, stop its nodes, "
      "empty their directories, and start them with --peers or --join"},
@@ -61,7 +63,7 @@ constexpr auto concernWords = std::to_array<Concern::Words>({
     {"failed_events", "warning", "endpoint", "the endpoint {name} has failed to deliver {event|events}",
      "dsmsg endpoint replay NAME --failed sends them again"},
     {"lost_events", "warning", "endpoint", "the endpoint {name} is stopped, and has lost {event|events} so far",
-     "when the room is full, its events are kept for only a week; run dsmsg endpoint resume NAME, or dsmsg endpoint remove NAME"},
+     "their ttl has ended, or they were removed; run dsmsg endpoint resume NAME, or dsmsg endpoint remove NAME"},
     {"dead_jobs", "warning", "queue", "the queue {name} has {dead job|dead jobs}",
      "dsmsg queue show NAME --dead says why; then revive or purge them"},
     {"held_jobs", "warning", "queue", "the queue {name} holds {job|jobs} whose predecessor has not succeeded",

@@ -22,6 +22,7 @@ struct Concern
         NoLeader,
         DamagedNode,
         FailedStorage,
+        StalledNode,
         OtherCluster,
         NoRedundancy,
         LowRedundancy,

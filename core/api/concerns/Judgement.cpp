@@ -256,7 +256,7 @@ struct StatusFindings
 {
     StatusFindings(const node::NodeStatus& node, std::span<const Bound> bounds,
                    const messaging::Token* viewer)
-        : all(judgeCluster(node, bounds))
+        : all(judgeCluster(node, bounds, viewer))
         , bridges(node.bridges)
         , hasQueues(node.stocks.queues > 0)
     {

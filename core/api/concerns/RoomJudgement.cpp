@@ -38,13 +38,15 @@ constexpr auto holderWords = std::to_array<HolderWords>({
     {"the recent job results of the queue", "wait ten minutes until they may be removed, or remove them sooner: ",
      "dsmsg queue set --keep-done 1m"},
     {"messages that wait for the first consumer of their recipient",
-     "start a consumer, discard them with dsmsg queue purge, or let the room remove them under a retention rule: ",
-     "dsmsg retention set --max-age 7d"},
+     "start a consumer, or remove them by a retention rule: ", "dsmsg retention set"},
+    {"the unreceived messages of the MQTT session", "connect its device, or end the session: ", "dsmsg mqtt session remove"},
+    {"messages that wait until their ttl ends for a consumer of their recipient",
+     "give such messages a shorter ttl, or remove them by a retention rule: ", "dsmsg retention set"},
 });
-constexpr HolderWords endpointWords{"the undelivered events of the endpoint", "fix its receiver and replay the failed events, or remove the endpoint: ",
+constexpr HolderWords endpointWords{"the undelivered events of the endpoint", "resume it, fix its receiver and replay the failed events, or remove the endpoint: ",
                                     "dsmsg endpoint remove"};
 // clang-format on
-static_assert(holderWords.size() == static_cast<std::size_t>(messaging::Holder::Kind::Unclaimed) + 1);
+static_assert(holderWords.size() == static_cast<std::size_t>(messaging::Holder::Kind::Ttl) + 1);
 
 /// Quotes a name, so that no shell interprets it.
 std::string inShellQuotes(std::string_view name)
@@ -63,9 +65,23 @@ std::string lastArgument(std::string_view name)
     return (name.starts_with('-') ? " -- " : " ") + inShellQuotes(name);
 }
 
-Concern concernAbout(const messaging::Holder& holder, Concern::Kind kind, std::uint64_t count,
-                     const messaging::Token* token)
+/// Whether the holder has the messages of a topic, which further consumers may be owed.
+bool holdsTopic(const messaging::RoomReport& report, const messaging::Holder& holder)
 {
+    return !holder.isAwaited() && !holder.name.empty() &&
+           std::ranges::any_of(report.largest, [&](const messaging::AccountReport& account) {
+               return account.mainHolder == holder && account.name != holder.name &&
+                      account.name.contains('/');
+           });
+}
+
+Concern concernAbout(const messaging::RoomReport& report, const messaging::Holder& holder, Concern::Kind kind,
+                     std::uint64_t count, const messaging::Token* token)
+{
+    // A rule by size frees the room at once, which a rule by age may not.
+    const std::uint64_t kibibytes = report.room / 20 / 1024;
+    const std::string limit = " --max-bytes " + (kibibytes < 10'000 ? std::to_string(kibibytes) + 'K'
+                                                                    : std::to_string(kibibytes / 1024) + 'M');
     using enum messaging::Holder::Kind;
     const std::string_view endpoint =
         holder.kind == Queue || holder.kind == DeadJob ? messaging::endpointNameOf(holder.name) : "";
@@ -81,19 +97,39 @@ Concern concernAbout(const messaging::Holder& holder, Concern::Kind kind, std::u
                     std::string(enlargeRoom) + words.remedy};
     if (!name.empty())
         concern.reason += " \"" + name + '"';
+    if (holdsTopic(report, holder))
+        concern.reason += ". Other consumers of the same topics may hold them, too";
     if (holder.name.empty() && words.command != nullptr) {
         concern.reason = std::string("it is filled by many small accounts, each with ") + words.what;
         concern.advice =
             std::string(enlargeRoom) +
             "see their names in dsmsg room, and start their consumers. If nobody is to read them: "
-            "dsmsg retention set 'PREFIX*' --max-age 1h";
-        if (holder.kind != Unclaimed)
+            "dsmsg retention set 'PREFIX*'" +
+            limit;
+        if (!holder.isAwaited())
             concern.advice = std::string(enlargeRoom) + words.remedy + words.command + " NAME";
-    } else if (holder.kind == Unclaimed && name.ends_with('*')) // a rule would take the name for a prefix
+    } else if (holder.isAwaited() && name.ends_with("/#"))
+        concern.advice += words.command + (limit + " --filter=" + inShellQuotes(name));
+    else if (holder.isAwaited() && name.ends_with('*')) // a rule would take the name for a prefix
         concern.advice = std::string(enlargeRoom) + "start a consumer";
     else if (words.command != nullptr)
-        concern.advice += words.command + (name.empty() ? " NAME" : lastArgument(name));
+        concern.advice +=
+            words.command + (holder.isAwaited() ? limit : "") + (name.empty() ? " NAME" : lastArgument(name));
     return concern;
+}
+
+/// What the holders have that may be abandoned. Queues, endpoints and bridges have concerns of their own.
+std::map<messaging::Holder, std::uint64_t> heldByAbsent(const messaging::RoomReport& report)
+{
+    using enum messaging::Holder::Kind;
+    std::map<messaging::Holder, std::uint64_t> held;
+    for (const messaging::AccountReport& account : report.largest) {
+        if (const auto kind = account.mainHolder.kind;
+            (kind == Inbox || kind == Session || kind == Unclaimed) &&
+            account.name != messaging::auditRecipient)
+            held[account.mainHolder] += account.needed;
+    }
+    return held;
 }
 
 } // namespace
@@ -108,12 +144,17 @@ void judgeRoom(const messaging::RoomReport& report, const messaging::Token* toke
         all.push_back({FullRoom, {}, refused, {}, "it is filled by the ids of removed messages", aboutIds});
     } else if (report.refusedAccounts > 0 || report.refusesNewNames) {
         // It has no name, or its alert would begin anew whenever another holder is the largest.
-        all.emplace_back(concernAbout(report.mainHolder, FullRoom, refused, token)).name.clear();
+        all.emplace_back(concernAbout(report, report.mainHolder, FullRoom, refused, token)).name.clear();
     }
     // The ordering window passes by itself.
+    std::map<messaging::Holder, std::uint64_t> held = heldByAbsent(report);
     if (report.mainHeld / percent >= heldPercentMin &&
         report.mainHolder.kind != messaging::Holder::Kind::Ordering)
-        all.push_back(concernAbout(report.mainHolder, HeldRoom, report.mainHeld / percent, token));
+        held[report.mainHolder] = report.mainHeld;
+    for (const auto& [holder, bytes] : held) {
+        if (bytes / percent >= messaging::RoomReport::watchedPercent)
+            all.push_back(concernAbout(report, holder, HeldRoom, bytes / percent, token));
+    }
     if (report.ids / percent >= idsPercentMin)
         all.push_back({IdsInRoom, {}, report.ids / percent, {}, "at 90 % all senders are refused", aboutIds});
 }

@@ -15,9 +15,9 @@ namespace {
 
 void writeHolder(JsonWriter& json, const messaging::Holder& holder, const messaging::Token* token)
 {
-    static constexpr std::array kinds{"",      "ordering", "bridge", "queue",    "dead_job",
-                                      "inbox", "retained", "result", "unclaimed"};
-    static_assert(kinds.size() == static_cast<std::size_t>(messaging::Holder::Kind::Unclaimed) + 1);
+    static constexpr std::array kinds{"",         "ordering", "bridge",    "queue",   "dead_job", "inbox",
+                                      "retained", "result",   "unclaimed", "session", "ttl"};
+    static_assert(kinds.size() == static_cast<std::size_t>(messaging::Holder::Kind::Ttl) + 1);
     if (!holder) {
         json.null();
         return;

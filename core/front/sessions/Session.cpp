@@ -218,6 +218,10 @@ Failure Session::failureOf(messaging::StepRefusal refusal, const replica::Draft*
         failure = {
             Code::LimitReached,
             "the cluster or the session has reached its limit of sessions, filters, queues or retained topics; remove some"};
+    else if (refusal == SessionsFillRoom)
+        failure = {Code::LimitReached,
+                   "sessions and their wills take a quarter of the cluster's room; end some with dsmsg mqtt "
+                   "session remove, or enlarge it with dsmsg room SIZE"};
     else if (refusal == DiskFull)
         failure = {Code::DiskFull, "the disk of the cluster is full; dsmsg status names the remedy"};
     else if (refusal == NoRoom && message != nullptr)

@@ -87,7 +87,9 @@ void Sessions::leave(const Session& session)
 std::size_t Sessions::add(std::uint64_t account, messaging::Step step, std::optional<replica::Draft> message)
 {
     sendSoon();
-    return uplink_ ? uplink_->add(std::move(step), std::move(message), account) : 0;
+    const auto fanOut = message ? gateway_.fanOut() : nullptr;
+    const std::uint64_t copies = fanOut ? fanOut->copiesOf(message->recipient) : 0;
+    return uplink_ ? uplink_->add(std::move(step), std::move(message), account, copies) : 0;
 }
 
 void Sessions::announceStop()

@@ -203,6 +203,9 @@ constexpr Field bridge[]{
     {13, "lost", member<&Bridge::lost>, number, Both, V1_2, "messages that will never be forwarded; in a report: since the previous report"},
     {14, "loss", member<&Bridge::loss>, orNull(text(1000)), Both, V1_2, "a description of the latest loss"},
     {15, "accepts_loss", member<&Bridge::acceptsLoss>, plain, Nothing, V1_2},
+    {16, "recipient", member<&Bridge::recipient>, orNull(text(1024)), Both, V2_0, "it forwards, and needs, only the messages to this recipient"},
+    {17, "filter", member<&Bridge::filter>, plain, Both, V2_0, "only those whose recipient matches this filter"},
+    {18, "sender", member<&Bridge::sender>, orNull(text(1024)), Both, V2_0, "only those from this sender"},
 };
 
 constexpr Field backupNote[]{

@@ -21,13 +21,17 @@ struct Holder
         Inbox,     ///< a cursor has not passed it
         Retained,  ///< it is the current value of its topic
         Result,    ///< its job has a fresh result
-        Unclaimed, ///< no queue or inbox takes it yet
+        Unclaimed, ///< it waits for its first consumer
+        Session,   ///< an MQTT session has not received it
+        Ttl,       ///< as Unclaimed, until its ttl ends
     };
 
     Kind kind = Kind::Nobody;
-    /// Of the bridge, the queue or the inbox. For Unclaimed, the recipient. Otherwise empty.
+    /// Of the bridge, the queue, the inbox or the session. If isAwaited(), the recipient. Otherwise empty.
     std::string name{};
 
+    /// Whether the consumer does not exist yet.
+    bool isAwaited() const { return kind == Kind::Unclaimed || kind == Kind::Ttl; }
     explicit operator bool() const { return kind != Kind::Nobody; }
     auto operator<=>(const Holder&) const = default;
 };

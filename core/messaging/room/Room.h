@@ -9,6 +9,8 @@ namespace dsmsg::messaging {
 
 /// What a message costs beside its contentBytes(): its times, and its entries in the indexes.
 inline constexpr std::uint64_t bytesPerMessage = 110;
+/// What a topic costs beyond that, in the index of topics.
+inline constexpr std::uint64_t bytesPerTopic = 50;
 /// What the id of a removed message costs: its tombstone, and its entry in the index.
 inline constexpr std::uint64_t bytesPerRemovedId = 90;
 /// The smallest room that a client or the option may set.

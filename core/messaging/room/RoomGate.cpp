@@ -23,7 +23,11 @@ std::string_view causeAndRemedy(Holder::Kind holder)
     case Holder::Kind::Result:
         return "are done jobs with results, which stay for ten minutes. Retry after that";
     case Holder::Kind::Unclaimed:
-        return "wait for their first worker or inbox. Start one, or give such messages a ttl";
+        return "wait for their first consumer. Start one, or give such messages a retention rule";
+    case Holder::Kind::Session:
+        return "wait for an MQTT session. Send again when its device has caught up";
+    case Holder::Kind::Ttl:
+        return "wait for a consumer until their ttl ends. Start one, or give such messages a shorter ttl";
     case Holder::Kind::Nobody:
         break;
     }

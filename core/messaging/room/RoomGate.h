@@ -38,6 +38,7 @@ struct RoomGate
     Accounts accounts{};
     bool refusesUnlisted = false;
     bool isFullOfIds = false;
+    bool isOverrun = false; ///< the messages that workers send from inside a job are refused like others
 
     bool refuses(const std::string& account) const
     {

@@ -28,6 +28,8 @@ struct AccountReport
 struct RoomReport
 {
     static constexpr std::size_t accountsMax = 10;
+    static constexpr std::uint64_t watchedPercent =
+        10; ///< of the room; from here on, the leader looks for holders
 
     std::uint64_t room = 0;     ///< 0: none
     std::uint64_t used = 0;     ///< by all accounts and `ids`

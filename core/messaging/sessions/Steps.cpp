@@ -149,6 +149,8 @@ void readKindOfStep(CborReader& reader, std::variant<Kinds...>& what)
 
 std::uint64_t fieldCountOf(const SessionSteps& order)
 {
+    if (order.lacksRoom)
+        return 8;
     if (order.follows)
         return 7;
     return order.doubt != Duration::zero() ? 6 : 5;
@@ -256,7 +258,9 @@ void writeSessionSteps(CborWriter& writer, const SessionSteps& order)
     }
     if (fieldCountOf(order) > 5)
         writer.integer(order.doubt.count());
-    if (order.follows)
+    if (fieldCountOf(order) > 6)
+        writer.boolean(order.follows);
+    if (order.lacksRoom)
         writer.boolean(true);
 }
 
@@ -280,6 +284,7 @@ SessionSteps readSessionSteps(CborReader& reader)
     if (fields > 5)
         order.doubt = readDuration(reader, timeMax);
     order.follows = fields > 6 && reader.boolean();
+    order.lacksRoom = fields > 7 && reader.boolean();
     if (fields != fieldCountOf(order) || order.doubt < Duration::zero())
         reader.fail();
     return order;

@@ -170,6 +170,7 @@ struct SessionSteps
     /// The batch was sent before the previous one was answered. A run remembers only its last refusals, so
     /// this batch is skipped if the previous one had any but NoRoom.
     bool follows = false;
+    bool lacksRoom = false; ///< sessions take their whole part of the room, so none may be added or grow
 
     bool operator==(const SessionSteps&) const = default;
 };
@@ -199,7 +200,8 @@ enum class StepRefusal : std::uint8_t
     NoRoom,
     /// As NoRoom, for a step of the batch before. A refused topic may be in every batch for days, so it must
     /// not make the batches that follow go into the log twice.
-    NoRoomBefore
+    NoRoomBefore,
+    SessionsFillRoom
 };
 
 struct RefusedStep

@@ -24,6 +24,24 @@ std::optional<Error> cannotChange(JobStatus status)
     return std::nullopt;
 }
 
+/// A filter from the first message may make a job of each. The room learns of those as they are read, so
+/// large reads take turns. False: it is not this one's turn.
+bool beginsToReadAll(OpenBatch& batch)
+{
+    const messaging::Room& room = batch.machine().room();
+    if (!room.isSet() ||
+        batch.machine().applied().kept.messages * messaging::bytesPerMessage < room.percent(1))
+        return true;
+    const auto isReading = [&](const auto& named) {
+        const QueueHead* head = named.second.current ? nullptr : batch.ledger().find(named.first);
+        return head != nullptr && head->rule.filter;
+    };
+    if (!batch.hasTime() || std::ranges::any_of(batch.index().all(), isReading))
+        return false;
+    batch.used().work += batch.state().limits().slice;
+    return true;
+}
+
 } // namespace
 
 Result<Reply> Changes::serve(const ChangeQueue& request, QueueKind& kind)
@@ -48,6 +66,12 @@ Result<Reply> Changes::serve(const ChangeQueue& request, QueueKind& kind)
             Error{
                 Error::Kind::Forbidden,
                 "the queue has keep_done, so its filter decides which messages are removed; that needs the right administer"}};
+    if (request.fromFirst && rule.filter && rule.allFilters() != decision.rule().allFilters()) {
+        if (auto why = batch_.whyNoRoomForJobs())
+            return Reply{When::Now, std::move(*why)};
+        if (!beginsToReadAll(batch_))
+            return Reply{When::NextBatch};
+    }
     return kind.changeRule(decision, request);
 }
 

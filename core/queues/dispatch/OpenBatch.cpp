@@ -235,6 +235,18 @@ std::optional<Error> OpenBatch::whyNotCreate(const std::string& queue) const
                                                 "queue remove NAME)."};
 }
 
+std::optional<Error> OpenBatch::whyNoRoomForJobs() const
+{
+    const messaging::Room& room = machine_.room();
+    if (!room.isSet() || queues_.rowBytes() < room.percent(10) ||
+        queues_.rowBytes() + machine_.applied().kept.bytes < room.bytes)
+        return std::nullopt;
+    return Error{Error::Kind::LimitReached,
+                 "the room of the cluster is full, so stored messages cannot become further jobs. Retry when "
+                 "workers have finished some; dsmsg room shows or enlarges the room",
+                 Code::NoRoom};
+}
+
 std::optional<Error> OpenBatch::create(const std::string& queue)
 {
     auto why = whyNotCreate(queue);

@@ -13,6 +13,8 @@ Result<Reply> Replays::serve(Decision& decision, ReviveJobs request)
     Sweep& sweep = request.sweep;
     if (!sweep.end)
         sweep.end = decision.head->reach;
+    if (auto why = request.which == ReviveJobs::Which::All ? batch_.whyNoRoomForJobs() : std::nullopt)
+        return Reply{When::Now, std::move(*why)};
     if (request.which != ReviveJobs::Which::All)
         replayOpenJobs(decision, request);
     else if (const auto read = replayMessages(decision, request); !read)

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/base/Sort.h"
+#include "core/messaging/owners/OwnerNames.h"
 #include "core/queues/dispatch/Relatives.h"
 
 namespace dsmsg::queues {
@@ -133,10 +134,29 @@ TakenJobs Takes::takenBefore(const Decision& decision, std::uint64_t take) const
     return taken;
 }
 
+/// The next owner of a name must not run the jobs of the former one, which a purge is about to remove.
+bool Takes::awaitsPurge(const Decision& decision) const
+{
+    const OwnerLedger& owners = batch_.state().owners();
+    if (!owners.hasLeavers() || decision.rule().filter)
+        return false;
+    for (const Owner::Work work : {Owner::Work::Things, Owner::Work::Messages}) {
+        for (Owner leaver; (leaver = owners.leaverAfter(leaver.number, work)).number != 0;) {
+            if (!leaver.isPurged ||
+                !messaging::readerOf(leaver.names).may(messaging::Act::Read, decision.queue()))
+                continue;
+            if (const auto first = batch_.index().jobAfter(*decision.tracked, {});
+                first && first->seq <= leaver.through)
+                return true;
+        }
+    }
+    return false;
+}
+
 std::size_t Takes::allowance(const Decision& decision, std::uint32_t concurrency, UnixTime& wake) const
 {
     const QueueRule& rule = decision.rule();
-    if (rule.paused) {
+    if (rule.paused || awaitsPurge(decision)) {
         wake = UnixTime::max();
         return 0;
     }

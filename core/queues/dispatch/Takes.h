@@ -23,6 +23,7 @@ public:
 
     /// Serves a take. Unless `parts` is 0, the take gets at most the share 1/`parts` of the ready jobs.
     Result<Reply> serve(const TakeJobs& request, std::uint64_t parts = 0);
+    bool awaitsPurge(const Decision& decision) const;
     /// How many more jobs the pause and the rate of the queue allow, and `concurrency` unless it is 0. Lowers
     /// `wake` to when the rate allows more.
     std::size_t allowance(const Decision& decision, std::uint32_t concurrency, UnixTime& wake) const;

@@ -123,6 +123,17 @@ std::optional<Seq> JobGraph::successorAfter(Seq predecessor, Seq after) const
     return wasUsed_ ? rows_.seqAfter(rows_.key(0, linksForwards, predecessor.value), after) : std::nullopt;
 }
 
+std::uint64_t JobGraph::bytesOf(Seq successor) const
+{
+    constexpr std::uint64_t successorBytes = 64;
+    constexpr std::uint64_t linkBytes = 130; // two rows, and often that of the predecessor
+    const auto job = this->successor(successor);
+    if (!job)
+        return 0;
+    const std::uint64_t names = job->id.size() + job->queue.size(); // a predecessor's are about as long
+    return successorBytes + names + job->recipient.size() + job->total * (linkBytes + names / 2);
+}
+
 LinkState JobGraph::stateIn(const std::string& queue, Seq seq) const
 {
     const QueueHead* head = ledger_.find(queue);

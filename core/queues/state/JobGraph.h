@@ -47,6 +47,8 @@ struct Predecessor
 class JobGraph
 {
 public:
+    static constexpr std::string_view lists = "JKLM"; ///< of the rows that bytesOf() covers
+
     /// Both arguments outlive the graph.
     JobGraph(QueueRows& rows, const JobLedger& ledger)
         : rows_(rows)
@@ -66,6 +68,8 @@ public:
     /// The predecessor at that place of JobOptions::after; 0: there is none.
     Seq predecessorAt(Seq successor, std::uint64_t place) const;
     std::optional<Seq> successorAfter(Seq predecessor, Seq after) const;
+    /// What the rows of a successor and of its links take, about.
+    std::uint64_t bytesOf(Seq successor) const;
     /// The state of a kept message as a job of the queue, by the ledger.
     LinkState stateIn(const std::string& queue, Seq seq) const;
     /// Names the predecessor that holds the job, and its state.

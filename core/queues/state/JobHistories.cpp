@@ -16,6 +16,12 @@ constexpr char attemptsPart = 'h';
 constexpr char progressPart = 'p';
 constexpr char resultPart = 'r';
 
+/// What a row takes in the store, whose leaves and pages are not full.
+std::uint64_t historyRowBytes(std::string_view key, std::string_view value)
+{
+    return value.empty() ? 0 : key.size() + value.size() + std::min<std::size_t>(16 + value.size() / 3, 1024);
+}
+
 } // namespace
 
 void JobHistories::load()
@@ -71,14 +77,14 @@ std::uint64_t JobHistories::bytesOf(Seq seq) const
     std::uint64_t bytes = 0;
     const std::string prefix = rows_.key(0, historyList, seq.value);
     for (auto row = rows_.first(prefix); row; row = rows_.first(std::string(row->key) + '\0', prefix.size()))
-        bytes += row->key.size() + row->value.size();
+        bytes += historyRowBytes(row->key, row->value);
     return bytes;
 }
 
 void JobHistories::replace(const std::string& key, std::string_view value)
 {
     const auto sizeWith = [&](std::string_view one) {
-        return one.empty() ? 0 : std::ssize(key) + std::ssize(one);
+        return static_cast<std::int64_t>(historyRowBytes(key, one));
     };
     growth_.back().bytes += sizeWith(value) - sizeWith(rows_.find(key).value_or(""));
     value.empty() ? rows_.erase(key) : rows_.put(key, value);

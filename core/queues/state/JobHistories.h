@@ -11,6 +11,8 @@ namespace dsmsg::queues {
 class JobHistories
 {
 public:
+    static constexpr std::string_view lists = "H"; ///< of its rows
+
     /// By how much the history of a job has grown; negative if it has shrunk.
     struct Growth
     {

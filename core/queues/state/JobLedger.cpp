@@ -22,6 +22,9 @@ Result<void> JobLedger::load(const std::vector<messaging::StatePart>& parts)
 {
     heads_.clear();
     filtered_ = {};
+    queuesByFilter_.clear();
+    fanOut_.reset();
+    filterChanges_ = 0;
     changed_.clear();
     tallies_.reset();
     if (auto old = legacy_.load(parts); !old)
@@ -208,14 +211,35 @@ void JobLedger::moveIntoRows(QueueHead& queue)
 
 void JobLedger::listFilters(QueueHead& queue)
 {
-    for (std::size_t place = 0; const messaging::TopicFilter& filter : queue.rule.allFilters())
+    for (std::size_t place = 0; const messaging::TopicFilter& filter : queue.rule.allFilters()) {
         filtered_.insert(filter, {&queue, place++});
+        ++queuesByFilter_[filter.text()];
+        ++filterChanges_;
+    }
 }
 
 void JobLedger::unlistFilters(QueueHead& queue)
 {
-    for (std::size_t place = 0; const messaging::TopicFilter& filter : queue.rule.allFilters())
+    for (std::size_t place = 0; const messaging::TopicFilter& filter : queue.rule.allFilters()) {
         filtered_.erase(filter, {&queue, place++});
+        if (--queuesByFilter_[filter.text()] == 0)
+            queuesByFilter_.erase(filter.text());
+        ++filterChanges_;
+    }
+}
+
+const std::shared_ptr<const messaging::FanOut>& JobLedger::fanOut() const
+{
+    constexpr std::uint64_t filtersPerChange = 64; // so that making many queues takes no quadratic time
+    if (filterChanges_ <= queuesByFilter_.size() / filtersPerChange)
+        return fanOut_;
+    auto made = queuesByFilter_.empty() ? nullptr : std::make_shared<messaging::FanOut>();
+    for (const auto& [text, queues] : queuesByFilter_) {
+        if (const auto filter = messaging::TopicFilter::parse(text, messaging::topicBytesMax))
+            made->add(*filter, queues);
+    }
+    filterChanges_ = 0;
+    return fanOut_ = std::move(made);
 }
 
 void JobLedger::setRule(QueueHead& queue, const QueueRule& rule)

@@ -12,7 +12,7 @@
 #include <set>
 
 #include "core/messaging/Command.h"
-#include "core/messaging/topics/FilterTree.h"
+#include "core/messaging/topics/FanOut.h"
 #include "core/queues/state/DoneTimes.h"
 #include "core/queues/state/JobHistories.h"
 #include "core/queues/state/JobOptionTable.h"
@@ -63,6 +63,8 @@ public:
             visit(*own);
         forEachFiltered(recipient, visit);
     }
+    /// It may lack the latest changes, up to a sixty-fourth of the filters. Null: no queue has one.
+    const std::shared_ptr<const messaging::FanOut>& fanOut() const;
     /// Whether the messages to `recipient` are jobs of that queue, or would be if it existed.
     bool takes(std::string_view queue, std::string_view recipient) const;
     std::optional<Job> job(const QueueHead& queue, Seq seq) const;
@@ -181,6 +183,9 @@ private:
     /// Every filter of every head. It points into `heads_`, so a head is unlisted before its rule changes or
     /// it is erased.
     messaging::FilterTree<Filtering> filtered_;
+    std::map<std::string, std::uint64_t> queuesByFilter_;
+    mutable std::shared_ptr<const messaging::FanOut> fanOut_;
+    mutable std::uint64_t filterChanges_ = 0; ///< since `fanOut_` was made
     /// The heads that touch() has noted and takeChanges() has not written yet. Each is in `heads_`.
     std::set<std::string> changed_;
     CborWriter writer_;

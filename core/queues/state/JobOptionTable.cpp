@@ -50,6 +50,20 @@ std::optional<JobOptions> JobOptionTable::find(Seq seq) const
     return options;
 }
 
+std::uint64_t JobOptionTable::bytesOf(Seq seq) const
+{
+    constexpr std::uint64_t rowBytes = 24;
+    constexpr std::uint64_t listedBytes =
+        100; // the lists of names have no order, so their leaves are half empty
+    const auto value = rows_.find(rows_.key(0, optionList, seq.value));
+    if (!value)
+        return 0;
+    CborReader reader(*value);
+    const bool hasRef = !messaging::readRecord<JobOptions>(reader).ref.empty();
+    const bool isUnique = !reader.bytes().empty();
+    return rowBytes + value->size() * 5 / 4 + (hasRef ? listedBytes : 0) + (isUnique ? listedBytes : 0);
+}
+
 JobOptionTable::Name JobOptionTable::nameOf(std::string_view unique, std::string_view recipient,
                                             std::string_view idSpace) const
 {

@@ -14,6 +14,8 @@ namespace dsmsg::queues {
 class JobOptionTable
 {
 public:
+    static constexpr std::string_view lists = "OUVX"; ///< of its rows
+
     /// `rows` outlives the table.
     explicit JobOptionTable(QueueRows& rows)
         : rows_(rows)
@@ -32,6 +34,8 @@ public:
     {
         return hasLabels_ ? find(seq).value_or(JobOptions()).name : std::string();
     }
+    /// What the rows of a message take, about.
+    std::uint64_t bytesOf(Seq seq) const;
     /// The prefix of the list of the messages with a reference, for QueueRows::seqAfter().
     std::string listOfRef(std::string_view ref) const;
     /// The recipient of a message in that list.

@@ -25,6 +25,10 @@ struct QueueLimits
     std::size_t linkSteps = 8192;
     /// These decide what tokens may make.
     messaging::SharedLimits shared = messaging::usualSharedLimits();
+
+    /// False: the operator has chosen that MQTT sessions drop messages, so the room need not keep any for
+    /// them.
+    bool sessionsHold = true;
 };
 
 } // namespace dsmsg::queues

@@ -33,6 +33,20 @@ public:
     /// Erases rows of dropped queues, and subtracts them from `budget`.
     void tidy(std::size_t& budget);
 
+    /// What the rows of a queue take in the store, about.
+    std::uint64_t bytesOf(std::uint64_t queue) const
+    {
+        return leafSizes().of(key(queue, 0).substr(0, listBytes - 1));
+    }
+    /// The same for those lists of the number 0.
+    std::uint64_t bytesOfLists(std::string_view lists) const
+    {
+        std::uint64_t bytes = 0;
+        for (const char list : lists)
+            bytes += leafSizes().of(key(0, list));
+        return bytes;
+    }
+
     /// The key prefix of one list of a queue. The list 0 is reserved for the queue's head.
     std::string key(std::uint64_t queue, char list) const
     {

@@ -65,6 +65,13 @@ void QueueState::beginCommand(const messaging::CommandRules& rules, UnixTime sta
         index_.keepExpiries();
 }
 
+std::uint64_t QueueState::otherRowBytes() const
+{
+    const auto of = [this](std::string_view lists) { return replicated_.bytesOfLists(lists); };
+    return rowBytes() - (options_.wasUsed() ? of(JobOptionTable::lists) + of(JobGraph::lists) : 0) -
+           of(JobHistories::lists);
+}
+
 TrackedQueue* QueueState::trackedByName(std::string_view recipient)
 {
     TrackedQueue* queue = index_.find(recipient);
@@ -106,6 +113,17 @@ bool QueueState::carryOut(const messaging::SetQueue& operation)
             index_.drop(operation.queue);
         }
         return true;
+    }
+    if (const QueueHead* head = ledger_.find(operation.queue);
+        head != nullptr && (!operation.rule || head->rule.allFilters() != operation.rule->allFilters())) {
+        // What has come since its owner was purged may be the next owner's, and waits for a consumer.
+        if (const Owner owner = owners_.ownerOf(Thing::queue(operation.queue)); owner.isPurged) {
+            for (const messaging::TopicFilter& filter : head->rule.allFilters())
+                former_.add(
+                    {filter.text(), !standsForName(head->rule, filter), head->beganAfter, owner.through});
+        } else {
+            former_.addFiltersOf(*head);
+        }
     }
     if (!operation.rule) {
         owners_.release(Thing::queue(operation.queue));

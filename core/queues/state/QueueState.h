@@ -9,6 +9,7 @@
 
 #include "core/messaging/AppliedEntry.h"
 #include "core/messaging/Command.h"
+#include "core/queues/state/FormerConsumers.h"
 #include "core/queues/state/GroupTable.h"
 #include "core/queues/state/JobGraph.h"
 #include "core/queues/state/JobIndex.h"
@@ -47,6 +48,8 @@ public:
     const JobOptionTable& options() const { return options_; }
     const JobGraph& graph() const { return graph_; }
     const GroupTable& groups() const { return groups_; }
+    FormerConsumers& formerConsumers() { return former_; }
+    const FormerConsumers& formerConsumers() const { return former_; }
     OwnerLedger& owners() { return owners_; }
     const OwnerLedger& owners() const { return owners_; }
     JobIndex& index() { return index_; }
@@ -57,6 +60,17 @@ public:
     /// The rows that this node derives. Here, too, the number 0 is free.
     QueueRows& localRows() { return local_; }
     const QueueRows& localRows() const { return local_; }
+
+    /// What the options, the links and the histories of a message take.
+    std::uint64_t rowBytesOf(Seq seq) const { return optionBytesOf(seq) + ledger_.histories().bytesOf(seq); }
+    /// The part of that which stays the same from link() on.
+    std::uint64_t optionBytesOf(Seq seq) const
+    {
+        return options_.wasUsed() ? options_.bytesOf(seq) + graph_.bytesOf(seq) : 0;
+    }
+    std::uint64_t rowBytes() const { return replicated_.leafSizes().total() + local_.leafSizes().total(); }
+    /// The part of that which rowBytesOf() does not cover.
+    std::uint64_t otherRowBytes() const;
 
     /// Enforces unique names among jobs that were sent before their queue existed. Call it before `seq` is
     /// first handed out. Returns Cancelled records for the jobs of its name that lose, perhaps `seq` itself.
@@ -152,6 +166,7 @@ private:
     GroupTable groups_{replicated_};
     ScheduleTable schedules_{replicated_};
     OwnerLedger owners_{replicated_, limits_.shared};
+    FormerConsumers former_{replicated_};
     JobIndex index_{local_};
     /// See voided(). Valid after carryOut() of a JobChange has returned true.
     std::vector<Seq> voided_;

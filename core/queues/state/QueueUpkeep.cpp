@@ -142,6 +142,8 @@ Result<bool> QueueState::upkeep(messaging::MessageReader& reader, UnixTime now, 
     }
     replicated_.tidy(budget);
     local_.tidy(budget);
+    replicated_.measure(budget);
+    local_.measure(budget);
     if (auto written = writeIfOverdue(); !written)
         return written.error();
     return budget == 0;

@@ -40,7 +40,7 @@ Result<void> readCopies(State& state, std::span<const messaging::Marks> marks, s
 std::optional<Error> Graphs::lackOfRoom(const SendGraph& request) const
 {
     if (request.isFromJob && (!request.principal || request.principal->maySome(messaging::Act::Consume)))
-        return std::nullopt;
+        return std::nullopt; // QueueBatcher judges what workers send
     for (const Draft& draft : request.drafts) {
         if (std::string why = screening_.whyNoRoom(draft.recipient); !why.empty())
             return Error{Error::Kind::LimitReached,

@@ -48,17 +48,29 @@ void QueueBatcher::add(queues::QueueRequest request, PendingRequest::Respond res
 {
     if (auto why = requests_.noRoomFor(principalOf(request)))
         return respond(std::move(*why));
-    const std::size_t sent = bytesSent(request);
+    std::size_t sent = bytesSent(request);
     if (sent > messaging::payloadBytesMax)
         return respond(Error{Error::Kind::Invalid,
                              "the messages in send are too large for one log entry; send them separately"});
     std::size_t predecessors = 0;
+    std::uint64_t copies = 0;
     auto* settle = std::get_if<queues::SettleJobs>(&request);
     for (const Draft& draft : settle != nullptr ? settle->send : std::span<const Draft>()) {
         if (auto why = Screening::objection(draft, sequencing_.stamp()))
             return respond(std::move(*why));
+        if (std::string why = screening_.whyNoRoomForWorker(draft.recipient); !why.empty())
+            return respond(Error{Error::Kind::LimitReached, std::move(why), Code::NoRoom});
         predecessors += draft.job ? draft.job->after.size() : 0;
+        copies += screening_.copiesOf(draft.recipient);
     }
+    if (copies > messaging::copiesPerRequestMax)
+        return respond(Error{Error::Kind::Invalid,
+                             "these messages would be copied " + std::to_string(copies) +
+                                 " times for queues with filters, and the limit for one request is " +
+                                 std::to_string(messaging::copiesPerRequestMax) +
+                                 "; send them by POST /send/batch, which stores them in slices",
+                             Code::TooLarge});
+    sent += copies * (settings_.batchBytesMax / messaging::copiesPerEntry);
     if (predecessors > messaging::predecessorsMax)
         return respond(Error{Error::Kind::Invalid,
                              "the jobs of one request may name at most " +
@@ -68,7 +80,9 @@ void QueueBatcher::add(queues::QueueRequest request, PendingRequest::Respond res
     if (predecessors > 0)
         settle->linking = std::make_shared<queues::Linking>();
     // A predecessor may be acknowledged before it is applied.
-    requests_.add(std::move(request), std::move(respond), sent,
+    const bool isLarge =
+        settle != nullptr && settle->send.size() + copies + predecessors > messaging::copiesPerEntry;
+    requests_.add(std::move(request), std::move(respond), sent, isLarge,
                   predecessors > 0 ? engine_.core().status(engine_.now()).last : LogIndex());
 }
 
@@ -109,6 +123,7 @@ void QueueBatcher::endTurn()
 {
     if (const std::uint64_t steps = time_.stepsBack(); std::exchange(stepsBack_, steps) != steps)
         isBatchDue_ = true;
+    requests_.releaseLarge();
     // A full log would refuse the whole batch, with other workers' results, and every lease would restart.
     if (const auto refusal = leadership_.lackOfRoom(raft::Cost::Drains))
         requests_.refuseOutputs({Error::Kind::DiskFull, refusal->reason});
@@ -230,6 +245,7 @@ void QueueBatcher::propose(const std::shared_ptr<Batch>& batch)
         auto* settle = std::get_if<queues::SettleJobs>(&batch->requests[i]);
         if (settle == nullptr || batch->decided.replies[i].when != queues::When::Applied)
             continue;
+        screening_.workload().note(settle->principal, settle->send.size());
         const std::vector<queues::SentMessage>& sent =
             std::get<queues::SettledJobs>(batch->decided.replies[i].answer).sent;
         for (std::size_t k = 0; k < sent.size(); ++k) {

@@ -67,7 +67,10 @@ public:
     void endTurn() override;
     bool waits() const override { return requests_.count() > 0 || reads_.waits().size() > 0; }
     void expire(Instant now) override;
-    Instant deadline() const override { return busy() ? Instant::max() : due_; }
+    Instant deadline() const override
+    {
+        return busy() ? Instant::max() : std::min(due_, requests_.nextLarge());
+    }
     void timePassed() override;
     void stop(const std::string& why) override;
 
@@ -111,7 +114,7 @@ private:
     Timekeeper& time_;
     const Settings& settings_;
     const Sequencing sequencing_;
-    UnansweredRequests requests_{engine_, settings_};
+    UnansweredRequests requests_{engine_, settings_, screening_.workload()};
     QueueOffers offers_{engine_, leadership_, requests_};
     QueueReads reads_{engine_, leadership_, settings_};
     BatchLinger linger_;

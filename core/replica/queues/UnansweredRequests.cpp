@@ -22,24 +22,49 @@ std::optional<Error> UnansweredRequests::noRoomFor(const messaging::TokenPtr& pr
 }
 
 void UnansweredRequests::add(queues::QueueRequest request, PendingRequest::Respond respond,
-                             std::size_t sentBytes, LogIndex after)
+                             std::size_t sentBytes, bool isLarge, LogIndex after)
 {
     const messaging::TokenPtr principal = principalOf(request);
     const Instant now = engine_.now();
     const auto* take = std::get_if<queues::TakeJobs>(&request);
     const Instant waitEnd = now + (take != nullptr ? take->wait : Milliseconds::zero());
-    std::deque<PendingRequest>& list = after > engine_.applied().index ? early_ : ready_;
-    list.push_back({std::move(request),
-                    std::move(respond),
-                    waitEnd,
-                    waitEnd + settings_.writeTimeout,
-                    sentBytes,
-                    principal,
-                    {},
-                    after});
+    PendingRequest pending{std::move(request), std::move(respond), waitEnd, waitEnd + settings_.writeTimeout,
+                           sentBytes,          principal,          {},      after};
+    if (isLarge) {
+        large_.push_back(std::move(pending));
+    } else {
+        workload_.noteSmallRequest();
+        makeReady(std::move(pending));
+    }
     ++count_;
     if (principal)
         ++countByToken_[principal->name];
+    engine_.wake();
+}
+
+void UnansweredRequests::makeReady(PendingRequest pending)
+{
+    (pending.after > engine_.applied().index ? early_ : ready_).push_back(std::move(pending));
+}
+
+void UnansweredRequests::releaseLarge()
+{
+    if (engine_.now() < nextLarge())
+        return;
+    auto next = std::ranges::find_if(
+        large_, [this](const PendingRequest& one) { return one.principal != lastLarge_.principal; });
+    next = next != large_.end() ? next : large_.begin();
+    lastLarge_ = {engine_.now(), workload_.smallRequests(), next->principal};
+    nextLarge_ = Instant::max();
+    next->hasLargeTurn = true;
+    makeReady(std::move(*next));
+    large_.erase(next);
+}
+
+void UnansweredRequests::endLargeTurn()
+{
+    const bool hadCompany = workload_.smallRequests() != lastLarge_.smallRequests;
+    nextLarge_ = engine_.now() + (hadCompany ? engine_.now() - lastLarge_.began : Duration());
     engine_.wake();
 }
 
@@ -54,6 +79,8 @@ void UnansweredRequests::applied(LogIndex index)
 void UnansweredRequests::answer(const PendingRequest& pending, queues::QueueAnswer&& result)
 {
     --count_;
+    if (pending.hasLargeTurn)
+        endLargeTurn();
     if (pending.principal && --countByToken_[pending.principal->name] == 0)
         countByToken_.erase(pending.principal->name);
     if (queues::TakenJobs* taken = takenIn(result))
@@ -65,6 +92,7 @@ std::vector<PendingRequest> UnansweredRequests::takeAll()
 {
     applied(LogIndex(UINT64_MAX));
     std::vector<PendingRequest> all;
+    std::ranges::move(std::exchange(large_, {}), std::back_inserter(all));
     std::ranges::move(std::exchange(ready_, {}), std::back_inserter(all));
     for (auto& [queue, waiting] : std::exchange(waitingTakers_, {}))
         std::ranges::move(waiting, std::back_inserter(all));
@@ -91,6 +119,8 @@ void UnansweredRequests::askAgain(PendingRequest pending)
 /// A request that makes progress does not time out.
 void UnansweredRequests::continueWith(PendingRequest pending, queues::QueueRequest rest)
 {
+    if (std::exchange(pending.hasLargeTurn, false))
+        endLargeTurn();
     pending.request = std::move(rest);
     pending.deadline = engine_.now() + settings_.writeTimeout;
     askAgain(std::move(pending));
@@ -110,6 +140,10 @@ void UnansweredRequests::refuseOutputs(const Error& why)
 
 void UnansweredRequests::expireReady(Instant now)
 {
+    for (; !large_.empty() && large_.front().deadline <= now; large_.pop_front())
+        answer(large_.front(),
+               Error{Error::Kind::Busy,
+                     "other large requests are ahead of this one, which was not stored; ask again"});
     for (; !early_.empty() && early_.front().deadline <= now; early_.pop_front())
         ready_.push_front(std::move(early_.front()));
     while (!ready_.empty() && ready_.front().deadline <= now)

@@ -3,6 +3,9 @@
 // The requests to a leader's queues that have no answer yet. Each is in exactly one place: ready for the next
 // batch or waiting for a job, both here, or taken out into a batch or an offer. Wherever it is, it ends by
 // answer().
+//
+// A large request holds the apply thread for long, and cannot be sliced. So only one is ready at a time, and
+// tokens take turns. If others have come meanwhile, the next large one waits as long as the last one took.
 #pragma once
 
 #include <deque>
@@ -12,6 +15,7 @@
 #include "core/queues/DecidedBatch.h"
 #include "core/replica/Engine.h"
 #include "core/replica/Settings.h"
+#include "core/replica/Workload.h"
 
 namespace dsmsg::replica {
 
@@ -23,10 +27,11 @@ struct PendingRequest
     Respond respond;
     Instant waitEnd;               ///< a take waits for a job until then
     Instant deadline;              ///< the request times out then, unless it is in a batch
-    std::size_t sentBytes;         ///< of the messages that it sends
+    std::size_t sentBytes;         ///< of the messages that it sends; their copies count, too
     messaging::TokenPtr principal; ///< as in `request`, which is moved out during a batch
     queues::Standby standby{};     ///< of a waiting take
     LogIndex after{};              ///< it is early until this entry is applied
+    bool hasLargeTurn = false;     ///< it is the one large request that may be ready
 
     bool isCancelled() const
     {
@@ -38,9 +43,10 @@ struct PendingRequest
 class UnansweredRequests
 {
 public:
-    UnansweredRequests(Engine& engine, const Settings& settings)
+    UnansweredRequests(Engine& engine, const Settings& settings, Workload& workload)
         : engine_(engine)
         , settings_(settings)
+        , workload_(workload)
     {
     }
 
@@ -49,10 +55,13 @@ public:
     std::optional<Error> noRoomFor(const messaging::TokenPtr& principal) const;
     /// The request is ready once the entry `after` is applied.
     void add(queues::QueueRequest request, PendingRequest::Respond respond, std::size_t sentBytes,
-             LogIndex after);
+             bool isLarge, LogIndex after);
+    /// Gives the next large request its turn, from nextLarge() on.
+    void releaseLarge();
+    Instant nextLarge() const { return large_.empty() ? Instant::max() : nextLarge_; }
     void applied(LogIndex index);
     void answer(const PendingRequest& pending, queues::QueueAnswer&& result);
-    /// Takes out the early, the ready and the waiting requests.
+    /// Takes out the large, the early, the ready and the waiting requests.
     std::vector<PendingRequest> takeAll();
 
     const std::deque<PendingRequest>& ready() const { return ready_; }
@@ -64,7 +73,7 @@ public:
     void continueWith(PendingRequest pending, queues::QueueRequest rest);
     /// Fails the ready requests that send messages or store the result of a job.
     void refuseOutputs(const Error& why);
-    /// Fails the early and the ready requests whose deadline has passed.
+    /// Fails the large, the early and the ready requests whose deadline has passed.
     void expireReady(Instant now);
 
     using Takers = std::map<std::string, std::deque<PendingRequest>>;
@@ -77,8 +86,23 @@ public:
     void expireTakers(Instant now);
 
 private:
+    struct LargeTurn
+    {
+        Instant began{};
+        std::uint64_t smallRequests = 0; ///< of the Workload, then
+        messaging::TokenPtr principal{};
+    };
+
+    void makeReady(PendingRequest pending);
+    void endLargeTurn();
+
     Engine& engine_;
     const Settings& settings_;
+    Workload& workload_;
+    /// The large requests that wait for their turn, the oldest first.
+    std::deque<PendingRequest> large_;
+    LargeTurn lastLarge_;
+    Instant nextLarge_{}; ///< max: the last one is unanswered
     /// The requests that wait for an entry, ascending by it.
     std::deque<PendingRequest> early_;
     /// The requests for the next batches, in the order in which they will be served.

@@ -152,6 +152,8 @@ void Sessions::propose(std::uint64_t id, UnixTime at)
     messaging::SessionSteps& batch = open->second.request.batch;
     batch.at = at;
     batch.doubt = doubt();
+    batch.lacksRoom = screening_.isFullOfSessions() && formatsIn(engine_).release >= Release::V2_0 &&
+                      !std::ranges::all_of(batch.steps, &messaging::Step::isPlain);
     const messaging::Correction correction = correctionOf({}, time_);
     for (messaging::Step& step : batch.steps) {
         if (auto* connect = std::get_if<messaging::steps::Connect>(&step.what)) {
@@ -166,6 +168,11 @@ void Sessions::propose(std::uint64_t id, UnixTime at)
         }
     }
     const std::vector<messaging::Message> messages = admit(open->second.request, correction);
+    if (!messages.empty()) {
+        screening_.workload().noteSmallRequest();
+        screening_.workload().note(screening_.tokenNamed(messages[messages.size() / 2].sender),
+                                   messages.size());
+    }
     const bool mayPublishWills = !std::ranges::all_of(batch.steps, &messaging::Step::isPlain);
     // With a full disk clients still connect and read.
     std::vector<messaging::Order> orders;

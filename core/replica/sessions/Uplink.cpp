@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/replica/sessions/Uplink.h"
 
+#include "core/messaging/topics/FanOut.h"
+
 namespace dsmsg::replica {
 
 namespace {
@@ -35,9 +37,12 @@ bool isWritten(const messaging::SessionSteps& batch)
 
 } // namespace
 
-std::size_t Uplink::add(messaging::Step step, std::optional<Draft> message, std::uint64_t party)
+std::size_t Uplink::add(messaging::Step step, std::optional<Draft> message, std::uint64_t party,
+                        std::uint64_t copies)
 {
-    const std::size_t bytes = bytesOfStep(step) + (message ? messaging::contentBytes(*message) : 0);
+    const std::size_t bytes =
+        bytesOfStep(step) + (message ? messaging::contentBytes(*message) : 0) +
+        std::min(copies, messaging::copiesPerEntry) * (uplinkBytesMax / messaging::copiesPerEntry);
     waitingBytes_ += bytes;
     waiting_.push(party, {std::move(step), std::move(message), bytes});
     return bytes;

@@ -24,8 +24,9 @@ public:
 
     std::uint64_t run() const { return run_; }
     /// Queues a step, with its `message` if it publishes, and returns the size that is counted for it. The
-    /// steps of one `party` keep their order, and the parties take turns.
-    std::size_t add(messaging::Step step, std::optional<Draft> message = {}, std::uint64_t party = 0);
+    /// steps of one `party` keep their order, and the parties take turns. `copies`: see messaging::FanOut.
+    std::size_t add(messaging::Step step, std::optional<Draft> message = {}, std::uint64_t party = 0,
+                    std::uint64_t copies = 0);
     /// The size of the steps that are in no batch yet.
     std::size_t waitingBytes() const { return waitingBytes_; }
     bool isIdle() const

@@ -16,7 +16,7 @@ constexpr std::uint32_t agedPerPage = 256;
 
 } // namespace
 
-Result<void> AgeScan::recheck(const Holders& holders, UnixTime latest, RemovalDraft& draft)
+Result<void> AgeScan::recheck(Holders& holders, UnixTime latest, RemovalDraft& draft)
 {
     auto next = held_.upper_bound(rechecked_);
     for (std::size_t left = recheckedAtOnce; left > 0 && next != held_.end(); --left) {
@@ -38,7 +38,7 @@ Result<void> AgeScan::recheck(const Holders& holders, UnixTime latest, RemovalDr
 }
 
 /// `walked_` stops before the first message that is taken, because its removal may be lost.
-bool AgeScan::goThrough(const Holders& holders, const Page& page, UnixTime latest, UnixTime stamp,
+bool AgeScan::goThrough(Holders& holders, const Page& page, UnixTime latest, UnixTime stamp,
                         RemovalDraft& draft)
 {
     for (const StoredMessage& stored : page.messages) {
@@ -52,9 +52,10 @@ bool AgeScan::goThrough(const Holders& holders, const Page& page, UnixTime lates
             return false;
         if (!message.briefId || message.idSpace != mqttIdSpace)
             continue;
-        if (holders.bridgeOf(stored.seq, message.recipient))
+        const Hold hold = holders.of(stored, {.readers = true});
+        if (hold.later == Hold::Later::All)
             return false;
-        if (isAhead || holders.of(stored.seq, message.recipient))
+        if (isAhead || hold)
             held_.try_emplace(stored.seq, message.recipient);
         else if (!draft.take(stored))
             return true;
@@ -64,7 +65,7 @@ bool AgeScan::goThrough(const Holders& holders, const Page& page, UnixTime lates
     return page.more;
 }
 
-Result<RetentionScan::Found> AgeScan::find(const Holders& holders, UnixTime latest, RemovalQuota quota,
+Result<RetentionScan::Found> AgeScan::find(Holders& holders, UnixTime latest, RemovalQuota quota,
                                            UnixTime stamp)
 {
     RemovalDraft draft(quota);

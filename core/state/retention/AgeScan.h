@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Finds the messages of MQTT clients that are old enough to be removed. Runs on the leader, like
-// RetentionScan. It reads each message once. Retained messages and open jobs are remembered in memory, and
+// RetentionScan. It reads each message once. Those that have a holder are remembered in memory, and
 // rechecked round-robin without another read.
 #pragma once
 
@@ -21,14 +21,13 @@ public:
     }
 
     /// As RetentionScan::find(), for the messages that arrived at `latest` or earlier.
-    Result<RetentionScan::Found> find(const Holders& holders, UnixTime latest, RemovalQuota quota,
+    Result<RetentionScan::Found> find(Holders& holders, UnixTime latest, RemovalQuota quota,
                                       UnixTime stamp = UnixTime::max());
 
 private:
-    Result<void> recheck(const Holders& holders, UnixTime latest, RemovalDraft& draft);
+    Result<void> recheck(Holders& holders, UnixTime latest, RemovalDraft& draft);
     /// Adds the page's removable messages to `draft`. False: no later message can be removed now.
-    bool goThrough(const Holders& holders, const Page& page, UnixTime latest, UnixTime stamp,
-                   RemovalDraft& draft);
+    bool goThrough(Holders& holders, const Page& page, UnixTime latest, UnixTime stamp, RemovalDraft& draft);
 
     MessageReader& reader_;
     Seq walked_;                      ///< up to here only those in `held_` are left

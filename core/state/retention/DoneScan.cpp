@@ -39,14 +39,14 @@ void DoneScan::Progress::comeBackIfRested(UnixTime now)
 /// Whether a bridge needs this message and so all later ones of the queue. False for a queue with a filter.
 bool DoneScan::waitsForBridge(const queues::QueueHead& queue, Seq seq) const
 {
-    return !queue.rule.filter && holders_->bridgeOf(seq, queue.name);
+    return !queue.rule.filter && holders_->bridgeOf(seq, queue.name).later != Hold::Later::Unknown;
 }
 
 /// Whether the scan skips this message. At one in the ordering window it waits instead.
 bool DoneScan::skips(const StoredMessage& stored) const
 {
-    return stored.delivery &&
-           (stored.message.recipient == auditRecipient || holders_->of(stored, {.keepDone = true}));
+    return stored.delivery && (stored.message.recipient == auditRecipient ||
+                               holders_->of(stored, {.keepDone = true, .readers = true}));
 }
 
 // In both searches the saved progress stops before the first job that is taken, because its removal may be

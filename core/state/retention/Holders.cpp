@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/state/retention/Holders.h"
 
+#include "core/messaging/jobs/Endpoint.h"
 #include "core/state/StateMachine.h"
 #include "core/state/sessions/Retained.h"
 
@@ -8,16 +9,31 @@ namespace dsmsg::messaging {
 
 namespace {
 
-bool hasWaitedItsWeek(const Message& message, UnixTime now)
+/// A name without a "/" is that of a queue or an inbox, which is a consumer even before it exists. A topic
+/// has no consumer of its own, so any will do.
+bool isTopic(std::string_view recipient)
 {
-    return std::max(message.receiveTs, message.at.value_or(message.receiveTs)) + unclaimedTime <= now;
+    return recipient.contains('/') || recipient == everybody;
 }
 
-/// Whether a rule says that its messages need no consumer. One that only keeps them for long does not.
-bool makesHistory(const RetentionLimits& limits)
+bool isTakenBy(const queues::QueueHead& queue, std::string_view recipient)
 {
-    return limits.lastValue || (limits.age > Duration{} && limits.age <= unclaimedTime) ||
-           (!limits.isQuota && (limits.messages > 0 || limits.bytes > 0));
+    const auto standsForIt = [&](const TopicFilter& filter) {
+        return filter.text() == recipient && queues::standsForName(queue.rule, filter);
+    };
+    return queue.name == recipient || isTopic(recipient) ||
+           (queue.rule.isEndpoint() && std::ranges::any_of(queue.rule.allFilters(), standsForIt));
+}
+
+bool isAtMostOnce(const Message& message)
+{
+    return message.idSpace == mqttIdSpace &&
+           std::ranges::contains(message.headers, Headers::value_type("mqtt-qos", "0"));
+}
+
+bool isOfSeries(const Message& message)
+{
+    return message.ttl && (message.group == "dsmsg.series" || message.group == "dsmsg.series.end");
 }
 
 /// A part of a series is needed until an end follows it. The end is needed until the parts are removed, which
@@ -27,8 +43,8 @@ Result<bool> isNeededBySeries(MessageReader& reader, const StoredMessage& stored
     constexpr std::string_view endSuffix = "/end";
     const std::string& topic = stored.message.recipient;
     const bool isPart = stored.message.group == "dsmsg.series";
-    if (!isPart && (stored.message.group != "dsmsg.series.end" || !topic.ends_with(endSuffix)))
-        return false;
+    if (!isPart && !topic.ends_with(endSuffix))
+        return true;
     PageQuery query;
     query.limit = 1;
     query.after = isPart ? stored.seq : Seq();
@@ -44,12 +60,10 @@ Result<bool> isNeededBySeries(MessageReader& reader, const StoredMessage& stored
 
 } // namespace
 
-Holders::Holders(const StateMachine& machine, MessageReader& reader, std::span<const RetentionRule> rules,
-                 UnixTime now)
+Holders::Holders(const StateMachine& machine, MessageReader& reader, UnixTime now)
     : machine_(machine)
     , ledger_(machine.queues().ledger())
     , reader_(reader)
-    , rules_(rules)
     , now_(now)
 {
 }
@@ -59,7 +73,9 @@ Hold Holders::of(const StoredMessage& stored, const Respect& respect)
     const Message& message = stored.message;
     if (!stored.delivery && respect.delays)
         return {{Holder::Kind::Ordering}, Hold::Later::All};
-    if (Hold bridge = respect.consumers && respect.delays ? bridgeOf(stored.seq, message.recipient) : Hold())
+    if (Hold bridge = respect.consumers && respect.delays
+                          ? bridgeOf(stored.seq, message.recipient, message.sender)
+                          : Hold())
         return bridge;
     const Claim jobs = ofQueues(stored, respect);
     if (jobs.hold || !respect.consumers)
@@ -71,29 +87,24 @@ Hold Holders::of(const StoredMessage& stored, const Respect& respect)
         return {{Holder::Kind::Retained}};
     if (message.at > respect.dueAfter) {
         if (const queues::QueueHead* own = ledger_.find(message.recipient);
-            own == nullptr || own->rule.filter || isOrphan(Thing::queue(own->name)))
+            own == nullptr || own->rule.filter)
             return {{Holder::Kind::Unclaimed, message.recipient}};
     }
-    // A rule with the recipient's name releases a hook's events to the room, but not to other rules.
-    const auto releasesIt = [&](const RetentionRule& rule) {
-        return rule.namesOneRecipient() && rule.recipient == message.recipient && makesHistory(rule.limits);
-    };
-    const bool isHookEvent = respect.hooks && isKeptHookEvent(message) &&
-                             (!respect.room || std::ranges::none_of(rules_, releasesIt));
-    if (!respect.room && !isHookEvent)
+    const bool isHookEvent = respect.hooks && isKeptHookEvent(message);
+    if (!respect.readers && !isHookEvent)
         return {};
     const Claim inboxes = ofInboxes(stored);
     if (inboxes.hold) // under a rule, a cursor holds only the events of hooks
-        return {inboxes.hold, respect.room ? inboxes.hold.later : Hold::Later::Unknown};
-    if (jobs.isTaken || inboxes.isTaken)
+        return {inboxes.hold, respect.readers ? inboxes.hold.later : Hold::Later::Unknown};
+    const Claim sessions = respect.readers ? ofSessions(stored) : Claim();
+    if (sessions.hold || jobs.isTaken || inboxes.isTaken || sessions.isTaken)
+        return sessions.hold;
+    if (!isHookEvent && !(respect.room && waitsForConsumer(stored)))
         return {};
-    if (isHookEvent ||
-        ((!message.ttl || checked(isNeededBySeries(reader_, stored))) && waitsForConsumer(message)))
-        return {{Holder::Kind::Unclaimed, message.recipient}};
-    return {};
+    return {{message.ttl ? Holder::Kind::Ttl : Holder::Kind::Unclaimed, message.recipient}};
 }
 
-Hold Holders::of(Seq seq, const std::string& recipient) const
+Hold Holders::of(Seq seq, const std::string& recipient)
 {
     if (retainedOf(machine_.queues().rows(), recipient) == seq)
         return {{Holder::Kind::Retained}};
@@ -101,10 +112,8 @@ Hold Holders::of(Seq seq, const std::string& recipient) const
     unread.seq = seq;
     unread.message.recipient = recipient;
     unread.message.idSpace = mqttIdSpace;
-    Hold job = ofQueues(unread, {}).hold;
-    if (!job)
-        job = successorOf(seq);
-    return job ? job : bridgeOf(seq, recipient);
+    Hold hold = of(unread, {.readers = true, .delays = false});
+    return hold ? hold : bridgeOf(seq, recipient);
 }
 
 Hold Holders::successorOf(Seq seq) const
@@ -113,50 +122,56 @@ Hold Holders::successorOf(Seq seq) const
     return queue.empty() ? Hold() : Hold{{Holder::Kind::Queue, std::move(queue)}};
 }
 
-Hold Holders::bridgeOf(Seq seq, std::string_view recipient) const
+Hold Holders::bridgeOf(Seq seq, std::string_view recipient, std::optional<std::string_view> sender) const
 {
     Hold hold;
     for (const auto& [name, bridge] : *machine_.bridges().all()) {
-        const Hold::Later later = bridge.holds.empty() ? Hold::Later::All : Hold::Later::OfRecipient;
-        if (later > hold.later && bridge.needs(seq, recipient))
+        const bool takesAll = bridge.holds.empty() && bridge.recipient.empty() && !bridge.filter;
+        const Hold::Later later = !bridge.sender.empty() ? Hold::Later::Unknown
+                                  : takesAll             ? Hold::Later::All
+                                                         : Hold::Later::OfRecipient;
+        if ((!hold || later > hold.later) && seq > bridge.through && bridge.needs(recipient, sender))
             hold = {{Holder::Kind::Bridge, name}, later};
     }
     return hold;
 }
 
-Holders::Claim Holders::ofQueues(const StoredMessage& stored, const Respect& respect) const
+Holders::Claim Holders::ofQueues(const StoredMessage& stored, const Respect& respect)
 {
+    const std::string& recipient = stored.message.recipient;
+    // The room names an open job rather than a result.
+    const auto isFinal = [&](const Hold& hold) {
+        return hold && (!respect.room || hold.kind != Holder::Kind::Result);
+    };
     Claim claim;
-    claim.isTaken = stored.seq <= ledger_.removedThrough(stored.message.recipient);
-    ledger_.forEachQueueOf(stored.message.recipient, [&](const queues::QueueHead& queue) {
-        const bool isLeft = machine_.queues().owners().hasLeavers() && isOrphan(Thing::queue(queue.name));
-        claim.isTaken = claim.isTaken || (stored.seq > queue.beganAfter && !isLeft);
-        if (claim.hold && claim.hold.kind != Holder::Kind::Result)
+    if (laggard_ != nullptr && laggard_->rule.firstMatch(recipient))
+        claim.hold = ofJob(*laggard_, stored, respect);
+    if (isFinal(claim.hold))
+        return claim;
+    claim.isTaken = stored.seq <= ledger_.removedThrough(recipient);
+    ledger_.forEachQueueOf(recipient, [&](const queues::QueueHead& queue) {
+        if (isFinal(claim.hold))
             return;
-        const bool isOpen = ledger_.isOpen(queue, stored.seq, stored.message.key);
-        // A job that was sent to an orphan by name may wait for the next worker, as it does for the first.
-        Respect own = respect;
-        own.consumers =
-            respect.consumers && (!isLeft || (!queue.rule.filter && waitsForConsumer(stored.message)));
-        own.consumers = own.consumers && !isBeyondReach(queue, stored.message);
-        if (Hold hold = isOpen ? ofOpenJob(queue, stored, own) : ofSettledJob(queue, stored, respect))
+        claim.isTaken = claim.isTaken || (stored.seq > queue.beganAfter && isTakenBy(queue, recipient) &&
+                                          !isBeyondReach(queue, stored.message));
+        if (Hold hold = ofJob(queue, stored, respect)) {
             claim.hold = std::move(hold);
+            laggard_ = queue.rule.filter ? &queue : laggard_;
+        }
     });
     return claim;
 }
 
-Hold Holders::ofOpenJob(const queues::QueueHead& queue, const StoredMessage& stored,
-                        const Respect& respect) const
+Hold Holders::ofJob(const queues::QueueHead& queue, const StoredMessage& stored, const Respect& respect) const
 {
+    if (!ledger_.isOpen(queue, stored.seq, stored.message.key))
+        return ofSettledJob(queue, stored, respect);
     const auto job = ledger_.job(queue, stored.seq);
     const JobState state = job ? job->state : JobState::Waiting;
-    const bool isHalted =
-        respect.room && queue.rule.isEndpoint() && (queue.rule.paused || !queue.rule.disabled.empty());
-    const bool mayGo = !respect.consumers || (isHalted && hasWaitedItsWeek(stored.message, now_));
+    const bool mayGo = !respect.consumers || isBeyondReach(queue, stored.message);
     if (mayGo && state != JobState::Leased)
         return {};
-    const bool beginsBacklog =
-        queue.number != 0 && stored.seq > queue.reach && !(isHalted && stored.message.at);
+    const bool beginsBacklog = queue.number != 0 && stored.seq > queue.reach;
     return {{state == JobState::Dead ? Holder::Kind::DeadJob : Holder::Kind::Queue, queue.name},
             beginsBacklog ? Hold::Later::OfRecipient : Hold::Later::Unknown};
 }
@@ -185,15 +200,8 @@ Hold Holders::ofSettledJob(const queues::QueueHead& queue, const StoredMessage& 
 
 std::vector<InboxCursor> Holders::readCursorsOf(const std::string& recipient)
 {
-    const auto isLeft = [this](const InboxCursor& cursor) {
-        return isOrphan({Possession::Cursor, cursor.recipient});
-    };
-    if (recipient == everybody) {
-        auto lowest =
-            checked(reader_.inboxes(machine_.queues().owners().hasLeavers() ? cursorsMax : 1)).behind;
-        const auto first = std::ranges::find_if_not(lowest, isLeft);
-        return first != lowest.end() ? std::vector{*first} : std::vector<InboxCursor>();
-    }
+    if (recipient == everybody)
+        return checked(reader_.inboxes(1)).behind;
     if (!inboxFilters_) {
         inboxFilters_.emplace();
         for (const InboxFilter& one : checked(reader_.inboxFilters("", "\xff"))) {
@@ -209,7 +217,6 @@ std::vector<InboxCursor> Holders::readCursorsOf(const std::string& recipient)
     if (!filteredInboxes_.contains(recipient))
         add(recipient);
     inboxFilters_->match(recipient, add);
-    std::erase_if(cursors, isLeft);
     return cursors;
 }
 
@@ -218,17 +225,34 @@ Holders::Claim Holders::ofInboxes(const StoredMessage& stored)
     const auto [known, isNew] = cursors_.try_emplace(stored.message.recipient);
     if (isNew)
         known->second = readCursorsOf(known->first);
+    bool isTaken = false;
     for (const InboxCursor& cursor : known->second) {
         if (cursor.seq < stored.seq)
             return {{{Holder::Kind::Inbox, cursor.recipient}, Hold::Later::OfRecipient}, true};
+        isTaken = isTaken || cursor.recipient == known->first || isTopic(known->first);
     }
-    return {{}, !known->second.empty()};
+    return {{}, isTaken};
 }
 
-/// In an open cluster anybody may use an orphan, and nothing notes that.
-bool Holders::isOrphan(const Thing& thing) const
+Holders::Claim Holders::ofSessions(const StoredMessage& stored)
 {
-    return !machine_.access()->open() && machine_.queues().owners().isOrphan(thing);
+    const Message& message = stored.message;
+    if (machine_.sessions().outlook().counts.filters == 0 || isAtMostOnce(message))
+        return {};
+    SessionHolds& holds = machine_.sessions().sessionHolds();
+    if (!knowsSessions_)
+        knowsSessions_ = holds.read();
+    const bool sessionsHold = machine_.queues().limits().sessionsHold;
+    if (!*knowsSessions_)
+        return {{{sessionsHold ? Holder::Kind::Session : Holder::Kind::Nobody}}};
+    const bool isFromMqtt = message.idSpace == mqttIdSpace;
+    const auto [known, isNew] = sessions_.try_emplace({message.recipient, isFromMqtt});
+    SessionHolds::Behind& behind = known->second;
+    if (isNew || (behind.position < stored.seq && !behind.client))
+        behind = holds.find({message.recipient, isFromMqtt, stored.seq}, *machine_.access());
+    if (sessionsHold && behind.position < stored.seq)
+        return {{{Holder::Kind::Session, behind.client.value_or("")}}, true};
+    return {{}, behind.subscribedAfter < stored.seq && isTopic(message.recipient)};
 }
 
 /// The filter of a shared subscription also matches messages that its user will never get.
@@ -243,19 +267,48 @@ bool Holders::isBeyondReach(const queues::QueueHead& queue, const Message& messa
 
 bool Holders::isKeptHookEvent(const Message& message) const
 {
-    return message.idSpace.starts_with(hookPrefix) && !hasWaitedItsWeek(message, now_) &&
+    return message.idSpace.starts_with(hookPrefix) && message.receiveTs + noticeTime > now_ &&
            (machine_.room().isSet() || machine_.keepsEventsOf(message.idSpace));
 }
 
-bool Holders::waitsForConsumer(const Message& message) const
+bool Holders::hadFormerConsumer(const StoredMessage& stored)
 {
-    const auto namesIt = [&](const RetentionRule& rule) {
-        // A prefix bounds a whole team, whose new queues must not lose their jobs to a neighbour's traffic.
-        return rule.recipient && !rule.isPrefix && makesHistory(rule.limits) &&
-               rule.covers(message.recipient);
+    if (!formerFilters_) {
+        formerFilters_.emplace();
+        for (const auto& former : machine_.queues().formerConsumers().from(machine_.applied().kept.first)) {
+            if (!former.isFilter)
+                formerNames_.emplace(former.selection, Span(former.after, former.through));
+            else if (const auto filter = TopicFilter::parse(former.selection, topicBytesMax))
+                formerFilters_->insert(*filter, {former.after, former.through});
+        }
+    }
+    bool had = false;
+    const auto look = [&](const Span& span) {
+        had = had || (span.first < stored.seq && stored.seq <= span.second);
     };
-    return message.idSpace != mqttIdSpace && !hasWaitedItsWeek(message, now_) &&
-           std::ranges::none_of(rules_, namesIt);
+    const std::string& recipient = stored.message.recipient;
+    for (auto [named, end] = formerNames_.equal_range(recipient); named != end; ++named)
+        look(named->second);
+    if (isTopic(recipient))
+        formerFilters_->match(recipient, look);
+    return had;
+}
+
+bool Holders::waitsForConsumer(const StoredMessage& stored)
+{
+    const Message& message = stored.message;
+    if (message.idSpace == mqttIdSpace)
+        return false;
+    if (message.recipient == auditRecipient || getsNotices(message.recipient))
+        return message.receiveTs + noticeTime > now_;
+    if (isOfSeries(message))
+        return checked(isNeededBySeries(reader_, stored));
+    const auto hasForwardedIt = [&](const auto& named) {
+        return named.second.needs(message.recipient, message.sender);
+    };
+    if (isTopic(message.recipient) && std::ranges::any_of(*machine_.bridges().all(), hasForwardedIt))
+        return false;
+    return !hadFormerConsumer(stored);
 }
 
 } // namespace dsmsg::messaging

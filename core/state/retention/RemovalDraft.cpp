@@ -44,7 +44,9 @@ bool RemovalDraft::take(const StoredMessage& stored)
 {
     if (isFull())
         return false;
-    --left_.messages;
+    const std::uint64_t copies =
+        left_.fanOut != nullptr ? left_.fanOut->copiesOf(stored.message.recipient) : 0;
+    left_.messages -= std::min(left_.messages, 1 + copies / 2);
     left_.bytes -= std::min(left_.bytes, contentBytes(stored.message));
     seqs_.push_back(stored.seq);
     return true;

@@ -8,6 +8,7 @@
 
 #include "core/messaging/Orders.h"
 #include "core/messaging/Store.h"
+#include "core/messaging/topics/FanOut.h"
 
 namespace dsmsg::messaging {
 
@@ -16,6 +17,7 @@ struct RemovalQuota
 {
     std::uint64_t messages = removalsMax;
     std::uint64_t bytes = 32U << 20; ///< rows of large messages take long to rewrite
+    const FanOut* fanOut = nullptr;  ///< the copies of a message count towards `messages`
 
     /// A quota of twice what has arrived since the last search; bounded, as removals stall the apply thread.
     static RemovalQuota after(std::uint64_t arrivedMessages, std::uint64_t arrivedBytes);

@@ -18,7 +18,7 @@ constexpr std::uint64_t restMicrosPerMessage = 50;
 constexpr std::uint64_t restBytesPerMicro = 10;
 constexpr std::uint64_t restMicrosPerSparsePage = 100'000;
 constexpr Duration shortestRest = std::chrono::milliseconds(100);
-/// While nothing is applied, time alone frees only the jobs of an orphan, after a week.
+/// How often a walk returns to its spared messages while nothing is applied.
 constexpr Duration idleRest = std::chrono::hours(1);
 
 /// For a page with `more`: whether the search among other recipients' messages has ended it.
@@ -196,12 +196,12 @@ RetentionScan::Keep RetentionScan::whatStays(const StoredMessage& stored, const 
 {
     const Hold hold = holders_->of(stored, walk.respect());
     if (hold.later == Hold::Later::All ||
-        (hold.kind == Holder::Kind::Bridge && walk.rule.namesOneRecipient()))
+        (hold.kind == Holder::Kind::Bridge && hold.later == Hold::Later::OfRecipient &&
+         walk.rule.namesOneRecipient()))
         return Keep::AllLater;
     if (!hold)
         return Keep::None;
-    return hold.kind == Holder::Kind::Unclaimed || hold.kind == Holder::Kind::Inbox ? Keep::Awhile
-                                                                                    : Keep::This;
+    return hold.isAwaited() || hold.kind == Holder::Kind::Inbox ? Keep::Awhile : Keep::This;
 }
 
 void RetentionScan::Passed::add(const StoredMessage& stored, bool isAudit)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/state/room/Account.h"
 
+#include <cmath>
+
 namespace dsmsg::messaging {
 
 bool HeavyRecipients::add(std::string_view recipient, std::uint64_t bytes)
@@ -25,6 +27,14 @@ bool HeavyRecipients::add(std::string_view recipient, std::uint64_t bytes)
         return false;
     *own = {};
     return true;
+}
+
+std::uint64_t scaled(std::uint64_t part, std::uint64_t by, std::uint64_t of)
+{
+    if (by == of || of == 0)
+        return part;
+    return static_cast<std::uint64_t>(
+        std::ceil(static_cast<double>(part) / static_cast<double>(of) * static_cast<double>(by)));
 }
 
 PageQuery Account::pageAfter(Seq after) const

@@ -46,6 +46,16 @@ struct AccountWalk
     Holder holder{};          ///< of the last needed message that the walk has met
 };
 
+/// `part` times `by` / `of`, rounded up.
+std::uint64_t scaled(std::uint64_t part, std::uint64_t by, std::uint64_t of);
+
+/// The part of the queues' rows that a leader charges to an account (QueueShares). It is not stored.
+struct AccountRows
+{
+    std::uint64_t ofIndex = 0;  ///< they list open jobs, so they are needed
+    std::uint64_t ofLedger = 0; ///< they go with their messages, so they count as those do
+};
+
 struct Account
 {
     std::string name{};
@@ -56,6 +66,16 @@ struct Account
     bool isWritten = true;   ///< the store has the members above
     HeavyRecipients heavy{};
     mutable AccountWalk walk{};
+    mutable AccountRows rows{};
+
+    /// All that it takes of the room.
+    std::uint64_t size() const { return bytes + rows.ofIndex + rows.ofLedger; }
+    /// A part of `bytes`, with its part of AccountRows::ofLedger.
+    std::uint64_t withRows(std::uint64_t part) const { return scaled(part, bytes + rows.ofLedger, bytes); }
+    /// The reverse of withRows().
+    std::uint64_t withoutRows(std::uint64_t part) const { return scaled(part, bytes, bytes + rows.ofLedger); }
+    /// What it needs of the room, if that part of `bytes` is needed.
+    std::uint64_t needWith(std::uint64_t part) const { return withRows(part) + rows.ofIndex; }
 
     /// Whether it may have the messages of several recipients.
     bool isWide() const { return name == sharedAccount || name.ends_with("/#"); }

@@ -4,9 +4,9 @@
 // recipients would rewrite a leaf for each. So they form a journal: a commit appends the accounts that have
 // changed, and writes all anew when half of the items are outdated.
 //
-// An item is name, from, last, messages, bytes. The summary is last seq, kept messages, counted seq, and then
-// seq and bytes of each unplaced growth. Release 1.1 leaves these rows alone, so the first two tell whether
-// they fit the state.
+// An item is name, from, last, messages, bytes. The summary is `wayOfCounting`, last seq, kept messages,
+// counted seq, and then seq and bytes of each unplaced growth. Earlier releases leave these rows alone or
+// count otherwise, so the first three tell whether they fit the state.
 #include "core/state/room/RoomAccounts.h"
 
 namespace dsmsg::messaging {
@@ -16,6 +16,8 @@ namespace {
 constexpr char journalList = 'R';
 constexpr char summaryList = 'S';
 constexpr std::size_t journalRowBytes = 16'000;
+/// Raise it when RoomAccounts::bytesOf() changes, so that all is counted anew. No seq is as high.
+constexpr std::uint64_t wayOfCounting = (std::uint64_t{1} << 62) + 1;
 
 } // namespace
 
@@ -23,7 +25,8 @@ bool RoomAccounts::readRows(const AppliedState& state)
 {
     const queues::QueueRows& rows = queues_.localRows();
     CborReader summary(rows.find(rows.key(0, summaryList)).value_or(""));
-    if (summary.unsignedInteger() != state.lastSeq.value || summary.unsignedInteger() != state.kept.messages)
+    if (summary.unsignedInteger() != wayOfCounting || summary.unsignedInteger() != state.lastSeq.value ||
+        summary.unsignedInteger() != state.kept.messages)
         return false;
     counted_ = Seq(summary.unsignedInteger());
     while (summary.ok() && !summary.finished()) {
@@ -101,7 +104,8 @@ void RoomAccounts::write(const AppliedState& state)
         }
     }
     unwritten_.clear();
-    for (const std::uint64_t number : {state.lastSeq.value, state.kept.messages, counted_.value})
+    for (const std::uint64_t number :
+         {wayOfCounting, state.lastSeq.value, state.kept.messages, counted_.value})
         writer.unsignedInteger(number);
     for (const auto& [seq, bytes] : unplaced_) {
         writer.unsignedInteger(seq.value);

@@ -5,6 +5,16 @@
 
 namespace dsmsg::messaging {
 
+namespace {
+
+/// What a message takes beside its content. A topic is listed by its first parents and by its last level.
+std::uint64_t overheadOf(std::string_view recipient)
+{
+    return bytesPerMessage + (recipient.contains('/') ? bytesPerTopic : 0);
+}
+
+} // namespace
+
 std::vector<const Account*> RoomAccounts::largest(std::size_t most) const
 {
     std::vector<const Account*> all;
@@ -13,7 +23,7 @@ std::vector<const Account*> RoomAccounts::largest(std::size_t most) const
         all.push_back(&account);
     const auto end = all.begin() + static_cast<std::ptrdiff_t>(std::min(most, all.size()));
     std::partial_sort(all.begin(), end, all.end(), [](const Account* a, const Account* b) {
-        return a->bytes != b->bytes ? a->bytes > b->bytes : a->from < b->from;
+        return a->size() != b->size() ? a->size() > b->size() : a->from < b->from;
     });
     all.erase(end, all.end());
     return all;
@@ -36,7 +46,9 @@ bool RoomAccounts::isIn(const Account& account, const StoredMessage& stored) con
 
 std::uint64_t RoomAccounts::bytesOf(const StoredMessage& stored) const
 {
-    return contentBytes(stored.message) + bytesPerMessage + queues_.ledger().histories().bytesOf(stored.seq);
+    const Message& message = stored.message;
+    return contentBytes(message) + message.key.size() + overheadOf(message.recipient) +
+           queues_.rowBytesOf(stored.seq);
 }
 
 Account& RoomAccounts::open(std::string_view name, Seq seq)
@@ -59,7 +71,7 @@ Account& RoomAccounts::accountForNew(std::string_view recipient, Seq seq, std::u
     const bool isTopic = recipient.contains('/');
     if ((hasNames && !isTopic) || (maySplit && queues_.ledger().find(recipient) != nullptr))
         return open(recipient, seq);
-    Account* wide = find(recipient, seq);
+    Account* wide = findToChange(recipient, seq);
     if (wide == nullptr || (hasNames && wide->name == sharedAccount))
         wide = &open(branchOf(recipient, hasNames ? 1 : 0), seq);
     const std::string branch =
@@ -91,12 +103,18 @@ void RoomAccounts::count(std::string_view recipient, Seq seq, std::uint64_t byte
     change(account, seq, static_cast<std::int64_t>(bytes));
 }
 
-void RoomAccounts::added(std::string_view recipient, Seq seq, std::uint64_t contentBytes)
+void RoomAccounts::added(std::string_view recipient, Seq seq, std::uint64_t bytes)
 {
     hasChanged_ = true;
     if (isCounted())
-        count(recipient, seq, contentBytes + bytesPerMessage);
+        count(recipient, seq, bytes + overheadOf(recipient));
     last_ = seq;
+}
+
+void RoomAccounts::addedOptions(std::string_view recipient, Seq seq)
+{
+    if (Account* account = seq <= counted_ ? findToChange(recipient, seq) : nullptr)
+        change(*account, seq, static_cast<std::int64_t>(queues_.optionBytesOf(seq)));
 }
 
 void RoomAccounts::followHistories()
@@ -107,7 +125,7 @@ void RoomAccounts::followHistories()
         hasChanged_ = true;
         const queues::QueueHead* queue = queues_.ledger().find(growth.queue);
         if (Account* account =
-                queue != nullptr && !queue->rule.filter ? find(queue->name, growth.seq) : nullptr)
+                queue != nullptr && !queue->rule.filter ? findToChange(queue->name, growth.seq) : nullptr)
             change(*account, growth.seq, growth.bytes);
         else
             unplaced_[growth.seq] += growth.bytes;
@@ -117,11 +135,11 @@ void RoomAccounts::followHistories()
 void RoomAccounts::removed(const RemovedMessage& message)
 {
     hasChanged_ = true;
-    Account* account = message.seq <= counted_ ? find(message.recipient, message.seq) : nullptr;
+    Account* account = message.seq <= counted_ ? findToChange(message.recipient, message.seq) : nullptr;
     if (account == nullptr)
         return;
     const std::uint64_t bytes =
-        message.bytes + bytesPerMessage + queues_.ledger().histories().bytesOf(message.seq);
+        message.bytes + message.keyBytes + overheadOf(message.recipient) + queues_.rowBytesOf(message.seq);
     const auto unplaced = unplaced_.extract(message.seq);
     --account->messages;
     --messages_;
@@ -144,7 +162,7 @@ Result<void> RoomAccounts::placeGrowth(MessageReader& reader)
         if (!messages)
             return messages.error();
         for (const StoredMessage& stored : *messages) {
-            if (Account* account = find(stored.message.recipient, stored.seq))
+            if (Account* account = findToChange(stored.message.recipient, stored.seq))
                 change(*account, stored.seq, unplaced_[stored.seq]);
         }
         unplaced_.erase(unplaced_.begin(), end);

@@ -30,15 +30,20 @@ public:
     std::uint64_t bytes() const { return bytes_; }
     std::size_t size() const { return accounts_.size(); }
     const auto& byName() const { return accounts_; }
-    /// Descending by bytes. The pointers are valid until the state changes.
+    /// The narrowest account of the recipient that was open at `seq`; null: there is none.
+    const Account* find(std::string_view recipient, Seq seq) const;
+    /// Descending by Account::size(). The pointers are valid until the state changes.
     std::vector<const Account*> largest(std::size_t most = SIZE_MAX) const;
     /// Whether a message that Account::pageAfter() has found belongs to that account.
     bool isIn(const Account& account, const StoredMessage& stored) const;
-    /// What a message takes, with the histories of its jobs.
+    /// What a message takes, with its options, its links and the histories of its jobs.
     std::uint64_t bytesOf(const StoredMessage& stored) const;
 
     // --- applying ---
-    void added(std::string_view recipient, Seq seq, std::uint64_t contentBytes);
+    /// `bytes`: contentBytes(), and those of its key.
+    void added(std::string_view recipient, Seq seq, std::uint64_t bytes);
+    /// Call this for each new message with options, once it is linked.
+    void addedOptions(std::string_view recipient, Seq seq);
     /// Call this after the queues have carried out operations.
     void followHistories();
     /// Call this before the queues hear of the removal.
@@ -58,11 +63,9 @@ private:
         using is_transparent = void;
     };
 
-    /// The narrowest account of the recipient that was open at `seq`.
-    const Account* find(std::string_view recipient, Seq seq) const;
-    Account* find(std::string_view recipient, Seq seq)
+    Account* findToChange(std::string_view recipient, Seq seq)
     {
-        return const_cast<Account*>(std::as_const(*this).find(recipient, seq));
+        return const_cast<Account*>(find(recipient, seq));
     }
     Account& open(std::string_view name, Seq seq);
     Account& accountForNew(std::string_view recipient, Seq seq, std::uint64_t bytes);

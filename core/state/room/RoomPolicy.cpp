@@ -24,10 +24,10 @@ struct Threshold
     }
 };
 
-Threshold thresholdOf(const Room& room, std::uint64_t idBytes, std::span<const AccountNeed> needs)
+Threshold thresholdOf(const Room& room, std::uint64_t inNoAccount, std::span<const AccountNeed> needs)
 {
     const std::uint64_t full = room.percent(fullPercent);
-    std::uint64_t needed = idBytes;
+    std::uint64_t needed = inNoAccount;
     std::uint64_t largest = 0;
     std::uint64_t crowd = 0;
     std::uint64_t inCrowd = 0;
@@ -58,13 +58,21 @@ Threshold thresholdOf(const Room& room, std::uint64_t idBytes, std::span<const A
 
 } // namespace
 
-std::shared_ptr<RoomGate> gateFor(const Room& room, std::uint64_t idBytes, std::span<const AccountNeed> needs)
+std::shared_ptr<RoomGate> gateFor(const Room& room, std::uint64_t used, std::uint64_t idBytes,
+                                  std::span<const AccountNeed> needs)
 {
     auto gate = std::make_shared<RoomGate>();
     gate->isFullOfIds = idBytes >= room.percent(fullPercent);
     if (gate->isFullOfIds)
         return gate;
-    const Threshold threshold = thresholdOf(room, idBytes, needs);
+    std::uint64_t inNoAccount = used;
+    std::uint64_t needed = 0;
+    for (const AccountNeed& need : needs) {
+        inNoAccount = excessOf(inNoAccount, need.account->size());
+        needed += need.bytes;
+    }
+    gate->isOverrun = inNoAccount + needed >= room.percent(overrunPercent);
+    const Threshold threshold = thresholdOf(room, std::max(inNoAccount, idBytes), needs);
     for (const AccountNeed& need : needs) {
         if (threshold.refuses(need))
             gate->accounts.emplace(need.account->name, need.holder);

@@ -12,6 +12,8 @@ namespace dsmsg::messaging {
 inline constexpr std::uint64_t fullPercent = 90;    ///< trimming begins, and with needed bytes refusing
 inline constexpr std::uint64_t trimmedPercent = 85; ///< trimming ends
 inline constexpr std::uint64_t historyPercent = 10; ///< so much history always stays
+inline constexpr std::uint64_t overrunPercent = 150; ///< with so many needed bytes, workers are refused, too
+inline constexpr std::uint64_t sessionsPercent = 25; ///< the most that MQTT sessions take
 
 inline std::uint64_t excessOf(std::uint64_t bytes, std::uint64_t limit)
 {
@@ -30,8 +32,9 @@ struct AccountNeed
     Holder::Kind holder = Holder::Kind::Nobody;
 };
 
-/// Decides whom the room refuses. `needs` has an item for every account. Null: nobody.
-std::shared_ptr<RoomGate> gateFor(const Room& room, std::uint64_t idBytes,
+/// Decides whom the room refuses. `needs` has an item for every account. `used` includes
+/// `idBytes`, and rows that are in no account. Null: nobody.
+std::shared_ptr<RoomGate> gateFor(const Room& room, std::uint64_t used, std::uint64_t idBytes,
                                   std::span<const AccountNeed> needs);
 
 } // namespace dsmsg::messaging

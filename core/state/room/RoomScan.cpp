@@ -14,16 +14,16 @@ constexpr std::uint64_t urgentPercent = 3;
 
 } // namespace
 
-std::uint64_t RoomScan::used() const
+std::uint64_t usedOfRoom(const StateMachine& machine)
 {
-    return machine_.accounts().bytes() + idBytesOf(machine_.applied());
+    return machine.accounts().bytes() + idBytesOf(machine.applied()) + machine.queues().otherRowBytes();
 }
 
 bool RoomScan::isUrgent() const
 {
     const Room& room = machine_.room();
     const std::uint64_t limit = std::max(room.percent(fullPercent), usedAfter_ + room.percent(urgentPercent));
-    return room.isSet() && (room != searched_ || used() > limit);
+    return room.isSet() && (room != searched_ || usedOfRoom(machine_) > limit);
 }
 
 Result<bool> RoomScan::trim(RoomSearch& search, std::span<AccountNeed> needs)
@@ -31,7 +31,7 @@ Result<bool> RoomScan::trim(RoomSearch& search, std::span<AccountNeed> needs)
     const Room& room = machine_.room();
     std::uint64_t history = 0; // or not known to be needed
     for (const AccountNeed& need : needs)
-        history += excessOf(need.account->bytes, need.bytes);
+        history += excessOf(need.account->size(), need.bytes);
     const std::size_t turns = needs.size() / pinnedPerSearch + 1;
     std::uint64_t level = 0; // the size of the largest account that has history left
     bool hasFound = false;
@@ -39,27 +39,29 @@ Result<bool> RoomScan::trim(RoomSearch& search, std::span<AccountNeed> needs)
         AccountNeed& need = needs[rank];
         const Account& account = *need.account;
         const std::uint64_t wanted = excessOf(usedAfter_, room.percent(trimmedPercent));
-        if (wanted == 0 || search.isOver() || account.bytes < level)
+        if (wanted == 0 || search.isOver() || account.size() < level)
             return wanted > 0;
-        const std::uint64_t unknown = excessOf(account.bytes, need.bytes);
+        const std::uint64_t unknown = excessOf(account.size(), need.bytes);
         const std::uint64_t surplus = excessOf(history, room.percent(historyPercent));
         const bool isDue = rank < pinnedPerSearch || hasFound || (rank + searches_) % turns == 0;
         if ((unknown == 0 || surplus == 0) && (need.bytes == 0 || !isDue))
             continue;
         // Down to the size of the next account, but in large steps.
-        const std::uint64_t next = rank + 1 < needs.size() ? needs[rank + 1].account->bytes : 0;
-        const std::uint64_t share = std::max(account.bytes - next, account.bytes / 4);
-        AccountTrim visit(search, account, wanted, std::min(share, surplus));
+        const std::uint64_t next = rank + 1 < needs.size() ? needs[rank + 1].account->size() : 0;
+        const std::uint64_t share = std::max(account.size() - next, account.size() / 4);
+        AccountTrim visit(search, account, account.withoutRows(wanted),
+                          account.withoutRows(std::min(share, surplus)));
         Result<void> done = isDue ? visit.recheck() : Result<void>();
         if (done)
             done = visit.advance();
         if (!done)
             return done.error();
-        hasFound = visit.needed() < need.bytes;
-        usedAfter_ = excessOf(usedAfter_, visit.freed());
+        const std::uint64_t needed = account.needWith(visit.needed());
+        hasFound = needed < need.bytes;
+        usedAfter_ = excessOf(usedAfter_, account.withRows(visit.freed()));
         const bool isMostlyNew = visit.needed() > 2 * account.walk.pinned;
-        need = {&account, visit.needed(), isMostlyNew ? Holder::Kind::Ordering : account.walk.holder.kind};
-        const std::uint64_t left = excessOf(account.bytes, visit.taken());
+        need = {&account, needed, isMostlyNew ? Holder::Kind::Ordering : account.walk.holder.kind};
+        const std::uint64_t left = excessOf(account.size(), account.withRows(visit.taken()));
         history = history - unknown + excessOf(left, need.bytes);
         level = history <= room.percent(historyPercent) ? 0 : std::max(level, visit.isUsedUp() ? 0 : left);
     }
@@ -72,7 +74,7 @@ Result<RetentionScan::Found> RoomScan::find(Holders& holders, UnixTime now, Remo
     const Room& room = machine_.room();
     const RoomAccounts& accounts = machine_.accounts();
     searched_ = room;
-    usedAfter_ = used();
+    const std::uint64_t used = usedAfter_ = usedOfRoom(machine_);
     const std::uint64_t limit =
         room.percent(std::exchange(isTrimming_, false) ? trimmedPercent : fullPercent);
     if (!accounts.isCounted() || usedAfter_ <= limit) {
@@ -82,7 +84,7 @@ Result<RetentionScan::Found> RoomScan::find(Holders& holders, UnixTime now, Remo
     ++searches_;
     std::vector<AccountNeed> needs;
     for (const Account* account : accounts.largest())
-        needs.push_back({account, account->walk.pinned, account->walk.holder.kind});
+        needs.push_back({account, account->needWith(account->walk.pinned), account->walk.holder.kind});
     RoomSearch search{accounts,
                       reader_,
                       holders,
@@ -92,7 +94,7 @@ Result<RetentionScan::Found> RoomScan::find(Holders& holders, UnixTime now, Remo
     const auto more = trim(search, needs);
     if (!more)
         return more.error();
-    const auto gate = gateFor(room, idBytesOf(machine_.applied()), needs);
+    const auto gate = gateFor(room, used, idBytesOf(machine_.applied()), needs);
     // An empty queue has no account. Its next message opens one, so no wider account speaks for it.
     const auto isWideAndRefused = [&](const AccountNeed& need) {
         return need.account->isWide() && gate->refuses(need.account->name);

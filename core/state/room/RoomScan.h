@@ -15,8 +15,11 @@ struct RoomSearch;
 /// The holders that the room respects at `now`.
 inline Respect respectOfRoom(UnixTime now)
 {
-    return {.dueAfter = now, .hooks = true, .room = true};
+    return {.dueAfter = now, .readers = true, .room = true};
 }
+
+/// All that takes the room.
+std::uint64_t usedOfRoom(const StateMachine& machine);
 
 class RoomScan
 {
@@ -36,7 +39,6 @@ public:
     bool isUrgent() const;
 
 private:
-    std::uint64_t used() const;
     /// Visits the accounts, the largest first, and corrects their `needs`. True: more is left to take.
     Result<bool> trim(RoomSearch& search, std::span<AccountNeed> needs);
 
@@ -46,7 +48,7 @@ private:
     Room searched_;               ///< at the last find()
     bool isTrimming_ = false;     ///< the room has passed fullPercent, and is not down to trimmedPercent yet
     std::uint64_t searches_ = 0;  ///< decides whose turn it is among many pinned accounts
-    std::uint64_t usedAfter_ = 0; ///< used() after the removal that the last find() has drafted
+    std::uint64_t usedAfter_ = 0; ///< usedOfRoom() after the removal that the last find() has drafted
 };
 
 } // namespace dsmsg::messaging

@@ -37,7 +37,7 @@ std::pair<Holder, double> mainOrCrowdOf(const HeldBytes& held)
 /// The bytes that an account loses if none keeps history beyond the size `level`.
 std::uint64_t lossAt(std::uint64_t level, const AccountNeed& need)
 {
-    return excessOf(need.account->bytes, std::max(level, need.bytes));
+    return excessOf(need.account->size(), std::max(level, need.bytes));
 }
 
 } // namespace
@@ -92,7 +92,10 @@ Result<void> RoomSurvey::sample(const Account& account, Holders& holders, UnixTi
             if (stored.seq > begin + length || !machine_.accounts().isIn(account, stored))
                 continue;
             const double bytes = weight * static_cast<double>(machine_.accounts().bytesOf(stored));
-            held[holders.of(stored, respectOfRoom(now))] += bytes;
+            Hold hold = holders.of(stored, respectOfRoom(now));
+            if (hold.isAwaited() && account.name != sharedAccount) // a rule for one topic would free little
+                hold.name = account.name;
+            held[hold] += bytes;
             all += bytes;
         }
     }
@@ -119,8 +122,9 @@ Result<void> RoomSurvey::sampleNext(Holders& holders, UnixTime now)
     if (std::chrono::abs(now - sampledAt_) < std::chrono::seconds(1))
         return {};
     sampledAt_ = now;
-    const bool isHalfFull = machine_.accounts().bytes() >= machine_.room().bytes / 2;
-    const auto largest = machine_.accounts().largest(isHalfFull ? RoomReport::accountsMax : 0);
+    const bool isWatched = usedOfRoom(machine_) >= machine_.room().percent(RoomReport::watchedPercent);
+    const auto largest =
+        isWatched ? machine_.accounts().largest(RoomReport::accountsMax) : std::vector<const Account*>();
     std::erase_if(samples_, [&](const auto& named) {
         return std::ranges::count(largest, named.first, &Account::name) == 0;
     });
@@ -131,7 +135,7 @@ RoomReport RoomSurvey::report(const RoomGate* gate) const
 {
     const RoomAccounts& accounts = machine_.accounts();
     const std::uint64_t ids = idBytesOf(machine_.applied());
-    RoomReport report{machine_.room().bytes, accounts.bytes() + ids, ids, accounts.size(),
+    RoomReport report{machine_.room().bytes, usedOfRoom(machine_), ids, accounts.size(),
                       accounts.isCounted()};
     HeldBytes held;
     // While senders are refused, the scan knows the holders of the smaller accounts.
@@ -139,6 +143,9 @@ RoomReport RoomSurvey::report(const RoomGate* gate) const
         const bool isRefused = gate != nullptr && gate->refuses(account->name);
         report.refusedAccounts += isRefused ? 1 : 0;
         const auto bytes = static_cast<double>(account->bytes);
+        const auto needAt = [&](double part) {
+            return account->needWith(static_cast<std::uint64_t>(part * bytes));
+        };
         const auto found = samples_.find(account->name);
         Sample sample = found != samples_.end() ? found->second : Sample();
         if (isRefused && !sample.mainHolder) {
@@ -146,11 +153,11 @@ RoomReport RoomSurvey::report(const RoomGate* gate) const
             sample.needed = sample.mainHeld =
                 static_cast<double>(account->walk.pinned) / std::max(bytes, 1.0);
         }
-        held[sample.mainHolder] += sample.mainHeld * bytes;
+        held[sample.mainHolder] += static_cast<double>(needAt(sample.mainHeld));
         if (report.largest.size() < RoomReport::accountsMax)
-            report.largest.push_back({account->name, account->messages, account->bytes, sample.oldest,
-                                      sample.oldestHolder, static_cast<std::uint64_t>(sample.needed * bytes),
-                                      sample.mainHolder, 0, isRefused});
+            report.largest.push_back({account->name, account->messages, account->size(), sample.oldest,
+                                      sample.oldestHolder, needAt(sample.needed), sample.mainHolder, 0,
+                                      isRefused});
     }
     report.refusesNewNames = gate != nullptr && gate->refusesUnlisted;
     report.isFullOfIds = gate != nullptr && gate->isFullOfIds;
@@ -173,7 +180,7 @@ RoomReport RoomSurvey::preview(const Room& room) const
             loss += lossAt(level, need);
         return loss;
     };
-    RoomReport previewed = report(gateFor(room, today.ids, needs).get());
+    RoomReport previewed = report(gateFor(room, today.used, today.ids, needs).get());
     previewed.room = room.bytes;
     if (today.used <= room.percent(fullPercent))
         return previewed;

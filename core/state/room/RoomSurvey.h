@@ -22,7 +22,7 @@ public:
 
     /// Samples all of the largest accounts.
     Result<void> sampleAll(Holders& holders, UnixTime now);
-    /// For regular calls: samples one of them in turn, and none while half of the room is free.
+    /// For regular calls: samples one of them in turn, and none while the room is nearly empty.
     Result<void> sampleNext(Holders& holders, UnixTime now);
     /// Reads nothing. `gate`: see RoomScan::gate().
     RoomReport report(const RoomGate* gate) const;

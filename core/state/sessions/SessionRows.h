@@ -44,6 +44,13 @@ public:
     {
     }
 
+    /// What all these rows take in the store, about.
+    std::uint64_t bytes() const
+    {
+        constexpr auto large = std::to_array<char>({Heads, Filters, Unreleased, Progresses, ByTime, Wills});
+        return rows_.bytesOfLists({large.data(), large.size()});
+    }
+
     /// The stored totals of all sessions; none: no run was ever opened.
     std::optional<SessionCounts> counts() const;
     void put(const SessionCounts& counts);

@@ -60,6 +60,7 @@ bool SessionState::Pass::hasEnded(const SessionHead& head) const
 void SessionState::load()
 {
     publishers_.clear();
+    holds_.reset();
     lookAhead();
 }
 
@@ -116,7 +117,7 @@ SessionState::Effect SessionState::apply(const SessionSteps& order, const Contex
     RunReport run{false, order.number, context.lastSeq};
     if (!isNext || (order.follows && before && !carryOver(*before, run)))
         return {};
-    Pass pass{context, order.at, order.doubt, order.diskFull};
+    Pass pass{context, order.at, order.doubt, order.diskFull, order.lacksRoom};
     std::size_t nextMessage = 0;
     for (std::uint32_t position = 0; position < order.steps.size(); ++position) {
         const Step& step = order.steps[position];
@@ -207,12 +208,19 @@ SessionState::StepResult SessionState::displace(Pass& pass, std::uint64_t filter
                                                 const SessionOwner* owner)
 {
     constexpr std::size_t passedOverMax = 20'000;
+    const auto mayBeOwed = [&](const SessionHead& head) {
+        if (!pass.context.keepsOwed || head.filters == 0)
+            return false;
+        pass.passedOver += head.filters;
+        return std::ranges::any_of(rows_.subscriptions(head.client),
+                                   [](const Subscription& one) { return one.qos > 0 && !one.isShared(); });
+    };
     // A session whose will is delayed is due soon, although its client may just have left.
     std::optional<SessionHead> first;
     for (auto head = pass.context.hasRoom ? rows_.firstDue() : std::nullopt; head;
          head = rows_.dueAfter(*head)) {
         if (head->filters >= filtersMin && (owner == nullptr || head->owner == *owner) &&
-            (!first || head->ends() < first->ends()))
+            (!first || head->ends() < first->ends()) && !mayBeOwed(*head))
             first = head;
         if ((first && first->ends() <= head->due()) || ++pass.passedOver > passedOverMax)
             break;
@@ -237,6 +245,11 @@ SessionState::StepResult SessionState::connect(Pass& pass, SessionLink link, con
     if (!holds(access, step.owner, [](const Token&) { return true; }) ||
         (before && !mayTakeOver(access, before->owner, step.owner)))
         return StepRefusal::Forbidden;
+    // A connection's own rows are few, and go with it.
+    constexpr std::size_t usualWillBytes = 1024;
+    if (pass.lacksRoom && ((!before && step.expiry > Duration::zero()) ||
+                           (step.will && contentBytes(step.will->message) > usualWillBytes)))
+        return StepRefusal::SessionsFillRoom;
     if (const StepResult why =
             !before ? chargeOrDisplace(pass, step.owner, Possession::Session, counts.sessions) : std::nullopt)
         return why;
@@ -341,6 +354,8 @@ SessionState::StepResult SessionState::carryOut(Pass& pass, SessionHead& head, c
     if (head.expiry <= Duration::zero() && !step.isShared())
         return std::nullopt;
     const auto before = rows_.subscription(head.client, step.name);
+    if (!before && pass.lacksRoom)
+        return StepRefusal::SessionsFillRoom;
     const bool isOneTooMany = !before && outlook_.counts.filters >= storedFiltersMax;
     if ((!before && head.filters >= sessionFiltersMax) || (isOneTooMany && !pass.context.hasRoom))
         return StepRefusal::LimitReached;
@@ -360,6 +375,8 @@ SessionState::StepResult SessionState::carryOut(Pass& pass, SessionHead& head, c
     Subscription subscription = step;
     subscription.after = before ? before->after : pass.context.lastSeq;
     rows_.put(head.client, subscription);
+    if (!before || before->qos == 0)
+        holds_.subscribed(head, subscription, outlook_.counts.filters);
     if (before)
         return std::nullopt;
     if (step.isShared())

@@ -9,6 +9,7 @@
 
 #include "core/messaging/Access.h"
 #include "core/queues/state/QueueState.h"
+#include "core/state/sessions/SessionHolds.h"
 #include "core/state/sessions/SessionRows.h"
 
 namespace dsmsg::messaging {
@@ -43,6 +44,8 @@ public:
     void load();
     const SessionOutlook& outlook() const { return outlook_; }
     const SessionRows& rows() const { return rows_; }
+    /// A cache of the rows, which asking changes.
+    SessionHolds& sessionHolds() const { return holds_; }
     /// `wanted`: the connections whose sessions the report is to include.
     RunReport report(std::uint64_t run, std::span<const std::uint64_t> wanted) const;
 
@@ -55,6 +58,7 @@ public:
         bool sparesWills = true;                    ///< same
         bool hasRoom = false;                       ///< the cluster has a room, so offline sessions give way
         bool keepsOwners = true;                    ///< see CommandRules
+        bool keepsOwed = true;                      ///< same
     };
     struct Effect
     {
@@ -94,6 +98,7 @@ private:
         UnixTime at;
         Duration doubt{};
         bool diskFull = false;
+        bool lacksRoom = false;
         std::string_view message{}; ///< of the step; empty: it has none
         std::uint64_t newlyRetained = 0;
         std::map<std::string, std::size_t> newlyRetainedBy{}; ///< by token
@@ -147,6 +152,7 @@ private:
 
     queues::QueueState& queues_;
     SessionRows rows_;
+    mutable SessionHolds holds_{rows_};
     SessionOutlook outlook_;
     /// The heads of the sessions that have published since a session last began or ended. Only client and
     /// owner are valid.

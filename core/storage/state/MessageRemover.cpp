@@ -70,7 +70,8 @@ Result<void> MessageRemover::rewrite(const BatchRow& row, std::span<const messag
             return false;
         }
         out.messages.push_back({seq, std::string(message.recipient), messaging::contentBytes(message),
-                                message.idNeededUntil(), messaging::isOwedToSessions(message)});
+                                message.idNeededUntil(), messaging::isOwedToSessions(message),
+                                static_cast<std::uint32_t>(message.key.size())});
         if (const auto expiry = message.expiry())
             sorted.expiries.push_back({seq, *expiry});
         return true;

@@ -35,7 +35,11 @@ OverviewRow {
         case "retained":
             return qsTr("About %1 is still needed, mostly as retained values.").arg(needed);
         case "unclaimed":
-            return root.name === "dsmsg.audit" || !root.account.name ? qsTr("About %1 is kept for up to a week.").arg(needed) : qsTr("About %1 is kept, mostly for a first consumer. A retention rule for this name releases it.").arg(needed);
+            return root.name === "dsmsg.audit" ? qsTr("About %1 is kept for up to a week.").arg(needed) : qsTr("About %1 is kept, mostly for a first consumer. A retention rule can remove it.").arg(needed);
+        case "ttl":
+            return qsTr("About %1 is kept, mostly until its ttl ends.").arg(needed);
+        case "session":
+            return qsTr("About %1 is still needed, mostly by the MQTT session %2.").arg(needed).arg(name);
         default:
             return qsTr("About %1 is kept for a short time.").arg(needed);
         }
@@ -45,7 +49,8 @@ OverviewRow {
     leads: Boolean(root.account.name)
 
     onChosen: {
-        const name = root.holder.name ?? "";
+        const isAboutTopics = root.holder.kind === "session" || root.holder.kind === "ttl" || root.holder.name?.endsWith("/#");
+        const name = isAboutTopics ? "" : root.holder.name ?? "";
         if (name === "")
             root.shell.goTo(root.holder.kind === "retained" || root.name.includes("/") ? "topics" : "messages", {
                 topic: root.name.replace(/\/#$/, ""),

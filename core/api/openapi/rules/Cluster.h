@@ -57,8 +57,8 @@ The answer has the worst 20 concerns of each kind. The leader reports these kind
 - `stopped_backups`: no backup was reported within the `warn_after` of the last report (`POST /cluster/backup`).
 - `full_room`: the room refuses senders; `count` is the number of refused accounts.
 - `full_quota`: a quota refuses senders; `count` is the number of its messages.
-- `held_room`: one holder needs half of the room. `ids_in_room`: the ids of removed messages use a third.
-  `count` is the percentage.
+- `held_room`: an inbox, an MQTT session or messages without a consumer need a tenth of the room, or any other
+  holder half of it. `ids_in_room`: the ids of removed messages use a third. `count` is the percentage.
 
 Each node reports these kinds from its own view of the cluster:
 
@@ -71,6 +71,8 @@ Each node reports these kinds from its own view of the cluster:
   connecting.
 - `damaged_node`, `failed_storage`, `removed_node`: the node needs an operator. A damaged node cannot check
   tokens, so it reports this to every client.
+- `stalled_node`: the node's apply thread has stood still for the write timeout, so the node is not ready. The
+  reason names the largest request that waits, and for an administrator its token.
 - `differing_mode`, `differing_quorum`: a voter's setting is not the most common one.
 - `filling_disk`: the disk is full, will be within a day, or is over half full with less than four times the
   reserve free.
@@ -189,8 +191,8 @@ Replaces the rule of the cluster, of a recipient or of a filter. There are at mo
   ids, names, headers and payload.
 - The leader removes messages every `--retention-interval`, oldest first, once they have a `delivery_seq`. It
   spends at most half of its time on that, so a limit may be exceeded for a while.
-- Rules skip the unsettled jobs of a queue that has had a take or settings, and messages that a bridge with
-  `needed = true` has not read. The cluster's rule skips the audit log. No newer message is removed instead.
+- Rules skip the unsettled jobs of a queue that has had a take or settings, and messages that a needed
+  bridge has not read. The cluster's rule skips the audit log. No newer message is removed instead.
 - A removed message is still deduplicated until `forget_ids_after` has passed: a resend gets `duplicate` and
   `expired`. A recipient's value overrides the cluster's; the maximum, 5e11, keeps ids forever. A rule with a
   filter cannot forget ids.

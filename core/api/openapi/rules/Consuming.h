@@ -35,7 +35,7 @@ Changes the settings that the body names.
 - A running lease keeps its length when `max_time` is lowered.
 - A number for `keep_done` needs the right `administer`. The time counts from when a job is settled. For jobs
   that were done before the setting, or sent before a purge of the whole queue, it counts from their arrival.
-  Removal also waits for the job's `delivery_seq`, and for bridges with `needed = true`.
+  Removal also waits for the job's `delivery_seq`, and for the other consumers of its message.
 - `filter` changes only while the queue has no open jobs. With `keep_done`, a change needs `administer`.
 - A job in several queues stays while it is open in any of them, or kept by that queue's `keep_done`.
 )rules";

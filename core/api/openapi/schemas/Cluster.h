@@ -65,7 +65,7 @@ RetentionPreview = {...Ok, preview: bool, ...Rule, waits: text|null,
 
 RoomRequest = exactly{bytes: int "the size of the room; at least 1 MiB"}
 RoomSet = {...Ok, room: int|null "in bytes; null: the cluster has none"}
-Holder = {kind: 'ordering'|'bridge'|'queue'|'dead_job'|'inbox'|'retained'|'result'|'unclaimed', name: text|null}
+Holder = {kind: 'ordering'|'bridge'|'queue'|'dead_job'|'inbox'|'retained'|'result'|'unclaimed'|'session'|'ttl', name: text|null}
 RoomAccount = {name: text|null "null: the token may not know it", ...Amount,
     oldest: num|null "when its oldest message arrived", held_by: Holder|null "who needs that message",
     needed: int "the bytes that are still needed", needed_by: Holder|null "who needs most of them",
