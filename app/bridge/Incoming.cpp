@@ -148,6 +148,8 @@ void Incoming::take(const QList<client::SendResult>& results)
         } else if (result.outcome == client::SendOutcome::Refused && result.messageAtFault) {
             refusals_ << result.reason;
         } else {
+            if (result.code == Code::NoRoom)
+                source_->passOver(item.draft.recipient);
             return settle(obstacleOf(result, item.draft));
         }
     }

@@ -143,7 +143,7 @@ std::optional<Loss> Outgoing::lossIn(const client::MessageGap& gap)
     if (gap.filtered)
         text += QLatin1String(", and it is unknown how many of them it would have selected");
     if (!settings_.needed)
-        text += QLatin1String(". With needed = true, retention waits for the bridge");
+        text += QLatin1String(". Without needed = false, the cluster keeps them for the bridge");
     return Loss{gap.removed - known, text};
 }
 

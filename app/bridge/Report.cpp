@@ -151,6 +151,12 @@ void Report::tell()
 void Report::notTaken(const Error& why)
 {
     told_.clear();
+    // Until all nodes are upgraded, the cluster keeps all that the token may read.
+    if (selects() && (why.code == Code::NeedsUpgrade || why.code == Code::Invalid)) {
+        withoutSelection_.setRemainingTime(untilUpgraded);
+        isDue_ = true;
+        return;
+    }
     if (why.text.contains("set_aside")) // the error texts of releases up to 1.0
         return withoutSetAside_.setRemainingTime(untilUpgraded);
     if (lostToTell() > 0 && (why.code == Code::NeedsUpgrade || why.code == Code::Invalid))
@@ -163,6 +169,12 @@ void Report::notTaken(const Error& why)
                                            : ", so retention may remove messages that it has not read";
     qCWarning(lcBridge, "%s: the cluster refuses the bridge's report%s: %s", qPrintable(settings_.name),
               effect, why.text.c_str());
+}
+
+bool Report::selects() const
+{
+    return settings_.needed && withoutSelection_.hasExpired() &&
+           (!settings_.recipient.isEmpty() || settings_.filter || !settings_.sender.isEmpty());
 }
 
 QByteArray Report::json() const
@@ -181,6 +193,12 @@ QByteArray Report::json() const
         report.insert(QStringLiteral("waiting"), qint64(count_));
     if (setAside_ > 0 && withoutSetAside_.hasExpired())
         report.insert(QStringLiteral("set_aside"), qint64(setAside_));
+    if (selects()) {
+        report.insert(QStringLiteral("recipient"), settings_.recipient);
+        report.insert(QStringLiteral("sender"), settings_.sender);
+        if (settings_.filter)
+            report.insert(QStringLiteral("filter"), QString::fromStdString(settings_.filter->text()));
+    }
     if (lostToTell() > 0) {
         report.insert(QStringLiteral("lost"), qint64(lost_));
         report.insert(QStringLiteral("loss"), loss_);

@@ -65,6 +65,8 @@ private:
     void tell();
     void notTaken(const Error& why);
     quint64 lostToTell() const { return withoutLoss_.hasExpired() ? lost_ : 0; }
+    /// Whether the report says which messages the bridge needs.
+    bool selects() const;
     QByteArray json() const;
 
     const BridgeSettings& settings_;
@@ -88,6 +90,7 @@ private:
     bool isInFlight_ = false;        ///< a report is in flight; a second one could overtake it
     bool isDue_ = false;             ///< another report follows when that one is answered
     QDeadlineTimer withoutSetAside_; ///< until it expires, reports omit `set_aside`: earlier nodes refuse it
+    QDeadlineTimer withoutSelection_; ///< until then, reports leave out what the bridge selects
     QByteArray told_;
     QElapsedTimer sinceTold_;
     QElapsedTimer sinceTaken_; ///< since the cluster last accepted a report, or since the start

@@ -184,7 +184,8 @@ private:
         bridge.engine = QLatin1String(engine->name);
         bridge.worksOnQueue = engine->worker != nullptr;
         bridge.isShared = bridge.engine == u"endpoints";
-        if (!incoming && !bridge.worksOnQueue)
+        bridge.needed = !incoming && !bridge.worksOnQueue;
+        if (bridge.needed)
             fields.insert({{"recipient", &bridge.recipient},
                            {"filter", &filter},
                            {"sender", &bridge.sender},

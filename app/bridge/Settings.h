@@ -40,7 +40,7 @@ struct BridgeSettings
     bool outgoing = true;
     bool worksOnQueue = false;         ///< it has no position in the log
     bool isShared = false;             ///< several processes usually run it together
-    bool needed = false;               ///< retention waits for it
+    bool needed = false;               ///< the cluster keeps its messages until it has forwarded them
     bool onlyReadable = false;         ///< skips the messages that the token may not read
     bool waitsIfRefused = false;       ///< sets no message aside
     QString recipient;                 ///< selects the outgoing messages; empty: any

@@ -44,6 +44,9 @@ public:
     /// source sets the message aside with that reason. If there are fewer texts than messages, the source is
     /// closed next.
     virtual Result<void> settle(const QStringList& refusals) = 0;
+    /// The cluster has no room for this recipient. A source that can do so leaves its messages out for a
+    /// while.
+    virtual void passOver(const QString& /*recipient*/) {}
     /// Counts the messages. Called after open() and then every few seconds.
     virtual Result<Counts> look() = 0;
 };

@@ -60,7 +60,7 @@ Exit codes: 0 stopped or done, 1 a command failed in the other system, 2 wrong u
 Settings of a bridge to postgresql, nats or kafka:
   recipient, sender  only the messages with this name
   filter             only the messages whose recipients match, such as "orders/#"
-  needed             true: retention keeps messages until the bridge has read them; a ttl still removes them
+  needed             false: the cluster may remove messages that the bridge has not read (true); a ttl always does
   only-readable      true: permanently skip messages that the token may not read. The token must be able to read some
   wait-if-refused    true: wait at a refused message, such as an oversized one, instead of setting it aside
 )";

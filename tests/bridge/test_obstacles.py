@@ -145,7 +145,7 @@ class TestObstacles(PostgresTest):
         self.await_rows("dsmsg_messages", 2)
 
     def test_retention_does_not_wait_for_messages_that_a_bridge_does_not_want(self):
-        self.configure(*self.archive('recipient = "bob"', "needed = true"))
+        self.configure(*self.archive('recipient = "bob"'))
         self.client.send(0, "bob")
         self.client.send_many([Draft(number, "anna") for number in range(10)])
         self.await_report(lag=0, seq=11)

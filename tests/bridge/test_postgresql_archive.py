@@ -32,8 +32,8 @@ class TestArchive(PostgresTest):
         rows = self.server.ask("SELECT payload FROM dsmsg_messages ORDER BY seq")
         self.assertEqual([payload for [payload] in rows], payloads)
 
-    def test_retention_waits_for_a_bridge_that_is_needed(self):
-        self.configure(*self.archive("needed = true"))
+    def test_retention_waits_for_a_bridge(self):
+        self.configure(*self.archive())
 
         def retention():
             return self.client.request("GET", "/cluster/retention")
@@ -50,6 +50,15 @@ class TestArchive(PostgresTest):
         self.assertEqual(self.server.number("SELECT count(*) FROM dsmsg_messages"), 100)
         self.await_report(lag=0, works=True)
         self.assertIsNone(retention()["waits"])
+
+    def test_a_stopped_bridge_holds_only_what_it_selects(self):
+        self.configure(*self.archive('recipient = "orders"'))
+        self.await_report(works=True)
+        self.stop_bridge()
+        self.client.send_many([Draft(n, "orders" if n % 10 == 0 else "noise") for n in range(100)])
+        self.client.request("POST", "/cluster/retention", {"max_messages": 1})
+        await_that(lambda: len(self.stored("noise")) <= 1)
+        self.assertEqual(len(self.stored("orders")), 10)
 
     def test_a_second_program_does_no_harm(self):
         self.configure(*self.archive())
@@ -205,7 +214,7 @@ class TestArchive(PostgresTest):
     def test_retention_does_not_follow_the_position_of_another_cluster(self):
         self.create(*self.archive())
         self.server.ask("ALTER TABLE dsmsg_messages ADD CONSTRAINT none CHECK (false)")
-        self.begin(*self.archive("needed = true", "wait-if-refused = true"))
+        self.begin(*self.archive("wait-if-refused = true"))
         self.await_report(works=True)
         self.stop_bridge()
         self.server.ask("UPDATE dsmsg_positions SET cluster_id = repeat('a', 32), seq = 5000")

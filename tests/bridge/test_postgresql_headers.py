@@ -45,7 +45,7 @@ class TestHeaders(PostgresTest):
         url = self.server.url("mover")
         self.configure(*self.archive(url=url), *self.outbox(url=url))
         self.await_rows("dsmsg_messages WHERE headers = 'mine'", 3)
-        self.assertEqual(self.await_headers(3)[2], [])
+        self.assertEqual(self.await_headers(3)[2], [("headers", "mine")])
         [line] = [one for one in self.log.read_text().splitlines() if "omits headers" in one]
         self.assertIn("message first", line)
         self.stop_bridge()

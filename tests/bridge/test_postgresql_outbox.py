@@ -33,6 +33,19 @@ class TestOutbox(PostgresTest):
         self.assertIn("256", rows[1][1])
         self.assertNotIn("tries again", self.log.read_text())
 
+    def test_a_recipient_without_room_holds_up_no_other(self):
+        quota = {"recipient": "hog", "max_messages": 1, "quota": True}
+        self.client.request("POST", "/cluster/retention", quota)
+        self.client.send(0, "hog")
+        await_that(lambda: "full" in str(self.client.request("GET", "/concerns")))
+        self.configure(*self.outbox())
+        self.insert("('hog', '1'), ('bob', '2'), ('hog', '3')")
+        await_that(lambda: self.stored("bob"))
+        self.await_rows("dsmsg_outbox", 2)
+        self.client.request("DELETE", "/cluster/retention?recipient=hog")
+        self.await_rows("dsmsg_outbox", 0)
+        self.assertEqual([message["payload"] for message in self.stored("hog")], [0, 1, 3])
+
     def test_the_layout_of_debezium(self):
         insert = (
             "INSERT INTO outbox SELECT gen_random_uuid(), 'order', 'o' || n % 3, 'Made', "
@@ -46,13 +59,29 @@ class TestOutbox(PostgresTest):
         columns = ['recipient-column = "aggregatetype"', 'key-column = "aggregateid"']
         self.begin(*self.outbox('table = "outbox"', *columns))
         self.await_trouble("needs a column dsmsg_order")
+        self.assertIn("Set existing-rows", self.run_bridge("--create").stderr)
+        self.stop_bridge()
+        self.begin(*self.outbox('table = "outbox"', 'existing-rows = "unsent"', *columns))
         self.assertIn("ADD COLUMN", self.run_bridge("--create").stdout)
         ids += self.server.ask(insert.format(50, 99))
         self.await_rows("outbox", 0)
         messages = self.stored("order")
         self.assertEqual([[message["msg_id"]] for message in messages], ids)
         self.assertEqual([message["payload"] for message in messages], [*range(99), None])
-        self.assertEqual(messages[4]["key"], "o1")
+        self.assertEqual((messages[4]["key"], messages[4]["headers"]), ("o1", [["type", "Made"]]))
+
+    def test_rows_that_were_sent_stay_and_ignored_columns_are_dropped(self):
+        self.server.ask(
+            "CREATE TABLE t (id serial, recipient text, payload text, done bool, n int, note text)",
+            "INSERT INTO t (recipient, payload, done) VALUES ('bob', '1', true)",
+        )
+        settings = ('table = "t"', 'existing-rows = "sent"', 'ignore-columns = "done"')
+        self.configure(*self.outbox(*settings))
+        self.server.ask("INSERT INTO t (recipient, payload, done, n) VALUES ('bob', '2', false, 7)")
+        [message] = await_that(lambda: self.stored("bob"))
+        self.assertEqual((message["payload"], message["headers"]), (2, [["n", "7"]]))
+        self.await_rows("t", 1)
+        self.await_report(works=True, set_aside=0)
 
     def test_what_cannot_be_used_is_refused_at_the_start(self):
         self.server.ask("CREATE TABLE t (id serial, recipient text, payload text, done bool)")

@@ -39,13 +39,19 @@ public:
         outbox.headers = optional("headers-column", usualHeadersColumn);
         readOrderAndId(id);
         const QString refused = nameOf("refused-column", "refused");
-        outbox.refused = added(refused, "text", "for the reason why the cluster refuses a row");
+        isAdopted = !columns_.isEmpty() && !columns_.contains(refused);
+        const QString marking = QLatin1String("text DEFAULT %1, ALTER COLUMN %2 SET DEFAULT NULL")
+                                    .arg(QLatin1String(sentEarlier), quotedName(refused));
+        outbox.refused =
+            added(refused, settings.option("existing-rows") == u"sent" ? marking : QStringLiteral("text"),
+                  "for the reason why the cluster refuses a row");
         const Column reason = columns_.value(refused, {QStringLiteral("text")});
         outbox.refusedLength = reason.length;
         if (!reason.isNullable ||
             (reason.type != QLatin1String("text") && reason.type != QLatin1String("character varying")))
             note("cannot keep a reason in its column " + refused.toStdString() +
                  ". With refused-column, name one of the type text that is null in new rows");
+        readOthers();
     }
 
     bool hasIndexedOrder() const
@@ -65,6 +71,7 @@ public:
     std::optional<Error> mistake; ///< the first error that --create cannot mend
     std::optional<Error> lack;    ///< the first missing column that --create adds
     QStringList additions;
+    bool isAdopted = false; ///< the table exists, and no bridge has had it
 
 private:
     /// Chooses the columns for the order of rows and for message ids. A numeric id serves only for the order,
@@ -78,17 +85,37 @@ private:
                 isCounted
                     ? outbox.id
                     : added(
-                          QStringLiteral("dsmsg_order"), "bigint GENERATED ALWAYS AS IDENTITY",
+                          QStringLiteral("dsmsg_order"),
+                          QStringLiteral("bigint GENERATED ALWAYS AS IDENTITY"),
                           "for the order of its rows, which its ids do not give; order-column names another");
         outbox.msgId = optional("msg-id-column", "msg_id");
         if (outbox.msgId.isEmpty())
-            outbox.msgId = !isCounted
-                               ? outbox.id
-                               : added(QStringLiteral("msg_id"), "text NOT NULL DEFAULT gen_random_uuid()",
-                                       "for ids that are never reused; msg-id-column names another");
+            outbox.msgId = !isCounted ? outbox.id
+                                      : added(QStringLiteral("msg_id"),
+                                              QStringLiteral("text NOT NULL DEFAULT gen_random_uuid()"),
+                                              "for ids that are never reused; msg-id-column names another");
         if (isCounted && outbox.msgId == outbox.id)
             note("may give a number in " + id.toStdString() +
                  " twice, and the second message would be lost. Leave msg-id-column out");
+    }
+
+    /// A sent row is deleted, so a column that is not sent would be lost.
+    void readOthers()
+    {
+        QStringList ignored;
+        for (const QString& name : settings_.option("ignore-columns").split(u',', Qt::SkipEmptyParts)) {
+            ignored << name.trimmed();
+            required("ignore-columns", ignored.last());
+        }
+        if (settings_.option("table") == u"dsmsg_outbox") // --create has made this column
+            ignored << QStringLiteral("created_at");
+        const QStringList sent{outbox.id,      outbox.msgId,   outbox.recipient,
+                               outbox.sender,  outbox.key,     outbox.headers,
+                               outbox.payload, outbox.refused, quotedName(QStringLiteral("dsmsg_order"))};
+        for (const QString& name : columns_.keys()) {
+            if (!ignored.contains(name) && !sent.contains(quotedName(name)))
+                outbox.others << name;
+        }
     }
 
     QString required(const char* option, const QString& name)
@@ -106,10 +133,10 @@ private:
                                                                               : QString();
     }
 
-    QString added(const QString& name, const char* definition, const char* purpose)
+    QString added(const QString& name, const QString& definition, const char* purpose)
     {
         if (!columns_.contains(name)) {
-            additions << QLatin1String("ADD COLUMN %1 %2").arg(quotedName(name), QLatin1String(definition));
+            additions << QLatin1String("ADD COLUMN %1 %2").arg(quotedName(name), definition);
             lack = lack.value_or(errorOf("needs a column " + name.toStdString() + " " + purpose +
                                          ". dsmsg-bridge --create adds it"));
         }
@@ -180,6 +207,16 @@ Result<QStringList> createOutbox(Postgres& postgres, const BridgeSettings& setti
     const LayoutReader layout(settings, *columns);
     if (!columns->isEmpty() && layout.mistake)
         return *layout.mistake;
+    if (layout.isAdopted && settings.option("existing-rows").isEmpty()) {
+        const auto rows = postgres.run(QLatin1String("SELECT '' FROM %1 LIMIT 1").arg(table));
+        if (!rows)
+            return rows.error();
+        if (rows->size() > 0)
+            return Error{Error::Kind::Invalid,
+                         "PostgreSQL: the table " + table.toStdString() +
+                             " has rows, which another program may have sent already. Set existing-rows = "
+                             "\"unsent\" to send them, or \"sent\" to leave them alone. Nothing was changed"};
+    }
     const auto facts = postgres.run(QLatin1String(tableFacts), {table.toUtf8()});
     if (!facts)
         return facts.error();

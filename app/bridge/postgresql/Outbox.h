@@ -24,7 +24,11 @@ struct Outbox
     bool hasBinaryPayload = false;
     QString refused;
     int refusedLength = 0; ///< 0: any
+    QStringList others{};  ///< the further columns, not quoted; they are sent as headers
 };
+
+/// The reason, as a literal, in the rows that were sent before the table became the bridge's outbox.
+inline constexpr const char* sentEarlier = "'sent before dsmsg-bridge took over'";
 
 /// Reads the layout. Fails if the bridge cannot use the table.
 Result<Outbox> findOutbox(Postgres& postgres, const BridgeSettings& settings);

@@ -11,13 +11,16 @@ namespace {
 Result<void> checkPostgres(const BridgeSettings& settings)
 {
     for (const auto& [name, value] : settings.options.asKeyValueRange()) {
-        if (settings.outgoing && name.endsWith(QLatin1String("-column")) &&
+        if (settings.outgoing && (name.contains(QLatin1String("-column")) || name == u"existing-rows") &&
             name != QLatin1String("headers-column") && !value.isEmpty())
             return Error{Error::Kind::Invalid,
                          name.toStdString() + " is for an outbox, with from = \"postgresql\""};
     }
     if (!settings.option("recipient").isEmpty() && !settings.option("recipient-column").isEmpty())
         return Error{Error::Kind::Invalid, "give recipient or recipient-column, not both"};
+    if (const QString rows = settings.option("existing-rows");
+        !rows.isEmpty() && rows != u"sent" && rows != u"unsent")
+        return Error{Error::Kind::Invalid, R"(existing-rows must be "sent" or "unsent")"};
     return checkDatabase(settings.option("database"));
 }
 
@@ -70,7 +73,11 @@ Engine postgresEngine()
               "from: json, jsonb, text or bytea (payload); text that is not JSON becomes a string"},
              {"headers-column", "", "", "headers",
               "the headers, as json, jsonb or text (dsmsg_headers, if the table has it)"},
-             {"refused-column", "", "", "error", "from: null, or why the row was refused (refused)"}},
+             {"refused-column", "", "", "error", "from: null, or why the row was refused (refused)"},
+             {"ignore-columns", "", "", "processed, attempts",
+              "from: columns to drop; all others are sent as headers"},
+             {"existing-rows", "", "", "unsent",
+              "from: what the rows are that --create finds in your own table: unsent or sent"}},
         .target = makeSide<Target, PostgresTarget>,
         .source = makeSide<Source, PostgresSource>,
         .check = checkPostgres,

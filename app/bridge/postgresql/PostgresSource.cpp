@@ -4,6 +4,8 @@
 #include <algorithm>
 
 #include <QElapsedTimer>
+#include <QJsonArray>
+#include <QJsonDocument>
 #include <QLoggingCategory>
 #include <QSet>
 
@@ -29,13 +31,15 @@ constexpr Milliseconds pauseMax{2000};
 
 /// Selects rows until they have batchBytes, but at least one row.
 constexpr auto nextRows = R"(SELECT id, digest, msg_id, recipient, sender, key,
-    CASE WHEN size <= %1 THEN payload END, CASE WHEN size <= %1 THEN headers END, size::text
+    CASE WHEN size <= %1 THEN payload END, CASE WHEN size <= %1 THEN headers END,
+    CASE WHEN size <= %1 THEN others END, size::text
 FROM (SELECT *, sum(size) OVER (ORDER BY place ROWS UNBOUNDED PRECEDING) - size AS before
-      FROM (SELECT *, coalesce(octet_length(payload), 0)::bigint + coalesce(octet_length(headers), 0) AS size
+      FROM (SELECT *, coalesce(octet_length(payload), 0)::bigint + coalesce(octet_length(headers), 0) +
+                coalesce(octet_length(others), 0) AS size
             FROM (%2) AS first) AS sized) AS summed
 WHERE before < %3 ORDER BY place)";
 constexpr auto firstRows = R"(SELECT %1 AS place, %2::text AS id, %3 AS digest, %4 AS msg_id, %5 AS recipient,
-    %6 AS sender, %7 AS key, %8 AS payload, %9 AS headers %10)";
+    %6 AS sender, %7 AS key, %8 AS payload, %9 AS headers, %10 AS others %11)";
 enum Field
 {
     Id,
@@ -46,6 +50,7 @@ enum Field
     Key,
     Payload,
     HeadersJson,
+    OthersJson,
     Size
 };
 
@@ -172,12 +177,22 @@ QString PostgresSource::payloadBytes() const
     return outbox_.hasBinaryPayload ? outbox_.payload : bytesOf(outbox_.payload);
 }
 
+/// An expression for a JSON array of the texts in Outbox::others. Empty: there are none.
+QString PostgresSource::otherValues() const
+{
+    QStringList texts;
+    for (const QString& name : outbox_.others)
+        texts << quotedName(name) + QLatin1String("::text");
+    return texts.isEmpty() ? QString()
+                           : QLatin1String("to_json(ARRAY[%1])").arg(texts.join(QLatin1String(", ")));
+}
+
 /// An SQL expression for the digest of a row. The payload is hashed first, because the server quotes a row's
 /// text character by character.
 QString PostgresSource::digest() const
 {
-    QStringList columns{outbox_.id,     outbox_.msgId, outbox_.recipient,
-                        outbox_.sender, outbox_.key,   outbox_.headers};
+    QStringList columns{outbox_.id,  outbox_.msgId,   outbox_.recipient, outbox_.sender,
+                        outbox_.key, outbox_.headers, otherValues()};
     columns.removeAll(QString());
     columns << QLatin1String("sha256(%1)").arg(payloadBytes());
     return QLatin1String("encode(sha256(%1), 'hex')")
@@ -191,13 +206,28 @@ QString PostgresSource::isSelected() const
         .arg(outbox_.id, outbox_.idType, digest());
 }
 
+void PostgresSource::passOver(const QString& recipient)
+{
+    if (outbox_.recipient.isEmpty())
+        return;
+    passedOver_ << u'\'' + QString::fromLatin1(recipient.toUtf8().toHex()) + u'\'';
+    passesOver_.setRemainingTime(std::chrono::seconds(5));
+}
+
 Result<Rows> PostgresSource::read()
 {
-    const QString from = QLatin1String("FROM %1 WHERE %2 IS NULL ORDER BY 1 LIMIT %3")
-                             .arg(outbox_.table, outbox_.refused, QString::number(limit_));
+    if (passesOver_.hasExpired())
+        passedOver_.clear();
+    const QString others = passedOver_.isEmpty()
+                               ? QString()
+                               : QLatin1String("AND (encode(%1, 'hex') IN (%2)) IS NOT TRUE ")
+                                     .arg(bytesOf(outbox_.recipient), passedOver_.join(u','));
+    const QString from = QLatin1String("FROM %1 WHERE %2 IS NULL %3ORDER BY 1 LIMIT %4")
+                             .arg(outbox_.table, outbox_.refused, others, QString::number(limit_));
     const QString first = QLatin1String(firstRows).arg(
         outbox_.order, outbox_.id, digest(), bytesOf(outbox_.msgId), bytesOf(outbox_.recipient),
-        bytesOf(outbox_.sender), bytesOf(outbox_.key), payloadBytes(), bytesOf(outbox_.headers), from);
+        bytesOf(outbox_.sender), bytesOf(outbox_.key), payloadBytes(), bytesOf(outbox_.headers),
+        bytesOf(otherValues()), from);
     return postgres_.run(
         QLatin1String(nextRows).arg(QString::number(payloadBytesMax), first, QString::number(batchBytes)));
 }
@@ -261,6 +291,14 @@ Source::Item PostgresSource::itemOf(int row) const
         item.draft.headers = std::move(*headers);
     else
         item.flaw = QString::fromStdString(headers.error().text);
+    const QJsonArray others = QJsonDocument::fromJson(rows_.bytes(row, OthersJson)).array();
+    for (qsizetype column = 0; column < others.size(); ++column) {
+        if (others[column].isString())
+            item.draft.headers.append({outbox_.others.value(column), others[column].toString()});
+    }
+    if (others.size() != outbox_.others.size())
+        item.flaw = QStringLiteral(
+            "one of its further columns is not UTF-8; correct it, or list it in ignore-columns");
     if (rows_.number(row, Size) > payloadBytesMax)
         item.flaw = QStringLiteral("the row has %1 bytes; no node accepts more than 64 MiB")
                         .arg(rows_.number(row, Size));
@@ -327,9 +365,10 @@ Result<Source::Counts> PostgresSource::look()
         return counts_;
     QElapsedTimer timer;
     timer.start();
-    const auto rows = postgres_.run(QLatin1String("SELECT (count(*) - count(why))::text, count(why)::text "
-                                                  "FROM (SELECT %1 AS why FROM %2 LIMIT 1000000) AS first")
-                                        .arg(outbox_.refused, outbox_.table));
+    const auto rows = postgres_.run(
+        QLatin1String("SELECT (count(*) - count(why))::text, count(why)::text "
+                      "FROM (SELECT %1 AS why FROM %2 WHERE %1 IS DISTINCT FROM %3 LIMIT 1000000) AS first")
+            .arg(outbox_.refused, outbox_.table, QLatin1String(sentEarlier)));
     if (!rows && postgres_.state() != "57014")
         return rows.error();
     if (rows)
@@ -344,9 +383,10 @@ Result<QList<SetAside>> PostgresSource::listSetAside()
         return connected.error();
     const auto rows = postgres_.run(
         QLatin1String(
-            "SELECT %1 AS a, %2 AS b, %3 AS c FROM %4 AS outbox WHERE %5 IS NOT NULL ORDER BY outbox.%6 LIMIT %7")
+            "SELECT %1 AS a, %2 AS b, %3 AS c FROM %4 AS outbox WHERE %5 <> %8 ORDER BY outbox.%6 LIMIT %7")
             .arg(bytesOf(outbox_.msgId), bytesOf(outbox_.id), bytesOf(outbox_.refused), outbox_.table,
-                 outbox_.refused, outbox_.order, QString::number(setAsideListedMax)));
+                 outbox_.refused, outbox_.order, QString::number(setAsideListedMax),
+                 QLatin1String(sentEarlier)));
     if (!rows)
         return rows.error();
     QList<SetAside> list;

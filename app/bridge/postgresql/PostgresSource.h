@@ -26,6 +26,7 @@ public:
     Result<void> open(const QString& clusterId) override;
     Result<Batch> next() override;
     Result<void> settle(const QStringList& refusals) override;
+    void passOver(const QString& recipient) override;
     Result<Counts> look() override;
     void close() override;
 
@@ -46,6 +47,7 @@ private:
     Result<void> writeClaim(const QString& clusterId);
     QString bytesOf(const QString& column) const;
     QString payloadBytes() const;
+    QString otherValues() const;
     QString digest() const;
     QString isSelected() const;
     Result<Rows> read();
@@ -63,6 +65,8 @@ private:
     Rows rows_;             ///< the rows of the last next()
     int limit_ = 0;         ///< rows to read next
     Milliseconds pause_{0}; ///< after the last query that found no row
+    QStringList passedOver_; ///< recipients, as literals in hex
+    QDeadlineTimer passesOver_;
     Counts counts_;
     QDeadlineTimer nextCount_;
 };
