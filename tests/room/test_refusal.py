@@ -2,9 +2,11 @@
 """A backlog fills the room. Its senders are refused at every intake, and all others go on."""
 
 import hmac
+import itertools
 
 from cluster import await_that
-from room import PAYLOAD, RoomTest
+from mqtt_session import open_session
+from room import MIB, PAYLOAD, RoomTest
 
 HOG = {"recipient": "hog"}
 
@@ -62,3 +64,35 @@ class RefusalTest(RoomTest):
         answer = self.root.at_follower.ask("POST", "/send/graph", {"messages": graph})
         self.assertEqual((answer.status, answer.body["code"]), (507, "no_room"))
         self.assertEqual(self.root.find(msg_id="first")["messages"], [])
+
+
+class SessionsTest(RoomTest):
+    def test_sessions_get_a_quarter_of_the_room(self) -> None:
+        port, numbers = self.cluster.nodes[0].port, itertools.count()
+
+        def refusal() -> str:
+            try:
+                for number in itertools.islice(numbers, 50):
+                    name = f"{number:030}"
+                    open_session(port, name, self.root.secret, f"{name}/" * 3 + "#").close()
+            except AssertionError as error:
+                return str(error)
+            return ""
+
+        self.root.ok("POST", "/cluster/room", {"bytes": MIB})
+        self.assertIn("the answer to", await_that(refusal))
+        self.assertLess(self.report()["used"], MIB * 0.6)
+        open_session(port, "passing", self.root.secret).close()
+        self.root.send("lamp", "still accepted")
+
+
+class FilteredInboxTest(RoomTest):
+    def test_an_inbox_is_owed_what_a_queue_has_finished(self) -> None:
+        self.dsmsg("inbox", "set", "audit", "--rewind", "0", "--filter", "orders/#")
+        self.root.ok("PUT", "/queue/packing", {"filter": "orders/#"})
+        self.send_until_refused("orders/paid")
+        self.root.ok("DELETE", "/queue/packing")
+        await_that(lambda: self.report()["largest"][0]["needed_by"]["kind"] == "inbox")
+        self.assertEqual(self.report()["ids"], 0)
+        self.assertIn("dsmsg inbox purge 'audit'", await_that(
+            lambda: "inbox" in (status := self.root.dsmsg("status").stdout) and status))
