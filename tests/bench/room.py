@@ -2,12 +2,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Measures three local nodes whose room is full. The exit code is 1 if a demand is missed.
 
-    tests/bench/room.py build/release/bin [flow] [rate] [rest]
+    tests/bench/room.py build/release/bin [flow] [rate] [rest] [copies] [neighbour]
 
-flow  Nodes with small disks and no rule take many times their size. Then a queue loses its
-      workers. The disks are in memory, and need unshare and mount.
-rate  Sending while the room is trimmed, against sending without a room.
-rest  The leader's processor time at rest, with few and with many spared messages.
+flow       Nodes with small disks and no rule take many times their size. Then a queue loses its
+           workers. The disks are in memory, and need unshare and mount.
+rate       Sending while the room is trimmed, against sending without a room.
+rest       The leader's processor time at rest, with few and with many spared messages.
+copies     The processor time for each job, with 20 and with 200 filtered queues.
+neighbour  The latency of a token beside one that sends the costliest requests.
 """
 
 import argparse
@@ -17,7 +19,7 @@ import sys
 from pathlib import Path
 
 TESTS = Path(__file__).resolve().parents[1]
-PARTS = ("flow", "rate", "rest")
+PARTS = ("flow", "rate", "rest", "copies", "neighbour")
 LOADS = ("send:128", "ws:128", "bulk:64K", "bulk:128")
 
 
@@ -42,8 +44,10 @@ def read_options() -> argparse.Namespace:
     add("--room", type=size, default="512M", help="rate: the room (512M)")
     add("--loads", type=load, nargs="+", default=list(map(load, LOADS)),
         help=f"rate: ways of sending, with their payloads ({' '.join(LOADS)})")
-    add("--rounds", type=int, default=3, help="rate: pairs of measurements (3)")
-    add("--seconds", type=int, default=15, help="rate, rest: length of a measurement (15)")
+    add("--rounds", type=int, default=3, help="rate, copies: pairs of measurements (3)")
+    add("--seconds", type=int, default=15, help="rate, rest, neighbour: length of each (15)")
+    add("--rate", type=int, default=100, help="neighbour: the other token's rate; 0: none (100)")
+    add("--each", action="store_true", help="neighbour: also each kind of request by itself")
     options = parser.parse_args()
     if not set(options.parts) <= set(PARTS):
         parser.error(f"the parts are {', '.join(PARTS)}")
@@ -58,7 +62,8 @@ def main() -> int:
         os.execvpe("unshare", ["unshare", "-rm", sys.executable, "-B", *sys.argv],
                    os.environ | {"OWN_MOUNTS": "1"})
     os.environ["DSMSG_PROGRAMS"] = str(options.programs.resolve())  # read when a part is imported
-    sys.path[:0] = [str(TESTS / one) for one in ("support/python", "teams", "webhooks", "mqtt")]
+    folders = ("support/python", "teams", "webhooks", "mqtt", "room")
+    sys.path[:0] = [str(TESTS / one) for one in folders]
     missed = 0
     for part in options.parts:
         for is_met, demand in importlib.import_module(f"room_parts.{part}").measure(options):
