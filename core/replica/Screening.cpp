@@ -8,8 +8,6 @@
 #include "core/messaging/ReservedNames.h"
 #include "core/replica/Levels.h"
 
-#include <ranges>
-
 namespace dsmsg::replica {
 
 void Screening::applied(const StateReport& report)
@@ -21,13 +19,14 @@ void Screening::applied(const StateReport& report)
 void Screening::noteLoad(std::span<const Submission> submissions) const
 {
     workload_.noteSmallRequest();
-    const auto isSameClient = [](const Submission& one, const Submission& next) {
-        return &*one.credential.secretHash == &*next.credential.secretHash ||
-               *one.credential.secretHash == *next.credential.secretHash;
-    };
-    for (const auto run : submissions | std::views::chunk_by(isSameClient)) {
-        if (run.size() > 1)
-            workload_.note(principalOf(run.front().credential), run.size());
+    for (auto first = submissions.begin(); first != submissions.end();) {
+        const auto end = std::find_if(first + 1, submissions.end(), [&](const Submission& next) {
+            return &*first->credential.secretHash != &*next.credential.secretHash &&
+                   *first->credential.secretHash != *next.credential.secretHash;
+        });
+        if (end - first > 1)
+            workload_.note(principalOf(first->credential), static_cast<std::uint64_t>(end - first));
+        first = end;
     }
 }
 

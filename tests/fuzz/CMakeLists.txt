@@ -12,6 +12,7 @@ set(dsmsg_fuzz_sources
   ${CMAKE_SOURCE_DIR}/app/node/OptionValues.cpp
   ${CMAKE_SOURCE_DIR}/app/node/TlsChecks.cpp
   ${CMAKE_SOURCE_DIR}/app/program/StateHome.cpp
+  ${CMAKE_SOURCE_DIR}/app/program/TomlText.cpp
   ${CMAKE_SOURCE_DIR}/tests/raft/Subject.cpp
   ${CMAKE_SOURCE_DIR}/app/sim/world/Describe.cpp)
 

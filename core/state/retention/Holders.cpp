@@ -28,7 +28,7 @@ bool isTakenBy(const queues::QueueHead& queue, std::string_view recipient)
 bool isAtMostOnce(const Message& message)
 {
     return message.idSpace == mqttIdSpace &&
-           std::ranges::contains(message.headers, Headers::value_type("mqtt-qos", "0"));
+           std::ranges::count(message.headers, Headers::value_type("mqtt-qos", "0")) > 0;
 }
 
 bool isOfSeries(const Message& message)
