@@ -38,6 +38,8 @@ _ABOUT_THE_NODE = {
         "POST /cluster/snapshot", "GET /cluster/state", "GET /clients", "GET /mqtt/closed",
     ), ("status",)),
 }
+# The room counts rows with times of varying length, and shares them out by a sample.
+_ESTIMATES = ("GET /cluster/room", "POST /cluster/room/preview")
 
 
 def _plain(value: Any, hidden: set[str], name: str = "") -> Any:
@@ -66,6 +68,8 @@ def _comparable(exchange: Exchange, mode: str) -> dict:
     answer, shared = exchange.answer, _ABOUT_THE_NODE.get(exchange.operation)
     if shared and answer.done:
         body: Any = {name: name in shared and one for name, one in answer.json().items()}
+    elif exchange.operation in _ESTIMATES and answer.done:
+        body = answer.json() | {"used": "...", "largest": len(answer.json()["largest"])}
     elif answer.frames:
         body = answer.frames
     elif answer.type == "text/event-stream":

@@ -5,6 +5,7 @@ import unittest
 import urllib.request
 
 from cluster import SMALL_MESSAGES, await_that
+from dsmsg import Refused
 from ports import free_port
 from postgresql import PGBOUNCER, PostgresTest
 
@@ -36,8 +37,15 @@ class TestOutbox(PostgresTest):
     def test_a_recipient_without_room_holds_up_no_other(self):
         quota = {"recipient": "hog", "max_messages": 1, "quota": True}
         self.client.request("POST", "/cluster/retention", quota)
-        self.client.send(0, "hog")
-        await_that(lambda: "full" in str(self.client.request("GET", "/concerns")))
+
+        def is_refused():
+            try:
+                self.client.send(0, "hog", msg_id="first")
+            except Refused:
+                return True
+            return False
+
+        await_that(is_refused)
         self.configure(*self.outbox())
         self.insert("('hog', '1'), ('bob', '2'), ('hog', '3')")
         await_that(lambda: self.stored("bob"))
@@ -68,7 +76,7 @@ class TestOutbox(PostgresTest):
         messages = self.stored("order")
         self.assertEqual([[message["msg_id"]] for message in messages], ids)
         self.assertEqual([message["payload"] for message in messages], [*range(99), None])
-        self.assertEqual((messages[4]["key"], messages[4]["headers"]), ("o1", [["type", "Made"]]))
+        self.assertEqual((messages[4]["key"], messages[4]["headers"]), ("o1", {"type": "Made"}))
 
     def test_rows_that_were_sent_stay_and_ignored_columns_are_dropped(self):
         self.server.ask(
@@ -79,7 +87,7 @@ class TestOutbox(PostgresTest):
         self.configure(*self.outbox(*settings))
         self.server.ask("INSERT INTO t (recipient, payload, done, n) VALUES ('bob', '2', false, 7)")
         [message] = await_that(lambda: self.stored("bob"))
-        self.assertEqual((message["payload"], message["headers"]), (2, [["n", "7"]]))
+        self.assertEqual((message["payload"], message["headers"]), (2, {"n": "7"}))
         self.await_rows("t", 1)
         self.await_report(works=True, set_aside=0)
 

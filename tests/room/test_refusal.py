@@ -88,7 +88,7 @@ class SessionsTest(RoomTest):
 
 class FilteredInboxTest(RoomTest):
     def test_an_inbox_is_owed_what_a_queue_has_finished(self) -> None:
-        self.dsmsg("inbox", "set", "audit", "--rewind", "0", "--filter", "orders/#")
+        self.dsmsg("inbox", "set", "audit", "--rewind", "start", "--filter", "orders/#")
         self.root.ok("PUT", "/queue/packing", {"filter": "orders/#"})
         self.send_until_refused("orders/paid")
         self.root.ok("DELETE", "/queue/packing")

@@ -7,7 +7,6 @@ import shlex
 from cluster import await_that
 from links import Json
 from room import MIB, PAYLOAD, RoomTest
-from teams import DAY
 
 
 class Shown(RoomTest):
@@ -24,7 +23,7 @@ class Shown(RoomTest):
 
 
 class WithoutRoom(Shown):
-    options = ()
+    options = ("--room", "none")
 
     def tearDown(self) -> None:
         self.dsmsg("room", "none")
@@ -32,7 +31,8 @@ class WithoutRoom(Shown):
 
     def test_accounts_are_shown_and_a_preview_changes_nothing(self) -> None:
         for number in range(100):
-            self.root.send("camera", f"picture-{number}", payload=PAYLOAD, ttl=DAY)
+            self.root.send("camera", f"picture-{number}", payload=PAYLOAD)
+        self.dsmsg("queue", "purge", "camera", "--yes")
         await_that(lambda: self.report()["largest"][0]["needed"] == 0)
         preview = json.loads(self.dsmsg("room", "1M", "--dry-run", "--json"))
         self.assertGreater(preview["largest"][0]["removes"], MIB // 2)

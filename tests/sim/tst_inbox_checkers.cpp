@@ -291,7 +291,7 @@ private Q_SLOTS:
         const MoveCursor read{"bob", Seq(2)};
         const RetentionRule named{"bob", {.messages = 1000}};
         QVERIFY(mayGoAfter({full, read}));
-        QVERIFY(mayGoAfter({full, named}));
+        QVERIFY(!mayGoAfter({full, named})); // its limit is not reached
         QVERIFY(!mayGoAfter({full})); // it waits for its first consumer
         QVERIFY(!mayGoAfter({full, named, MoveCursor{"bob", Seq(1)}}));
         QVERIFY(!mayGoAfter({full, read, messaging::SetQueue{"bob", messaging::QueueRule()}}));

@@ -182,7 +182,7 @@ class OwningAndLeavingTest(OwningTest):
         self.assert_status(self.root.ask("GET", "/endpoints/acme.a"), 404)
         self.assertEqual(self.kept("acme/paid"), 0)
 
-    def test_an_orphan_holds_no_messages_until_somebody_uses_it(self):
+    def test_an_orphan_keeps_its_jobs_for_its_next_user(self):
         reader = self.customer("lab", "subscribe:feed/#")
         reader.ok("PUT", "/queue/lab.try", {"filter": "feed/#"})
         reader.ok("POST", "/endpoints", {"name": "lab.a", "url": URL, "filters": ["feed/#"]})
@@ -191,14 +191,13 @@ class OwningAndLeavingTest(OwningTest):
         self.root.send_many("feed/a", 20)
         self.revoke("lab")
         await_that(lambda: "its token is revoked" in self.root.dsmsg("status").stdout)
-        await_that(lambda: self.kept("feed/a") == 2)
+        self.root.ok("DELETE", "/endpoints/lab.a")
 
         heir = self.cluster.token("next", "consume:lab.try,subscribe:feed/#")
-        heir.settle("lab.try", heir.take("lab.try", max=2))
+        heir.settle("lab.try", heir.take("lab.try", max=5))
         self.assertEqual(self.owned("next"), {"queues": 1})
-        self.root.send_many("feed/a", 20)
-        await_that(lambda: self.kept("feed/a") == 20)
-        self.assertEqual(heir.ok("GET", "/queue/lab.try")["ready"], 20)
+        await_that(lambda: self.kept("feed/a") == 15)  # the orphaned bridge holds none
+        self.assertEqual(heir.ok("GET", "/queue/lab.try")["ready"], 15)
 
     def test_the_jobs_of_a_revoked_worker_wait_for_the_next_one(self):
         self.cluster.token("leaked", "consume:orders").ok("POST", "/queue/orders/take", {})

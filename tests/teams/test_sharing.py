@@ -35,8 +35,9 @@ SHARED_ON_A_NODE = {  # with the file that applies messaging::Stock to it
 }
 ONLY_FOR_ADMINISTRATORS = "tokens users accessBytes hooks retentionRules"
 OF_ONE_THING = """
-    attemptReasonBytes branchLevels changes endpointConcurrency filterBytes forgettings headerBytes
-    groupExceptions headers history jobNameBytes jobSummaryBytes listedAttempts nameBytes
+    attemptReasonBytes branchLevels changes copiesPerRequest endpointConcurrency filterBytes
+    forgettings headerBytes groupExceptions headers history jobNameBytes jobSummaryBytes
+    listedAttempts nameBytes
     pageMessages pauses payloadBytes predecessorBytes predecessors priority progressBytes relatives
     shortNameBytes smallBufferBytes topicBytes
     readTime reasonBytes removals reportedBytes resultBytes scheduleBytes scheduleBytesPerQueue
@@ -191,7 +192,9 @@ class GreedyTokenTest(OwningTest):
         self.addCleanup(self.root.ok, "DELETE", "/cluster/room")
         self.assertTrue(ordinary.connect("oldest"))
         for number in range(2 * LIMIT):
-            self.assertTrue(greedy.connect(str(number)))
+            with greedy.device(str(number)) as device:  # it is owed nothing
+                self.assertEqual(device.code, 0)
+        self.assertFalse(all(greedy.connect(f"owed-{number}") for number in range(LIMIT)))
         self.assertEqual(self.owned("few"), {"sessions": 1, "subscriptions": 1})
         self.assertLess(self.owned("many")["sessions"], LIMIT * 9 // 10 + 1)
         self.revoke("many", "?purge=true")

@@ -182,7 +182,7 @@ OpenBatch::Arrivals& OpenBatch::arrivals() const
 {
     if (arrivals_)
         return *arrivals_;
-    Arrivals& counted = arrivals_.emplace();
+    Arrivals& counted = arrivals_.emplace(Arrivals{});
     for (const auto* batch : {&previous_, &decisions_}) {
         for (const auto& [name, decision] : *batch) {
             if (decision.previous == nullptr && ledger().find(name) == nullptr) {

@@ -18,11 +18,6 @@ Seq throughIn(std::string_view key)
 
 } // namespace
 
-bool standsForName(const QueueRule& rule, const messaging::TopicFilter& filter)
-{
-    return rule.isEndpoint() && !filter.hasWildcards();
-}
-
 void FormerConsumers::add(const FormerConsumer& consumer)
 {
     const Seq through = std::min(consumer.through, last_);

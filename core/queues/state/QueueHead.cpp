@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/queues/state/QueueHead.h"
 
+#include "core/queues/state/FormerConsumers.h"
+
 #include "core/messaging/MessageCodec.h"
 
 namespace dsmsg::queues {
@@ -73,6 +75,11 @@ QueueHead readQueueHead(CborReader& reader, std::uint64_t rows)
             messaging::readRecord(reader, queue.health);
     }
     return queue;
+}
+
+bool standsForName(const QueueRule& rule, const messaging::TopicFilter& filter)
+{
+    return rule.isEndpoint() && !filter.hasWildcards();
 }
 
 } // namespace dsmsg::queues

@@ -56,14 +56,10 @@ class TestCeleryOnce(CeleryTest):
         self.assertEqual(self.evaluate(f"app.AsyncResult({id!r}).get(120)"), "go")
         self.assertEqual(self.runs(), ["go", "'go'"])
 
-    def test_tasks_get_a_ttl_until_the_queue_drops_done_ones(self):
-        self.evaluate("add.delay(1, 1).id")
-        self.assertIn(f"dsmsg queue set {self.queue.name} --keep-done", self.said)
-        self.queue.configure(keep_done=600)
+    def test_tasks_get_no_ttl_although_the_token_cannot_drop_done_ones(self):
         self.evaluate("add.delay(1, 1).id")
         self.assertEqual(self.said, "")
-        ttls = [getattr(job, "ttl", None) for job in self.queue.jobs("ready")]
-        self.assertEqual(ttls, [14 * 86400, None])
+        self.assertEqual([getattr(job, "ttl", None) for job in self.queue.jobs("ready")], [None])
 
     def test_the_token_is_shown_nowhere_and_a_wrong_one_is_refused(self):
         self.start_worker()
