@@ -85,7 +85,7 @@ class TestPostgres(PostgresTest):
     def test_a_loss_is_kept_until_it_is_accepted(self):
         self.send(range(5))
         self.remove_all()  # before the bridge exists, which is no loss
-        self.configure(*self.archive())
+        self.configure(*self.archive("needed = false"))
         self.await_payloads("stays")
         self.await_report(works=True, lost=0)
         self.stop_bridge()
@@ -101,13 +101,14 @@ class TestPostgres(PostgresTest):
         self.await_report(lost=0, loss=None)
 
     def test_what_the_room_removes_between_kept_messages_is_a_loss(self):
-        self.configure(*self.archive())
+        self.configure(*self.archive("needed = false"))
         self.client.send("first", "anna")
         self.await_payloads("first")
         self.stop_bridge()
         self.client.send("before", "anna")
         for _ in range(2):
-            self.client.send("x" * 600_000, "camera", ttl=3600)
+            self.client.send("x" * 600_000, "camera")
+        self.client.request("DELETE", "/queue/camera")
         self.client.send("after", "anna")
         self.client.request("POST", "/ordering/force_delivery", {})
         self.client.request("POST", "/cluster/room", {"bytes": 2**20})
