@@ -296,7 +296,7 @@ private Q_SLOTS:
         QVERIFY(!mayGoAfter({full, named, MoveCursor{"bob", Seq(1)}}));
         QVERIFY(!mayGoAfter({full, read, messaging::SetQueue{"bob", messaging::QueueRule()}}));
         QVERIFY(!mayGoAfter({full, read, Room()}));
-        QVERIFY(!mayGoAfter({Room{40'000}, read}));
+        QVERIFY(!mayGoAfter({Room{100'000}, read}));
     }
 
     void accountsAreComparedWithWhatIsKept()
