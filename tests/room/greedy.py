@@ -73,7 +73,7 @@ class Greedy:
         return self.client.once("POST", f"{self._queue()}/take", {"max": 1000, "lease": 1})
 
     def costly_search(self) -> Answer:
-        return self.client.once("GET", f"{self._queue()}/jobs?reason=none")
+        return self.client.once("GET", f"{self._queue()}/jobs?state=ready&ref=none")
 
     def costly_replay(self) -> Answer:
         queue = self._queue()
