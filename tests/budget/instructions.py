@@ -26,6 +26,10 @@ WRAPPER = """#!/bin/sh
 exec valgrind --quiet --tool=callgrind --instr-atstart=no --dump-line=no \\
     --toggle-collect='dsmsg::node::*Worker::scrub()' \\
     --toggle-collect='dsmsg::node::LogWorker::watch()' \\
+    --toggle-collect='dsmsg::node::ApplyWorker::look()' \\
+    --toggle-collect='dsmsg::node::Reporter::second()' \\
+    --toggle-collect='dsmsg::node::Reporter::handle(dsmsg::node::GetStatus const&,*) const' \\
+    --toggle-collect='dsmsg::server::HistoryRecorder::looked(dsmsg::node::NodeStatus const&)' \\
     --toggle-collect='dsmsg::node::ApplyWorker::tellRecent()' --collect-atstart=yes \\
     --callgrind-out-file='{folder}/counts.%p' --vgdb-prefix='{folder}/vgdb' '{node}' "$@"
 """
