@@ -210,7 +210,9 @@ struct QtRouter::Impl
     SocketSource* source = new SocketSource; ///< bind() gives it to the server
     QPointer<ParserSocket> socket;           ///< Qt deletes it some time after disconnectFromHost()
     std::optional<Match> matched;
-    std::array<Known, 32> known; ///< by hash of the head; a collision replaces the older entry
+    std::array<Known, 32> known;
+    std::array<std::size_t, 32> hashes{}; ///< of the heads in `known`
+    std::size_t misses = 0;               ///< each replaces the oldest in `known`
 
     explicit Impl(std::vector<RoutePattern> all)
         : patterns(std::move(all))
@@ -295,7 +297,13 @@ QtRouter::~QtRouter() = default;
 
 Request* QtRouter::parse(std::string_view head)
 {
-    Known& known = impl_->known[std::hash<std::string_view>{}(head) % impl_->known.size()];
+    const std::size_t hash = std::hash<std::string_view>{}(head);
+    auto place = static_cast<std::size_t>(std::ranges::find(impl_->hashes, hash) - impl_->hashes.begin());
+    if (place == impl_->hashes.size()) {
+        place = impl_->misses++ % impl_->hashes.size();
+        impl_->hashes[place] = hash;
+    }
+    Known& known = impl_->known[place];
     if (known.head != head) {
         known.head.clear();
         auto match = impl_->match(head);
