@@ -12,18 +12,26 @@ namespace {
 constexpr std::size_t pinnedPerSearch = 6;
 constexpr std::uint64_t urgentPercent = 3;
 
+std::uint64_t usedOutsideRows(const StateMachine& machine)
+{
+    return machine.accounts().bytes() + idBytesOf(machine.applied());
+}
+
 } // namespace
 
 std::uint64_t usedOfRoom(const StateMachine& machine)
 {
-    return machine.accounts().bytes() + idBytesOf(machine.applied()) + machine.queues().otherRowBytes();
+    return usedOutsideRows(machine) + machine.queues().otherRowBytes();
 }
 
 bool RoomScan::isUrgent() const
 {
     const Room& room = machine_.room();
+    if (!room.isSet() || room != searched_)
+        return room.isSet();
     const std::uint64_t limit = std::max(room.percent(fullPercent), usedAfter_ + room.percent(urgentPercent));
-    return room.isSet() && (room != searched_ || usedOfRoom(machine_) > limit);
+    // This runs for every entry. The first sum is quick, and counts the rows of messages twice.
+    return usedOutsideRows(machine_) + machine_.queues().rowBytes() > limit && usedOfRoom(machine_) > limit;
 }
 
 Result<bool> RoomScan::trim(RoomSearch& search, std::span<AccountNeed> needs)
