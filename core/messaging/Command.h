@@ -44,8 +44,8 @@ struct CommandRules
     bool talliesJobs = true; ///< see queues::JobTallies
     bool keepsPurges = true; ///< see queues::PurgeTable
     bool fixesPurges = true; ///< an owner's Owner::through is set when it leaves
-    /// Former consumers are listed (queues::FormerConsumers), and a session that is owed messages does not
-    /// give way.
+    /// Former consumers are listed (queues::FormerConsumers), a session that is owed messages does not give
+    /// way, and a bridge stays needed when its token is revoked.
     bool keepsOwed = true;
 };
 

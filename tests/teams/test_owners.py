@@ -196,7 +196,12 @@ class OwningAndLeavingTest(OwningTest):
         heir = self.cluster.token("next", "consume:lab.try,subscribe:feed/#")
         heir.settle("lab.try", heir.take("lab.try", max=5))
         self.assertEqual(self.owned("next"), {"queues": 1})
-        await_that(lambda: self.kept("feed/a") == 15)  # the orphaned bridge holds none
+        self.root.ok("POST", "/cluster/retention", {"recipient": "fed", "max_messages": 1})
+        self.root.send_many("fed", 5)
+        await_that(lambda: self.kept("fed") == 1)
+        self.assertEqual(self.kept("feed/a"), 20)  # the orphaned bridge has forwarded none
+        self.root.ok("DELETE", "/bridges/lab.copy")
+        await_that(lambda: self.kept("feed/a") == 15)
         self.assertEqual(heir.ok("GET", "/queue/lab.try")["ready"], 15)
 
     def test_the_jobs_of_a_revoked_worker_wait_for_the_next_one(self):

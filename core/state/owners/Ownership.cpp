@@ -18,6 +18,7 @@ void Ownership::beginCommand(const CommandRules& rules, UnixTime stamp)
 {
     keepsOwners_ = rules.keepsOwners;
     fixesPurges_ = rules.fixesPurges;
+    keepsOwed_ = rules.keepsOwed;
     stamp_ = stamp;
     if (!keepsOwners_ || std::exchange(isInStep_, true))
         return;
@@ -145,14 +146,13 @@ std::optional<Error> Ownership::depart(const Departure& order, Seq lastSeq)
     return std::nullopt;
 }
 
-/// Retention no longer waits for the bridge. The report of a bridge that runs again sets that anew.
 Result<void> Ownership::abandonBridge(const std::string& name, bool forgets)
 {
     const auto known = bridges_.all()->find(name);
     SetBridge order{name, std::nullopt};
     if (!forgets && known != bridges_.all()->end()) {
         Bridge& report = order.bridge.emplace(known->second);
-        report.needed = false;
+        report.needed = report.needed && keepsOwed_;
         report.trouble = "its token is revoked; give it a new one, or forget the bridge";
         report.moved = report.failures = report.lost = 0; // a report adds to these
     }

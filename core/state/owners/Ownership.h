@@ -64,6 +64,7 @@ private:
     // Of the command being applied.
     bool keepsOwners_ = false;
     bool fixesPurges_ = false;
+    bool keepsOwed_ = false;
     UnixTime stamp_{};
     bool isInStep_ = false; ///< the ledger has been compared with the rest of the state since load()
 };
