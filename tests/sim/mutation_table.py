@@ -216,7 +216,7 @@ MUTATIONS: list[tuple[str, str | list[str], str | list[str], str | list[str]]] =
     ("queues: a worker gets two suspects that are kept apart", "queues/dispatch/Takes.cpp",
      "!hasSuspect()", "true"),
     ("queues: a pause is ignored", "queues/dispatch/Takes.cpp",
-     "if (rule.paused || awaitsPurge(decision)) {", "if (awaitsPurge(decision)) {"),
+     "if (rule.paused) {\n        wake", "if (false) {\n        wake"),
     ("queues: concurrency forgets the jobs of this batch", "queues/dispatch/Takes.cpp",
      "count(JobStatus::Leased) + unapplied", "count(JobStatus::Leased)"),
     ("queues: concurrency takes an extension for a free place", "queues/dispatch/Settlements.cpp",
@@ -497,7 +497,7 @@ MUTATIONS: list[tuple[str, str | list[str], str | list[str], str | list[str]]] =
     ("keeping: a purge takes the next owner's messages", "state/owners/PurgeScan.cpp", "stored.seq > leaver.through", "false"),
     ("keeping: a purge ends with its things", "state/owners/Ownership.cpp",
      "const bool hasMessages = order.work", "const bool hasMessages = false && order.work"),
-    ("keeping: the next owner runs purged jobs", "queues/dispatch/Takes.cpp", " || awaitsPurge(decision)", ""),
+    ("keeping: the next owner runs purged jobs", "queues/dispatch/Takes.cpp", "if (awaitsPurge(decision))", "if (false)"),
     ("keeping: handing over ends the sessions", "state/owners/Ownership.cpp",
      "sessions_.handOver(thing.name, keeper,", "sessions_.handOver(thing.name, {},"),
     # Entry files

@@ -13,6 +13,7 @@ namespace {
 
 constexpr const char* mqttOnlyReason =
     "its MQTT user reaches only MQTT; give the user a right that names this topic (dsmsg mqtt user)";
+constexpr Milliseconds purgeCheckInterval{250};
 
 /// The size limit of one answer. The first job always fits.
 std::size_t takenBytesMax(std::size_t freeBytes)
@@ -156,8 +157,12 @@ bool Takes::awaitsPurge(const Decision& decision) const
 std::size_t Takes::allowance(const Decision& decision, std::uint32_t concurrency, UnixTime& wake) const
 {
     const QueueRule& rule = decision.rule();
-    if (rule.paused || awaitsPurge(decision)) {
+    if (rule.paused) {
         wake = UnixTime::max();
+        return 0;
+    }
+    if (awaitsPurge(decision)) {
+        wake = std::min(wake, batch_.time().stamp + purgeCheckInterval);
         return 0;
     }
     const Decision* previous = decision.previous;
