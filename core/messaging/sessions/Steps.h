@@ -41,6 +41,8 @@ struct Subscription
     bool owesRetained = false; ///< not all retained messages up to `after` were sent yet
 
     bool isShared() const { return name.starts_with(sharePrefix); }
+    /// Whether its session is owed the messages that it matches. A shared one has a queue for them.
+    bool holdsMessages() const { return qos > 0 && !isShared(); }
     bool operator==(const Subscription&) const = default;
 };
 

@@ -15,26 +15,6 @@ std::string inQuotes(const std::string& name)
     return '"' + name + '"';
 }
 
-/// Creates all of the queues, or none.
-std::optional<Error> createAll(OpenBatch& batch, const std::set<std::string>& queues)
-{
-    std::vector<Decision*> created;
-    for (const std::string& queue : queues) {
-        const Decision* before = batch.lastDecision(queue);
-        const bool isNew = batch.ledger().find(queue) == nullptr && (before == nullptr || !before->creates);
-        if (auto why = batch.create(queue)) {
-            for (Decision* decision : created) {
-                decision->creates = false;
-                decision->claimant.clear();
-            }
-            return why;
-        }
-        if (isNew)
-            created.push_back(&batch.decision(queue));
-    }
-    return std::nullopt;
-}
-
 } // namespace
 
 void Linker::refuse(Error::Kind kind, const std::string& why)
@@ -259,7 +239,7 @@ Result<std::optional<Reply>> Linker::link()
     }
     // A queue that exists shows its jobs in dsmsg status, and retention keeps them however long they wait.
     if (!refusal_)
-        refusal_ = createAll(batch_, linking_.queues);
+        refusal_ = batch_.createAll(linking_.queues);
     // Clients repeat a request after OverLimit, as a worker should. But a sender awaits its graph.
     if (refusal_ && refusal_->kind == Error::Kind::OverLimit && request_.results.empty())
         refusal_ = Error{Error::Kind::Forbidden, refusal_->text + ". Nothing was stored"};

@@ -255,6 +255,25 @@ std::optional<Error> OpenBatch::create(const std::string& queue)
     return why;
 }
 
+std::optional<Error> OpenBatch::createAll(const std::set<std::string>& queues)
+{
+    std::vector<Decision*> created;
+    for (const std::string& queue : queues) {
+        const Decision* before = lastDecision(queue);
+        const bool isNew = ledger().find(queue) == nullptr && (before == nullptr || !before->creates);
+        if (auto why = create(queue)) {
+            for (Decision* undone : created) {
+                undone->creates = false;
+                setClaimant(*undone, {});
+            }
+            return why;
+        }
+        if (isNew)
+            created.push_back(&decision(queue));
+    }
+    return std::nullopt;
+}
+
 std::string OpenBatch::ownerName() const
 {
     return time_.keepsOwners ? machine_.access()->ownerNameOf(principal_) : std::string();

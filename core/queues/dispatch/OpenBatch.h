@@ -81,6 +81,8 @@ public:
     std::optional<Error> whyNotCreate(const std::string& queue) const;
     /// Has the queue exist after this batch, unless whyNotCreate() has a reason.
     std::optional<Error> create(const std::string& queue);
+    /// The same for all of the queues, or for none.
+    std::optional<Error> createAll(const std::set<std::string>& queues);
     /// Why stored messages cannot become jobs again; none: the room can hold their index.
     std::optional<Error> whyNoRoomForJobs() const;
     /// See RemovalGuard::spare().

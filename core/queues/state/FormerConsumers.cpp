@@ -41,12 +41,12 @@ void FormerConsumers::add(const FormerConsumer& consumer)
     rows_.put(list, withSeq({}, Seq(length)));
 }
 
-void FormerConsumers::addFiltersOf(const QueueHead& queue)
+void FormerConsumers::addFiltersOf(const QueueHead& queue, Seq through)
 {
     for (const messaging::TopicFilter& filter : queue.rule.allFilters()) {
-        add({filter.text(), !standsForName(queue.rule, filter), queue.beganAfter, last_});
+        add({filter.text(), !standsForName(queue.rule, filter), queue.beganAfter, through});
         if (filter.matches(queue.name))
-            add({queue.name, false, queue.beganAfter, last_});
+            add({queue.name, false, queue.beganAfter, through});
     }
 }
 

@@ -42,7 +42,7 @@ public:
     }
     /// `through` is capped at the last message before the command.
     void add(const FormerConsumer& consumer);
-    void addFiltersOf(const QueueHead& queue);
+    void addFiltersOf(const QueueHead& queue, Seq through);
 
     /// Those that had a message from `first` on.
     std::vector<FormerConsumer> from(Seq first) const;

@@ -117,13 +117,8 @@ bool QueueState::carryOut(const messaging::SetQueue& operation)
     if (const QueueHead* head = ledger_.find(operation.queue);
         head != nullptr && (!operation.rule || head->rule.allFilters() != operation.rule->allFilters())) {
         // What has come since its owner was purged may be the next owner's, and waits for a consumer.
-        if (const Owner owner = owners_.ownerOf(Thing::queue(operation.queue)); owner.isPurged) {
-            for (const messaging::TopicFilter& filter : head->rule.allFilters())
-                former_.add(
-                    {filter.text(), !standsForName(head->rule, filter), head->beganAfter, owner.through});
-        } else {
-            former_.addFiltersOf(*head);
-        }
+        const Owner owner = owners_.ownerOf(Thing::queue(operation.queue));
+        former_.addFiltersOf(*head, owner.isPurged ? owner.through : Seq(UINT64_MAX));
     }
     if (!operation.rule) {
         owners_.release(Thing::queue(operation.queue));

@@ -19,14 +19,52 @@ constexpr std::size_t batchesInLogMax = 2;
 constexpr Milliseconds untilLeasesRun{10}; ///< until the batch that starts the timers of new leases
 constexpr Milliseconds ticksPause{1000};   ///< after the log has refused the messages of schedules
 
-std::size_t bytesSent(const queues::QueueRequest& request)
+/// What the messages of one request cost.
+struct Output
 {
+    std::size_t messages = 0;
     std::size_t bytes = 0;
-    if (const auto* settle = std::get_if<queues::SettleJobs>(&request)) {
-        for (const Draft& draft : settle->send)
-            bytes += messaging::contentBytes(draft) + draft.key.size();
+    std::size_t predecessors = 0;
+    std::uint64_t copies = 0;
+};
+
+std::optional<Error> whyTooLarge(const Output& output)
+{
+    if (output.bytes > messaging::payloadBytesMax)
+        return Error{Error::Kind::Invalid,
+                     "the messages in send are too large for one log entry; send them separately"};
+    if (output.copies > messaging::copiesPerRequestMax)
+        return Error{Error::Kind::Invalid,
+                     "these messages would be copied " + std::to_string(output.copies) +
+                         " times for queues with filters, and the limit for one request is " +
+                         std::to_string(messaging::copiesPerRequestMax) +
+                         "; send them by POST /send/batch, which stores them in slices",
+                     Code::TooLarge};
+    if (output.predecessors > messaging::predecessorsMax)
+        return Error{Error::Kind::Invalid,
+                     "the jobs of one request may name at most " +
+                         std::to_string(messaging::predecessorsMax) +
+                         " predecessors; add an intermediate job that waits for some of them",
+                     Code::TooLarge};
+    return std::nullopt;
+}
+
+/// An error: why the messages cannot be sent.
+Result<Output> outputOf(std::span<const Draft> drafts, const Screening& screening, UnixTime now)
+{
+    Output output{drafts.size()};
+    for (const Draft& draft : drafts) {
+        if (auto why = Screening::objection(draft, now))
+            return std::move(*why);
+        if (std::string why = screening.whyNoRoomForWorker(draft.recipient); !why.empty())
+            return Error{Error::Kind::LimitReached, std::move(why), Code::NoRoom};
+        output.bytes += messaging::contentBytes(draft) + draft.key.size();
+        output.predecessors += draft.job ? draft.job->after.size() : 0;
+        output.copies += screening.copiesOf(draft.recipient);
     }
-    return bytes;
+    if (auto why = whyTooLarge(output))
+        return std::move(*why);
+    return output;
 }
 
 /// Removes from an answer the leases that its entry could not give. True: a take is left with none.
@@ -48,40 +86,18 @@ void QueueBatcher::add(queues::QueueRequest request, PendingRequest::Respond res
 {
     if (auto why = requests_.noRoomFor(principalOf(request)))
         return respond(std::move(*why));
-    std::size_t sent = bytesSent(request);
-    if (sent > messaging::payloadBytesMax)
-        return respond(Error{Error::Kind::Invalid,
-                             "the messages in send are too large for one log entry; send them separately"});
-    std::size_t predecessors = 0;
-    std::uint64_t copies = 0;
     auto* settle = std::get_if<queues::SettleJobs>(&request);
-    for (const Draft& draft : settle != nullptr ? settle->send : std::span<const Draft>()) {
-        if (auto why = Screening::objection(draft, sequencing_.stamp()))
-            return respond(std::move(*why));
-        if (std::string why = screening_.whyNoRoomForWorker(draft.recipient); !why.empty())
-            return respond(Error{Error::Kind::LimitReached, std::move(why), Code::NoRoom});
-        predecessors += draft.job ? draft.job->after.size() : 0;
-        copies += screening_.copiesOf(draft.recipient);
-    }
-    if (copies > messaging::copiesPerRequestMax)
-        return respond(Error{Error::Kind::Invalid,
-                             "these messages would be copied " + std::to_string(copies) +
-                                 " times for queues with filters, and the limit for one request is " +
-                                 std::to_string(messaging::copiesPerRequestMax) +
-                                 "; send them by POST /send/batch, which stores them in slices",
-                             Code::TooLarge});
-    sent += copies * (settings_.batchBytesMax / messaging::copiesPerEntry);
-    if (predecessors > messaging::predecessorsMax)
-        return respond(Error{Error::Kind::Invalid,
-                             "the jobs of one request may name at most " +
-                                 std::to_string(messaging::predecessorsMax) +
-                                 " predecessors; add an intermediate job that waits for some of them",
-                             Code::TooLarge});
+    const Result<Output> output = settle != nullptr && !settle->send.empty()
+                                      ? outputOf(settle->send, screening_, sequencing_.stamp())
+                                      : Output();
+    if (!output)
+        return respond(output.error());
+    const auto [messages, bytes, predecessors, copies] = *output;
     if (predecessors > 0)
         settle->linking = std::make_shared<queues::Linking>();
+    const std::size_t sent = bytes + copies * (settings_.batchBytesMax / messaging::copiesPerEntry);
+    const bool isLarge = messages + copies + predecessors > messaging::copiesPerEntry;
     // A predecessor may be acknowledged before it is applied.
-    const bool isLarge =
-        settle != nullptr && settle->send.size() + copies + predecessors > messaging::copiesPerEntry;
     requests_.add(std::move(request), std::move(respond), sent, isLarge,
                   predecessors > 0 ? engine_.core().status(engine_.now()).last : LogIndex());
 }

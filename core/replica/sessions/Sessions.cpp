@@ -152,8 +152,9 @@ void Sessions::propose(std::uint64_t id, UnixTime at)
     messaging::SessionSteps& batch = open->second.request.batch;
     batch.at = at;
     batch.doubt = doubt();
-    batch.lacksRoom = screening_.isFullOfSessions() && formatsIn(engine_).release >= Release::V2_0 &&
-                      !std::ranges::all_of(batch.steps, &messaging::Step::isPlain);
+    const bool changesSessions = !std::ranges::all_of(batch.steps, &messaging::Step::isPlain);
+    batch.lacksRoom =
+        changesSessions && screening_.isFullOfSessions() && formatsIn(engine_).release >= Release::V2_0;
     const messaging::Correction correction = correctionOf({}, time_);
     for (messaging::Step& step : batch.steps) {
         if (auto* connect = std::get_if<messaging::steps::Connect>(&step.what)) {
@@ -173,7 +174,6 @@ void Sessions::propose(std::uint64_t id, UnixTime at)
         screening_.workload().note(screening_.tokenNamed(messages[messages.size() / 2].sender),
                                    messages.size());
     }
-    const bool mayPublishWills = !std::ranges::all_of(batch.steps, &messaging::Step::isPlain);
     // With a full disk clients still connect and read.
     std::vector<messaging::Order> orders;
     orders.emplace_back(std::exchange(batch, {batch.run}));
@@ -186,7 +186,8 @@ void Sessions::propose(std::uint64_t id, UnixTime at)
     if (const auto* why = std::get_if<Unavailable>(&proposed))
         return answer(id, Error{Error::Kind::Busy, why->reason});
     const LogIndex index = std::get<raft::Proposed>(proposed).index;
-    mayPublishWills ? offering_.bypassAll(index) : offering_.bypass(messages, index);
+    // A session that ends may publish its will.
+    changesSessions ? offering_.bypassAll(index) : offering_.bypass(messages, index);
     await(std::get<raft::Proposed>(proposed),
           [this, id](const Result<const messaging::AppliedEntry*>& entry) {
               entry ? report(id) : answer(id, entry.error());

@@ -3,15 +3,6 @@
 
 namespace dsmsg::messaging {
 
-namespace {
-
-bool holdsMessages(const Subscription& subscription)
-{
-    return subscription.qos > 0 && !subscription.isShared();
-}
-
-} // namespace
-
 void SessionHolds::reset()
 {
     tree_ = {};
@@ -24,7 +15,7 @@ void SessionHolds::reset()
 void SessionHolds::add(const SessionHead& head, const Subscription& subscription)
 {
     const auto filter = filterOfSubscription(subscription.name);
-    if (!filter || !holdsMessages(subscription))
+    if (!filter || !subscription.holdsMessages())
         return;
     const auto [place, isNew] = byFilter_.try_emplace(subscription.name);
     if (isNew)
@@ -64,7 +55,7 @@ std::optional<SessionHolds::Entry> SessionHolds::current(const std::string& clie
                                                          const std::string& filter) const
 {
     const auto subscription = rows_.subscription(client, filter);
-    const auto head = subscription && holdsMessages(*subscription) ? rows_.head(client) : std::nullopt;
+    const auto head = subscription && subscription->holdsMessages() ? rows_.head(client) : std::nullopt;
     if (!head)
         return std::nullopt;
     const steps::Progress progress = rows_.progress(client);

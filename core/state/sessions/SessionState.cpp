@@ -212,8 +212,7 @@ SessionState::StepResult SessionState::displace(Pass& pass, std::uint64_t filter
         if (!pass.context.keepsOwed || head.filters == 0)
             return false;
         pass.passedOver += head.filters;
-        return std::ranges::any_of(rows_.subscriptions(head.client),
-                                   [](const Subscription& one) { return one.qos > 0 && !one.isShared(); });
+        return std::ranges::any_of(rows_.subscriptions(head.client), &Subscription::holdsMessages);
     };
     // A session whose will is delayed is due soon, although its client may just have left.
     std::optional<SessionHead> first;
