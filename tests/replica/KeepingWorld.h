@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // A seeded simulation of teams that share a full room (docs/PROOF.md). They send jobs, graphs and topics, and
-// consume by queues, filters, inboxes and MQTT sessions. They are purged or handed over, while the leader
-// restarts, is restored and loses removals.
+// consume by queues, filters, inboxes, bridges and MQTT sessions. They are revoked, purged or handed over,
+// while the leader restarts, is restored and loses removals.
 //
 // It notes what each consumer is owed when a message is sent, and what it receives. It never asks the state
 // who holds a message.
 #pragma once
+
+#include <QTest> // first: moc cannot parse libstdc++ 12 without it
 
 #include "core/base/Random.h"
 #include "tests/replica/Office.h"
@@ -23,6 +25,7 @@ public:
         std::uint64_t removed = 0;
         std::uint64_t purged = 0;
         std::uint64_t handedOver = 0;
+        std::uint64_t revoked = 0;
         std::uint64_t received = 0;
     };
 
@@ -52,6 +55,7 @@ private:
     {
         Queue,
         Inbox,
+        Bridge,
         Session
     };
     struct Consumer
@@ -59,7 +63,7 @@ private:
         Way way = Way::Queue;
         std::string filter{}; ///< empty: it gets the messages to its name
         std::set<Seq> owed{};
-        Seq position{}; ///< of an inbox or a session
+        Seq position{}; ///< unless it is a queue
     };
     struct Team
     {
@@ -118,6 +122,8 @@ private:
             random_.chance(1, 2) ? restart() : restore();
         else if (random_.chance(1, 2))
             random_.chance(1, 2) ? purge(team) : handOver(team);
+        else if (random_.chance(1, 2))
+            revoke(team);
     }
 
     bool isRefused(const std::string& recipient)
@@ -181,6 +187,25 @@ private:
                                             stamp()}});
     }
 
+    void report(const Team& team, const std::string& name, const Consumer& consumer)
+    {
+        messaging::Bridge bridge;
+        bridge.needed = true;
+        bridge.through = consumer.position;
+        bridge.filter = filterOf(consumer.filter);
+        commit({}, {messaging::SetBridge{name, bridge, team.token}});
+    }
+
+    /// Takes out the messages that have waited for a first consumer with this filter.
+    static std::set<Seq> claim(Team& team, const std::string& filter)
+    {
+        std::set<Seq> claimed;
+        std::erase_if(team.unclaimed, [&](const auto& one) {
+            return filterOf(filter).matches(one.second) && claimed.insert(one.first).second;
+        });
+        return claimed;
+    }
+
     void addConsumer(Team& team)
     {
         constexpr std::size_t consumersMax = 5;
@@ -188,7 +213,7 @@ private:
             return;
         std::string name = newName(team);
         Consumer added{
-            Way(random_.below(3)), team.prefix + (random_.chance(1, 2) ? "/#" : "/x"), {}, lastSeq()};
+            Way(random_.below(4)), team.prefix + (random_.chance(1, 2) ? "/#" : "/x"), {}, lastSeq()};
         if (added.way == Way::Queue) {
             added.filter = random_.chance(1, 3) ? team.prefix + ".mail" : added.filter; // it gets copies
             ChangeQueue change = setting(name, {.filter = filterOf(added.filter)});
@@ -200,11 +225,14 @@ private:
             added.filter.clear();
             if (team.consumers.contains(name))
                 return;
-            for (const auto& [seq, topic] : std::exchange(team.unclaimed, {}))
-                topic == name ? void(added.owed.insert(seq)) : void(team.unclaimed.emplace(seq, topic));
+            added.owed = claim(team, name);
             // A cursor that is set skips the earlier messages, which is the user's wish.
             added.position = added.owed.empty() ? lastSeq() : added.owed.begin()->previous();
             commit({}, {messaging::SetCursor{name, added.position, false, {}, team.token}});
+        } else if (added.way == Way::Bridge) {
+            added.owed = claim(team, added.filter);
+            added.position = {};
+            report(team, name, added);
         } else {
             asSession(team, name, {1, messaging::Subscription{added.filter, 1}});
         }
@@ -214,7 +242,7 @@ private:
     void removeConsumer(Team& team, std::string name)
     {
         const Consumer& consumer = team.consumers.at(name);
-        if ((consumer.filter.empty() && !name.contains('/')) || consumer.way == Way::Session)
+        if ((consumer.filter.empty() && !name.contains('/')) || consumer.way >= Way::Bridge)
             return;
         if (consumer.way == Way::Inbox)
             commit({}, {messaging::SetCursor{name, std::nullopt}});
@@ -267,6 +295,10 @@ private:
             seqs.push_back(consumer.position = stored.seq);
         if (consumer.way == Way::Inbox) {
             commit({}, {messaging::MoveCursor{name, consumer.position, team.token}});
+            return seqs;
+        }
+        if (consumer.way == Way::Bridge) {
+            report(team, name, consumer);
             return seqs;
         }
         // A device may leave without having acknowledged the last message.
@@ -325,6 +357,18 @@ private:
         commit({}, {messaging::Departure{former, 0, team.token}});
         leadToTheEnd(); // until then the heir may not resume a session
         ++totals_.handedOver;
+    }
+
+    /// The sessions end. The other consumers are orphans for a while, and go on with a new token.
+    void revoke(Team& team)
+    {
+        commit({}, {messaging::SetToken{team.token, std::nullopt}});
+        std::erase_if(team.consumers, [](const auto& named) { return named.second.way == Way::Session; });
+        leadToTheEnd();
+        giveToken(team);
+        for (const auto& [name, consumer] : team.consumers)
+            consume(team, name, 1);
+        ++totals_.revoked;
     }
 
     void drain(Team& team)

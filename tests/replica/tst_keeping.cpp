@@ -18,8 +18,8 @@ private Q_SLOTS:
             const std::string violation = KeepingWorld(seed, totals).play(600);
             QVERIFY2(violation.empty(), ("seed " + std::to_string(seed) + ": " + violation).c_str());
         }
-        for (const std::uint64_t count :
-             {totals.refused, totals.removed, totals.purged, totals.handedOver, totals.received})
+        for (const std::uint64_t count : {totals.refused, totals.removed, totals.purged, totals.handedOver,
+                                          totals.revoked, totals.received})
             QCOMPARE_GT(count, seeds / 2);
     }
 };
