@@ -49,6 +49,10 @@ void SessionModel::carryOut(const messaging::SessionSteps& batch, std::span<cons
             refusing_.insert(batch.run);
         if (publish != nullptr && (batch.diskFull || publish->lacksRoom))
             continue;
+        if (batch.lacksRoom && needsRoom(link, step)) {
+            refusing_.insert(batch.run);
+            continue;
+        }
         const std::string_view message = publish != nullptr ? *next++ : std::string_view();
         if (const auto* opening = std::get_if<messaging::steps::Connect>(&step.what))
             connect(link, *opening);
@@ -61,6 +65,19 @@ void SessionModel::carryOut(const messaging::SessionSteps& batch, std::span<cons
         if (publish != nullptr)
             store(messaging::decodeMessage(message)->toMessage(), publish->retain);
     }
+}
+
+bool SessionModel::needsRoom(Link link, const messaging::Step& step) const
+{
+    if (const auto* opening = std::get_if<messaging::steps::Connect>(&step.what))
+        return opening->expiry > Duration::zero() && !sessions_.contains(opening->client);
+    const auto* subscription = std::get_if<messaging::Subscription>(&step.what);
+    if (subscription == nullptr || !clients_.contains(link))
+        return false;
+    const Session& session = sessions_.at(clients_.at(link));
+    return session.expiry > Duration::zero() &&
+           std::ranges::count(session.kept.subscriptions, subscription->name,
+                              &messaging::Subscription::name) == 0;
 }
 
 void SessionModel::carryOut(Session& session, const messaging::Step& step)

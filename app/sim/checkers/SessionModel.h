@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What the committed log says about MQTT sessions, in plain maps. It has no tokens and no limits: the clients
-// of the simulator are vouched for, and few.
+// What the committed log says about MQTT sessions, in plain maps. It has no tokens, and no limit but the
+// room: the clients of the simulator are vouched for, and few.
 #pragma once
 
 #include <algorithm>
@@ -65,6 +65,8 @@ private:
     void carryOut(const messaging::SessionSteps& batch, std::span<const std::string_view> messages);
     void carryOut(const messaging::SessionUpkeep& upkeep);
     void carryOut(Session& session, const messaging::Step& step);
+    /// Whether the step adds a session or a subscription that outlasts its connection.
+    bool needsRoom(Link link, const messaging::Step& step) const;
     void connect(Link link, const messaging::steps::Connect& step);
     void disconnect(const std::string& client, const messaging::steps::Disconnect& step);
     bool hasEnded(const Session& session) const
