@@ -50,7 +50,7 @@ struct FeedWish
     bool hearsOfEnd = false;                          ///< the subscriber understands FeedSink::beyondEnd()
     std::shared_ptr<const messaging::Token> principal{}; ///< see messaging::PageQuery
     std::vector<messaging::TopicFilter> filters{};    ///< same
-    bool isLocal = false; ///< the subscription goes on while this node is cut off or far behind
+    bool isLocal = false;      ///< the subscription goes on while this node is cut off or far behind
     std::uint64_t account = 0; ///< Account::number of the subscriber; 0: it has no token
 };
 
@@ -185,8 +185,8 @@ private:
     std::deque<SubscriberPtr> current_; ///< to be served, each once; they read from the ring
     std::deque<SubscriberPtr> behind_;  ///< same; they read from disk
     std::deque<SubscriberPtr>
-        lackingBuffer_;                 ///< their next message is large, and others have too much unread
-    QTimer bufferCheck_;                ///< runs while there are some
+        lackingBuffer_;  ///< their next message is large, and others have too much unread
+    QTimer bufferCheck_; ///< runs while there are some
     Id lastId_ = 0;
     std::uint64_t refused_ = 0;
     bool pumpPosted_ = false;
