@@ -25,6 +25,7 @@ class GreedyTest(TeamsTest):
         self.assertEqual(refusals, [])
         self.assertGreater(len(seconds), 10)
         self.assertIn(("costly_batch_with_copies", 200), greedy.answers)
+        self.assertIn(("costly_misspelt_keys", 400), greedy.answers)
         refused = {found for found in greedy.answers if found[1] in (400, 403, 500)}
         self.assertLessEqual(refused, {("costly_misspelt_keys", 400),
                                        ("costly_graph_with_copies", 400),
