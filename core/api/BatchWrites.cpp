@@ -56,11 +56,11 @@ void BatchWrites::submit(const Request& request, const Caller& caller, bool isGr
     fresh.text.reserve(messages.size() * resultBytesUsual);
     fresh.missing = messages.size();
     const std::uint64_t number = groups_.add(std::move(fresh));
-    const auto hasPredecessors = [](const DraftOrRefusal& message) {
+    const auto namesJobs = [](const DraftOrRefusal& message) {
         const auto* draft = std::get_if<replica::Draft>(&message);
-        return draft != nullptr && draft->hasPredecessors();
+        return draft != nullptr && draft->namesJobs();
     };
-    if (isGraph || std::ranges::any_of(messages, hasPredecessors))
+    if (isGraph || std::ranges::any_of(messages, namesJobs))
         return submitGraph(messages, ack, caller, number);
     for (std::size_t i = 0; i < messages.size(); ++i) {
         std::optional<Refusal> refusal;

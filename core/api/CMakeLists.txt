@@ -33,7 +33,7 @@ dsmsg_layer(api HEADERS dsmsg_precompiled_gateway
        hooks/HookCounts.cpp routes/Health.cpp routes/History.cpp routes/Hooks.cpp routes/InboxList.cpp routes/Jobs.cpp routes/Mqtt.cpp routes/Ordering.cpp
        routes/EndpointEvents.cpp routes/Endpoints.cpp routes/MqttSessions.cpp routes/MqttUsers.cpp routes/Paging.h routes/Retaining.cpp
        routes/Queues.cpp routes/RaftJson.cpp routes/Removal.cpp routes/Retention.cpp routes/Room.cpp routes/Schedules.cpp routes/State.cpp
-       metrics/QueueMetrics.cpp metrics/QueueMetrics.h routes/JobSweeps.cpp routes/QueueFigures.cpp
+       metrics/QueueMetrics.cpp metrics/QueueMetrics.h routes/Flows.cpp routes/JobSweeps.cpp routes/QueueFigures.cpp
        routes/Groups.cpp routes/Find.cpp routes/Rehearsal.cpp routes/Settings.cpp routes/Sync.cpp routes/Time.cpp routes/Tokens.cpp routes/Trace.cpp
        streams/ObserveStream.cpp streams/ObserveStream.h streams/Observers.cpp streams/Observers.h
   DEPENDS dsmsg_mqtt dsmsg_front dsmsg_http dsmsg_signing)

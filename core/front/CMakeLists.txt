@@ -13,6 +13,7 @@ dsmsg_layer(front HEADERS dsmsg_precompiled_gateway
           shares/Tally.h
           sessions/BriefSession.cpp sessions/Relay.cpp sessions/Relay.h sessions/Session.cpp sessions/Session.h sessions/Sessions.cpp sessions/Sessions.h
   APART access/PasswordHash.cpp access/Tickets.cpp # dsmsg links them, and nothing else of this layer
-  COLD GraphPublishing.cpp GraphPublishing.h work/QueueTrends.cpp work/QueueTrends.h work/WorkSurvey.cpp work/WorkSurvey.h
+  COLD GraphPublishing.cpp GraphPublishing.h LargeSettlement.cpp LargeSettlement.h
+       work/QueueTrends.cpp work/QueueTrends.h work/WorkSurvey.cpp work/WorkSurvey.h
   DEPENDS dsmsg_base dsmsg_messaging dsmsg_state dsmsg_node Qt6::Core)
 target_link_libraries(dsmsg_front PRIVATE OpenSSL::Crypto)

@@ -154,7 +154,7 @@ std::optional<Failure> Client::admitFilter(const messaging::TopicFilter& filter,
 std::optional<Failure> Client::publish(replica::Draft&& draft, replica::AckLevel ack,
                                        OutcomeReceiver& receiver, ReplyTag tag) const
 {
-    if (draft.hasPredecessors()) {
+    if (draft.namesJobs()) {
         publishGraph(*this, {std::move(draft)}, ack, receiver, tag);
         return std::nullopt;
     }

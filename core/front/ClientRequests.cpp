@@ -5,6 +5,7 @@
 
 #include "core/front/Drafts.h"
 #include "core/front/Front.h"
+#include "core/front/LargeSettlement.h"
 #include "core/front/access/Intent.h"
 #include "core/front/access/PasswordHash.h"
 
@@ -112,9 +113,9 @@ void Client::toLeader(replica::LeaderRequest request, Then<replica::LeaderAnswer
             then(std::move(outcome));
         };
     }
-    if (auto* show = std::get_if<queues::ShowJob>(&request);
-        show != nullptr && show->wait > Milliseconds::zero()) {
-        show->cancelled = front_.cancellations_.watch(connection_.id, principal_);
+    if (queues::Cancellation* cancelled = replica::cancellationIn(request);
+        cancelled != nullptr && !std::holds_alternative<queues::TakeJobs>(request)) {
+        *cancelled = front_.cancellations_.watch(connection_.id, principal_);
         then = [client = *this, then = std::move(then)](Outcome<replica::LeaderAnswer> outcome) {
             auto dismissal = client.dismissalAfterLeader(); // its token may have been revoked meanwhile
             then(dismissal ? std::move(*dismissal) : std::move(outcome));
@@ -156,6 +157,8 @@ std::optional<Failure> Client::dismissalAfterLeader() const
 
 void Client::settle(queues::SettleJobs request, Then<queues::SettledJobs> then) const
 {
+    if (request.send.size() > messaging::entryMessagesMax)
+        return settleInParts(*this, std::move(request), std::move(then));
     toLeader(std::move(request), expecting(std::move(then)));
 }
 

@@ -31,6 +31,7 @@ struct AppliedEntry
     std::vector<JobChange> jobs{};        ///< its changes to queues
     UnixTime stamp{};                     ///< Batch::stamp
     std::vector<std::pair<std::string, Seq>> voided{}; ///< see QueueState::voided(); with their queues
+    std::vector<Seq> endedFlows{};
 };
 
 } // namespace dsmsg::messaging

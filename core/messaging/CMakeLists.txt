@@ -7,7 +7,7 @@ dsmsg_layer(messaging WITHOUT_MOC
           Repeats.cpp Repeats.h ReservedNames.cpp ReservedNames.h RowsRead.h
           SeqSet.cpp SeqSet.h StatePart.h Store.h Token.cpp Token.h Users.cpp Users.h
           compat/ArrayForms.h compat/ChunkVersions.h compat/CommandVersions.h
-          jobs/Endpoint.cpp jobs/Endpoint.h jobs/Group.h jobs/JobHistory.h jobs/JobLinks.h
+          jobs/Endpoint.cpp jobs/Endpoint.h jobs/Flows.cpp jobs/Flows.h jobs/Group.h jobs/JobHistory.h jobs/JobLinks.h
           jobs/JobOptions.h jobs/JobStatus.h jobs/Jobs.cpp jobs/Jobs.h jobs/Schedule.h
           owners/Owner.cpp owners/Owner.h owners/OwnerNames.cpp owners/OwnerNames.h
           records/Forms.h records/Record.cpp records/Record.h records/Tables.cpp

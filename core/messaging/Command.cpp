@@ -31,6 +31,7 @@ CommandRules rulesOfVersion(std::uint64_t version)
             version >= formatsOf(Release::V1_2).command,
             version >= formatsOf(Release::V2_0).command,
             version >= formatsOf(Release::V2_0).command,
+            version >= formatsOf(Release::V2_0).command,
             version >= formatsOf(Release::V2_0).command};
 }
 

@@ -47,6 +47,9 @@ struct CommandRules
     /// Former consumers are listed (queues::FormerConsumers), a session that is owed messages does not give
     /// way, and a bridge stays needed when its token is revoked.
     bool keepsOwed = true;
+    /// The successors of a job that runs again wait for it, and Job::regardless forgives only the failures
+    /// so far.
+    bool followsReruns = true;
 };
 
 struct Batch

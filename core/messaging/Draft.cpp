@@ -19,6 +19,8 @@ std::string flawOf(const Draft& draft)
         return "delay must be a number of seconds from 0 to " + std::to_string(delayMax.count());
     if (draft.job && draft.recipient == everybody)
         return "job needs a recipient, because messages to all are in no queue";
+    if (draft.job && draft.job->isUniqueForFlow() && !draft.job->yields())
+        return "unique_for needs unique, and cannot replace a flow; cancel that flow instead";
     return draft.ttl && draft.delay >= draft.ttl ? neverDue : "";
 }
 

@@ -12,7 +12,8 @@
 //   [15, thing, token]                         [14, room]
 //   [16, token, number, heir]                  [17, upkeep of an owner]
 //   [18, token, a cursor or a bridge that is set by it]
-//   [19, note of a backup]
+//   [19, note of a backup]                     [20, change of a flow]
+//   [21, step of an output]
 #include "core/messaging/Orders.h"
 
 namespace dsmsg::messaging {
@@ -39,7 +40,9 @@ enum Kind : std::uint64_t
     Departing = 16,
     Winding = 17,
     ByToken = 18,
-    BackingUp = 19
+    BackingUp = 19,
+    Flowing = 20,
+    Staging = 21
 };
 
 void writeUnlessRemoved(CborWriter& writer, const auto& record)
@@ -80,6 +83,20 @@ void write(CborWriter& writer, const BackupNote& order)
     writer.array(2);
     writer.unsignedInteger(BackingUp);
     writeRecord(writer, order);
+}
+
+void write(CborWriter& writer, const FlowChange& order)
+{
+    writer.array(2);
+    writer.unsignedInteger(Flowing);
+    writeFlowChange(writer, order);
+}
+
+void write(CborWriter& writer, const OutputStep& order)
+{
+    writer.array(2);
+    writer.unsignedInteger(Staging);
+    writeOutputStep(writer, order);
 }
 
 void write(CborWriter& writer, const Removal& order)
@@ -264,6 +281,10 @@ Order readOrderOfOneValue(CborReader& reader, std::uint64_t kind)
         return readSessionUpkeep(reader);
     if (kind == Jobs)
         return readJobChange(reader);
+    if (kind == Flowing)
+        return readFlowChange(reader);
+    if (kind == Staging)
+        return readOutputStep(reader);
     if (kind == Retention)
         return readRecord<RetentionRule>(reader);
     if (kind == Budget)
@@ -422,6 +443,8 @@ Need needOf(const Order& order)
     }
     if (std::holds_alternative<JobOffer>(order))
         return {Release::V1_1, "offer"};
+    if (std::holds_alternative<FlowChange>(order) || std::holds_alternative<OutputStep>(order))
+        return {Release::V2_0, "flow"};
     if (const std::string* by = tokenIn(order);
         (by != nullptr && !by->empty()) || std::holds_alternative<Claim>(order) ||
         std::holds_alternative<Departure>(order) || std::holds_alternative<OwnerUpkeep>(order))

@@ -20,6 +20,7 @@
 #include "core/messaging/BackupNote.h"
 #include "core/messaging/Bridges.h"
 #include "core/messaging/SeqSet.h"
+#include "core/messaging/jobs/Flows.h"
 #include "core/messaging/jobs/Jobs.h"
 #include "core/messaging/jobs/Schedule.h"
 #include "core/messaging/owners/Owner.h"
@@ -141,7 +142,7 @@ struct Forgetting
 
 using Order = std::variant<MoveCursor, RetentionRule, Removal, SetCursor, SetToken, SetQueue, JobChange,
                            SetBridge, SetSchedule, Forgetting, SessionSteps, SessionUpkeep, JobOffer, Room,
-                           Claim, Departure, OwnerUpkeep, BackupNote>;
+                           Claim, Departure, OwnerUpkeep, BackupNote, FlowChange, OutputStep>;
 
 /// What came of an order.
 struct OrderOutcome

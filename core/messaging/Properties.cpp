@@ -36,7 +36,7 @@ std::size_t textBytes(const Boxed<JobOptions>& options)
     if (!options)
         return 0;
     std::size_t bytes = options->unique.size() + options->name.size() + options->ref.size() +
-                        options->summary.size() + options->links.size();
+                        options->summary.size() + options->links.size() + options->flow.size();
     for (const std::string& id : options->after)
         bytes += id.size();
     return bytes;
@@ -237,7 +237,7 @@ Need needOf(const Properties& properties)
         if (property.since > Release::V1_0 && isSet(properties.*member))
             need.add({property.since, property.name});
     });
-    if (properties.job && (properties.job->hasLabels() || properties.hasPredecessors()))
+    if (properties.job && (properties.job->hasLabels() || properties.hasPredecessors() || properties.job->hasFlowOptions()))
         need.add(needOf(RecordView(*properties.job)));
     return need;
 }

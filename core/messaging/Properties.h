@@ -52,6 +52,8 @@ struct Properties
     Boxed<JobOptions> job{}; ///< never with all defaults
 
     bool hasPredecessors() const { return job && !job->after.empty(); }
+    /// Whether it names other jobs, which the leader must look up before it is stored.
+    bool namesJobs() const { return job && (!job->after.empty() || !job->flow.empty()); }
     bool operator==(const Properties&) const = default;
 };
 

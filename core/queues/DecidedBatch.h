@@ -3,6 +3,8 @@
 // What the dispatcher has decided on one batch of requests. It goes from the apply thread to the Raft thread.
 #pragma once
 
+#include <span>
+
 #include "core/messaging/Orders.h"
 #include "core/queues/QueueRequests.h"
 
@@ -26,12 +28,25 @@ enum class When : std::uint8_t
     Later      ///< no job is ready: repeat the take when the queue has news
 };
 
+/// Messages that join a flow. Their positions count among the messages of one request.
+struct Joiners
+{
+    FlowChange change;
+    // What they inherit.
+    std::string group{};
+    std::string ref{};
+
+    /// Gives the group and the reference to the members that have none.
+    void bequeath(std::span<messaging::Draft> drafts) const;
+};
+
 struct Reply
 {
     When when = When::Now;
     QueueAnswer answer{};
     std::optional<QueueRequest> rest{}; ///< with Applied or NextBatch: the request that continues this one
-    Standby standby{};                  ///< with Later
+    Standby standby{}; ///< with Later
+    std::vector<Joiners> joiners{}; ///< with Applied
 };
 
 struct DecidedBatch
@@ -39,6 +54,7 @@ struct DecidedBatch
     std::vector<Reply> replies;               ///< one for each request, in their order
     std::vector<messaging::Order> operations; ///< for one log entry
     std::vector<messaging::Draft> messages;   ///< the leader's own, such as ticks; for the same entry
+    std::vector<Joiners> joiners; ///< among `messages`
     std::vector<std::string> news;            ///< queues that may have a job for a waiting take
     std::vector<std::string> warnings;        ///< for the operator
     std::optional<Instant> due;               ///< when the next batch is needed even without a request

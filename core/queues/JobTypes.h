@@ -3,6 +3,7 @@
 // The values of core/messaging/jobs, which nearly every line of this layer names.
 #pragma once
 
+#include "core/messaging/jobs/Flows.h"
 #include "core/messaging/jobs/JobLinks.h"
 #include "core/messaging/jobs/JobOptions.h"
 #include "core/messaging/jobs/JobStatus.h"
@@ -12,6 +13,7 @@
 namespace dsmsg::queues {
 
 using messaging::Attempt;
+using messaging::FlowChange;
 using messaging::Group;
 using messaging::Job;
 using messaging::JobChange;
@@ -20,6 +22,7 @@ using messaging::JobOptions;
 using messaging::JobState;
 using messaging::JobStatus;
 using messaging::LinkState;
+using messaging::OutputStep;
 using messaging::QueueRule;
 using messaging::Schedule;
 using messaging::SetSchedule;

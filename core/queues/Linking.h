@@ -17,7 +17,7 @@ struct Linking
     /// The links of the next message so far, and their number.
     std::optional<messaging::LinkWriter> writer;
     std::size_t written = 0;
-    /// The earlier messages among the predecessors. Retention spares them as long as this object lives.
+    /// The earlier messages that they name or come from. Retention spares them as long as this object lives.
     std::set<Seq> stored;
     std::set<std::string> queues; ///< of the successors and the predecessors
 };

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/messaging/FromLeader.h"
+#include "core/queues/Flow.h"
 #include "core/queues/JobTypes.h"
 #include "core/queues/state/JobTallies.h"
 #include <atomic>
@@ -228,6 +229,7 @@ struct JobReport
     Relatives predecessors{};
     Relatives successors{};
     std::string groupLimit{}; ///< GroupLimit::name, if it is ready and its group is at a limit
+    Seq flow{}; ///< 0: it is in none
 };
 
 struct ShowJob
@@ -248,7 +250,6 @@ struct ShowJob
     List list = List::None;
     std::uint64_t after = 0;
 
-    bool isCancelled() const { return cancelled != nullptr && cancelled->load(); }
     Need need() const { return list != List::None ? Need{Release::V1_2, "list"} : Need(); }
 };
 
@@ -303,8 +304,62 @@ struct ShowSchedules
     std::string queue;
 };
 
+/// A job that keeps its flow from being done.
+struct Holdup
+{
+    Seq seq;
+    std::string id{};
+    std::string queue{};
+    std::string name{};
+    MemberState state = MemberState::Waiting;
+    std::string reason{};
+};
+
+/// Shows no name, id or reason from a queue that the client may not follow.
+struct FlowReport
+{
+    Flow flow;
+    FlowState state = FlowState::Running;
+    std::vector<Holdup> holdups{}; ///< a few of each state, the gravest first; not in lists
+    std::uint64_t retried = 0;     ///< the jobs that a ChangeFlow has run again
+};
+
+/// A job that is in no flow counts as a flow of one.
+struct ShowFlow
+{
+    using Answer = messaging::FromLeader<FlowReport>;
+    JobName job; ///< any of its jobs
+    messaging::TokenPtr principal{};
+    Milliseconds wait{}; ///< how long to wait for the flow to end
+    Cancellation cancelled{};
+
+    static Need need() { return {Release::V2_0, "flow"}; }
+};
+
+struct FlowPage
+{
+    std::vector<FlowReport> flows;
+    Seq next{}; ///< for ShowFlows::after; 0: the list has ended
+};
+
+/// Asks for a page of the flows whose first job the client may follow, the newest first.
+struct ShowFlows
+{
+    using Answer = messaging::FromLeader<FlowPage>;
+    std::optional<FlowState> state{};
+    bool isUnfinished = false; ///< only those that are neither done nor cancelled
+    // Only those whose first job has these.
+    std::string ref{};
+    std::string group{};
+    Seq after{};
+    std::size_t limit = 50;
+    messaging::TokenPtr principal{};
+
+    static Need need() { return {Release::V2_0, "flow"}; }
+};
+
 template <class Request>
-concept ReadsQueues = std::is_same_v<Request, ShowQueues> || std::is_same_v<Request, ShowJob> ||
+concept ReadsQueues = std::is_same_v<Request, ShowFlow> || std::is_same_v<Request, ShowFlows> || std::is_same_v<Request, ShowQueues> || std::is_same_v<Request, ShowJob> ||
     std::is_same_v<Request, ShowJobs> || std::is_same_v<Request, ShowSchedules>;
 
 /// The time of a batch or a read, which the Raft thread gives the dispatcher.
@@ -315,6 +370,7 @@ struct QueueTime
     bool maySend = false; ///< the batch may send the messages of schedules
     UnixTime certain{};   ///< the true time is at least this, so a ttl may end by it
     bool keepsOwners = true; ///< all members know the OwnerLedger
+    bool keepsFlows = true; ///< all members know the FlowTable
     /// Counts a schedule's message of so many bytes towards its quotas, or says why there is no room for it.
     /// Null: there is room.
     std::function<std::string(std::string_view recipient, std::size_t bytes)> admitTick{};

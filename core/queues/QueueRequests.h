@@ -84,13 +84,16 @@ enum class SettleAction : std::uint8_t
     Check,  ///< whether the lease could be extended; changes nothing
     Fail,   ///< the job has run and has failed, for good
     Cancel, ///< the job is not to run, or has ended without an outcome
-    Resent  ///< the attempt has failed, and the worker has sent another job for the next one
+    Resent, ///< the attempt has failed, and the worker has sent another job for the next one
+    /// The handler was told to stop, and still runs. As Extend, but a job keeps its key and its place in a
+    /// limit of concurrency also after its max_time or a cancellation.
+    Stopping
 };
 
 /// Whether the action settles the job.
 inline bool isFinal(SettleAction action)
 {
-    return action == SettleAction::Done || action > SettleAction::Check;
+    return action == SettleAction::Done || (action >= SettleAction::Fail && action <= SettleAction::Resent);
 }
 
 struct JobResult
@@ -105,11 +108,25 @@ struct JobResult
     std::optional<Duration> ran{}; ///< how long the attempt has run; none: since its lease began
     bool once = false;             ///< of Extend: see Job::once
     bool putsOffGroup = false;     ///< of Return or Retry: no job of its group is handed out for `after`
+    /// How many of SettleJobs::send the job returns, after those of the results before it.
+    std::uint32_t sends = 0;
 
     std::size_t reportedBytes() const { return result.size() + progress.size(); }
 };
 /// The limit on the sum of JobResult::reportedBytes() in one request.
 inline constexpr std::size_t reportedBytesMax = std::size_t{256} * 1024;
+
+/// Says that SettleJobs::send is a part of a large output (state/StagedOutputs.h).
+struct OutputPart
+{
+    std::uint64_t key = 0; ///< see OutputStep
+    std::uint64_t number = 0;
+    bool isLast = false; ///< only this one settles the job
+    std::vector<std::string> earlierRecipients{}; ///< of the predecessors that are in earlier parts
+    std::vector<std::string> outsideIds{};        ///< the predecessors that are in no part, ascending
+    /// The leader sets it when the output is committed: the answer waits so long for its messages.
+    std::optional<Instant> awaitedUntil{};
+};
 
 /// Settles leased messages and sends follow-up messages. With follow-up messages it is all or nothing.
 /// Without a queue and results, it only sends a graph of jobs.
@@ -122,13 +139,18 @@ struct SettleJobs
     /// Also takes the next messages if some are ready, without waiting. One log entry holds both.
     std::optional<TakeJobs> take{};
     messaging::TokenPtr principal{};
-    /// The leader sets it if a message has predecessors.
+    std::optional<OutputPart> part{};
+    /// The leader sets it if the request has messages.
     std::shared_ptr<Linking> linking{};
 
     /// Whether the request only sends a test event to an endpoint.
     bool isTest() const { return results.empty() && !take && queue.starts_with(messaging::endpointPrefix); }
     Need need() const
     {
+        if (part)
+            return {Release::V2_0, "a job that returns over 10000 messages"};
+        if (std::ranges::count(results, SettleAction::Stopping, &JobResult::action) > 0)
+            return {Release::V2_0, "stopping"};
         const auto isNew = [](const JobResult& one) {
             return one.action > SettleAction::Check || one.once || one.putsOffGroup;
         };
@@ -301,6 +323,20 @@ struct ChangeJob
     bool cancels() const { return action == Action::Cancel || action == Action::Stop; }
 };
 
+/// Cancels a flow for good, or runs its unsuccessful jobs again.
+struct ChangeFlow
+{
+    using Answer = messaging::FromLeader<FlowReport>;
+    JobName job; ///< any of its jobs
+    bool cancels = false;
+    Sweep sweep{};
+    bool applied = false; ///< the change is done; only the report is missing
+    messaging::TokenPtr principal{};
+    std::string queue{}; ///< always empty: a flow has many
+
+    static Need need() { return {Release::V2_0, "flow"}; }
+};
+
 struct NewSchedule
 {
     Schedule settings; ///< the leader sets its message and its times
@@ -320,8 +356,8 @@ struct ChangeSchedule
 };
 
 using QueueRequest = std::variant<TakeJobs, SettleJobs, ChangeQueue, PurgeQueue, ReviveJobs, ChangeJob,
-                                  ChangeSchedule, ChangeJobs>;
-using QueueAnswer = std::variant<Error, TakenJobs, SettledJobs, QueueRule, JobCount, JobReport, Schedules>;
+                                  ChangeSchedule, ChangeJobs, ChangeFlow>;
+using QueueAnswer = std::variant<Error, TakenJobs, SettledJobs, QueueRule, JobCount, JobReport, Schedules, FlowReport>;
 
 inline const std::string& queueOf(const QueueRequest& request)
 {

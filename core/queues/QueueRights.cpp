@@ -14,6 +14,12 @@ bool mayFollowJobs(const messaging::Token& token, const QueueHead& queue)
     return (mayAsk || token.mayView(queue.name)) && whyNotReadJobs(token, queue.rule).empty();
 }
 
+bool mayFollowJobs(const QueueState& queues, const std::string& queue, const messaging::TokenPtr& principal)
+{
+    const QueueHead* head = queues.ledger().find(queue);
+    return !principal || (head != nullptr ? mayFollowJobs(*principal, *head) : mayFollowJobs(*principal, {queue}));
+}
+
 std::string whyNotReadJobs(const messaging::Token& token, const QueueRule& rule)
 {
     const std::vector<messaging::TopicFilter> filters = rule.allFilters();

@@ -9,6 +9,8 @@ namespace dsmsg::queues {
 
 /// Whether the token has the rights that GET /queue/{name}/job asks for.
 bool mayFollowJobs(const messaging::Token& token, const QueueHead& queue);
+/// The same by the name of a queue, which need not exist. A client without a token may follow all.
+bool mayFollowJobs(const QueueState& queues, const std::string& queue, const messaging::TokenPtr& principal);
 /// Why the token may not read all that the filters of the rule match; empty: it may.
 std::string whyNotReadJobs(const messaging::Token& token, const QueueRule& rule);
 /// whyNotReadJobs() for the token named `owner`, which owns an endpoint. Empty `owner`: an administrator.

@@ -94,14 +94,14 @@ std::optional<Error> Screening::denial(const Requester& requester, std::span<con
 }
 
 /// Also admits a request for the list of queues from a token that may see only some. The request demands the
-/// right to all of them, so that a leader that cannot filter the list refuses it.
+/// right to all of them, so that a leader that cannot filter the list refuses it. The same goes for flows.
 std::optional<Error> Screening::denial(const Requester& requester, LeaderRequest& request) const
 {
     const auto* show = std::get_if<queues::ShowQueues>(&request);
     const messaging::TokenPtr principal =
-        show != nullptr && !show->queue ? principalOf(requester.credential) : nullptr;
+        (show != nullptr && !show->queue) || isAboutFlows(request) ? principalOf(requester.credential) : nullptr;
     auto why = denial(requester, draftsIn(request));
-    const bool narrows = why && why->kind == Error::Kind::Forbidden && principal && principal->mayListSome();
+    const bool narrows = why && why->kind == Error::Kind::Forbidden && principal && (show == nullptr || principal->mayListSome());
     return narrows ? std::nullopt : why;
 }
 
@@ -120,9 +120,9 @@ std::optional<SendResult> Screening::refusal(const Submission& submission, UnixT
         return std::move(*denied);
     if (auto why = objection(submission.draft, now))
         return Denied{Denied::Cause::Invalid, std::move(why->text)};
-    if (submission.draft.hasPredecessors())
+    if (submission.draft.namesJobs())
         return Denied{Denied::Cause::Invalid,
-                      "this message cannot wait for others; send it by POST /send/graph"};
+                      "this message cannot name other jobs; send it by POST /send/graph"};
     const Draft& draft = submission.draft;
     std::string why = draft.fromJob ? whyNoRoomForWorker(draft.recipient) : whyNoRoom(draft.recipient);
     if (why.empty())

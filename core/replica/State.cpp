@@ -77,7 +77,7 @@ StateReport State::report() const
     report.oldestHeld = machine_.order().oldest();
     report.hasQueues = !machine_.queues().ledger().all().empty();
     report.hasQueueUpkeep =
-        machine_.queues().graph().hasNews() ||
+        machine_.queues().hasNews() || !machine_.queues().outputs().all().empty() ||
         machine_.queues().owners().leaverAfter(0, messaging::Owner::Work::Things).number != 0;
     report.sessions = machine_.sessions().outlook();
     report.room = machine_.room();

@@ -199,7 +199,7 @@ bool StateMachine::needsStore(const Batch& batch) const
     const auto canWait = [this](const Order& order) {
         if (const auto* change = std::get_if<JobChange>(&order))
             return change->reopened.empty();
-        return std::holds_alternative<JobOffer>(order) ||
+        return std::holds_alternative<JobOffer>(order) || std::holds_alternative<FlowChange>(order) ||
                (std::holds_alternative<SessionSteps>(order) && hasTopicsMark_ &&
                 needOfRecord(order).release <= Release::V1_0); // else markFieldsOf() writes
     };
@@ -258,6 +258,7 @@ Result<void> StateMachine::applyBatch(TailEntry& added, AppliedState& state, App
     queues_.formerConsumers().beginCommand(state, batch->rules.keepsOwed);
     const auto effect = applySessions(*batch, state, out);
     order_.advance(watermarkOf(entry.data), state.delivery);
+    queues_.beginFlows(batch->orders);
     Result<void> done = addMessages(*batch, effect ? &*effect : nullptr, added, state, out);
     added.deliveries = order_.takeRuns();
     // The tail refers to the entry's bytes, which do not include wills. So wills go straight to the store.
@@ -267,8 +268,8 @@ Result<void> StateMachine::applyBatch(TailEntry& added, AppliedState& state, App
         done = added.writeTo(store_);
     if (done)
         done = applyOrders(std::move(batch->orders), state, out);
-    if (done && queues_.graph().wasUsed())
-        queues_.tellSuccessors(out.jobs);
+    if (done)
+        queues_.endCommand(out);
     return done;
 }
 
@@ -317,7 +318,7 @@ Result<void> StateMachine::addMessages(const Batch& batch, const SessionState::E
             known = out.messages[firsts[position]].seq;
             yielded = out.messages[firsts[position]].yielded;
         } else if (const Seq holder =
-                       known || message.job.empty() ? Seq() : queues_.holderOfName(message, batch.orders)) {
+                       known || message.job.empty() ? Seq() : queues_.holderOfName(message, position, batch.orders)) {
             known = holder;
             yielded = true;
         }
@@ -335,7 +336,7 @@ Result<void> StateMachine::addMessages(const Batch& batch, const SessionState::E
         state.kept.bytes += contentBytes(message);
         accounts_.added(message.recipient, state.lastSeq, contentBytes(message) + message.key.size());
         queues_.added(message, state.lastSeq);
-        if (!message.job.empty() && queues_.takeName(message, state.lastSeq, batch.orders, out.jobs))
+        if (!message.job.empty() && queues_.takeName(message, state.lastSeq, position, batch.orders, out.jobs))
             successors.push_back(position);
         if (const std::string* owner = effect != nullptr ? effect->retainerOf(position) : nullptr)
             sessions_.retain(message, state.lastSeq, *owner, *access_);
@@ -350,6 +351,7 @@ Result<void> StateMachine::addMessages(const Batch& batch, const SessionState::E
     }
     for (const std::size_t position : successors)
         queues_.link(read->messages, out.messages, position);
+    queues_.joinFlows(read->messages, out.messages, batch.orders);
     for (std::size_t position = 0; queues_.options().wasUsed() && position < messages.size(); ++position) {
         if (!read->messages[position].job.empty() && !out.messages[position].duplicate)
             accounts_.addedOptions(read->messages[position].recipient, out.messages[position].seq);
@@ -543,6 +545,18 @@ Result<OrderOutcome> StateMachine::carryOut(const SetSchedule& order, AppliedSta
 {
     const bool done = queues_.carryOut(order);
     return OrderOutcome{done, {}, !done};
+}
+
+Result<OrderOutcome> StateMachine::carryOut(const FlowChange& order, AppliedState&, AppliedEntry&)
+{
+    queues_.carryOut(order);
+    return OrderOutcome{true};
+}
+
+Result<OrderOutcome> StateMachine::carryOut(const OutputStep& order, AppliedState&, AppliedEntry&)
+{
+    queues_.carryOut(order);
+    return OrderOutcome{true};
 }
 
 Result<OrderOutcome> StateMachine::carryOut(const SetBridge& order, AppliedState&, AppliedEntry&)

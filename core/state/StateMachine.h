@@ -108,6 +108,8 @@ private:
     Result<OrderOutcome> carryOut(const SetQueue& order, AppliedState& state, AppliedEntry& out);
     Result<OrderOutcome> carryOut(JobChange& order, AppliedState& state, AppliedEntry& out);
     Result<OrderOutcome> carryOut(JobOffer& order, AppliedState& state, AppliedEntry& out);
+    Result<OrderOutcome> carryOut(const FlowChange& order, AppliedState& state, AppliedEntry& out);
+    Result<OrderOutcome> carryOut(const OutputStep& order, AppliedState& state, AppliedEntry& out);
     Result<OrderOutcome> carryOut(const SetBridge& order, AppliedState& state, AppliedEntry& out);
     Result<OrderOutcome> carryOut(const SetSchedule& order, AppliedState& state, AppliedEntry& out);
 

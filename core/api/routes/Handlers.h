@@ -67,6 +67,9 @@ void listWorkers(const Request& request, const Caller& caller);
 
 // Jobs.cpp, JobSweeps.cpp
 void changeJobs(const Request& request, const Caller& caller);
+void listFlows(const Request& request, const Caller& caller);
+void showFlow(const Request& request, const Caller& caller);
+void changeFlow(const Request& request, const Caller& caller);
 void listJobs(const Request& request, const Caller& caller);
 void showJob(const Request& request, const Caller& caller);
 void changeJob(const Request& request, const Caller& caller);

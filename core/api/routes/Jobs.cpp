@@ -57,6 +57,8 @@ void writeJob(JsonWriter& json, const queues::JobReport& report, bool brief = fa
         writeRelatives(json, "predecessors", "more_predecessors", report.predecessors);
     if (!report.successors.jobs.empty() || report.successors.next)
         writeRelatives(json, "successors", "more_successors", report.successors);
+    if (report.flow)
+        json.field("flow", report.flow);
     if (!report.groupLimit.empty())
         json.field("group_limit", report.groupLimit);
     if (report.status == JobStatus::Leased)

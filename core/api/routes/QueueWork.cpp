@@ -116,8 +116,8 @@ std::optional<Refusal> readReported(std::string_view name, const JsonValue& valu
 
 std::optional<Refusal> readResult(const JsonValue& value, const HttpLimits& limits, queues::JobResult& result)
 {
-    constexpr std::array<std::string_view, 10> names{"lease",    "do",     "after", "reason", "result",
-                                                     "progress", "answer", "ran",   "once",   "group"};
+    constexpr std::array<std::string_view, 11> names{"lease",    "do",     "after", "reason", "result",
+                                                     "progress", "answer", "ran",   "once",   "group", "sends"};
     std::array<JsonValue, names.size()> values;
     if (value.kind != JsonKind::Object)
         return Refusal{400, "each item of results must be an object: {\"lease\": ..., \"do\": \"done\"}"};
@@ -139,17 +139,18 @@ std::optional<Refusal> readResult(const JsonValue& value, const HttpLimits& limi
         std::pair(std::string_view("\"fail\""), SettleAction::Fail),
         std::pair(std::string_view("\"cancel\""), SettleAction::Cancel),
         std::pair(std::string_view("\"resent\""), SettleAction::Resent),
+        std::pair(std::string_view("\"stopping\""), SettleAction::Stopping),
     };
     const auto action =
         std::ranges::find(actions, values[1].raw, &std::pair<std::string_view, SettleAction>::first);
     if (action == actions.end())
         return Refusal{
             400,
-            R"(do must be "done", "extend", "return", "retry", "dead", "check", "fail", "cancel" or "resent")"};
+            R"(do must be "done", "extend", "stopping", "return", "retry", "dead", "check", "fail", "cancel" or "resent")"};
     result.action = action->second;
     if (!values[2].missing()) {
         const auto after = decodeDouble(values[2].raw);
-        const bool mayBeNone = result.action != SettleAction::Extend && after && *after == 0;
+        const bool mayBeNone = result.action != SettleAction::Extend && result.action != SettleAction::Stopping && after && *after == 0;
         result.after = mayBeNone ? std::optional(Duration::zero()) : readLease(values[2]);
         if (!result.after)
             return Refusal{400, "after must be a number of seconds, from 0.1 to a year; 0 for no pause"};
@@ -160,6 +161,10 @@ std::optional<Refusal> readResult(const JsonValue& value, const HttpLimits& limi
             return Refusal{400, "ran must be a number of seconds, from 0 to a year"};
         result.ran = timeFromSeconds(*seconds).time_since_epoch();
     }
+    const auto sends = values[10].missing() ? std::optional<std::uint64_t>(0) : decodeCounter(values[10].raw);
+    if (!sends || *sends > UINT32_MAX)
+        return Refusal{400, "sends must be the number of this job's messages in send"};
+    result.sends = static_cast<std::uint32_t>(*sends);
     result.once = values[8].raw == "true";
     if (!values[8].missing() &&
         (values[8].kind != JsonKind::Boolean || result.action != SettleAction::Extend))
@@ -184,6 +189,25 @@ std::optional<Refusal> readResult(const JsonValue& value, const HttpLimits& limi
         answer.duration = std::max(answer.duration, Duration(1));
     }
     return refusal ? refusal : readText("reason", values[3], value.raw.size(), result.reason);
+}
+
+std::optional<Refusal> readOutput(const JsonValue& value, HttpLimits limits, std::vector<replica::Draft>& send)
+{
+    if (value.kind != JsonKind::Array)
+        return Refusal{400, "send must be an array of messages"};
+    limits.batchMessagesMax = messaging::outputMessagesMax;
+    std::vector<DraftOrRefusal> drafts;
+    readDrafts(value.raw, limits, drafts);
+    if (drafts.size() > messaging::outputMessagesMax)
+        return Refusal{413, "a job returns at most " + std::to_string(messaging::outputMessagesMax) +
+                                " messages; return jobs that each return some of them"};
+    send.reserve(drafts.size());
+    for (DraftOrRefusal& draft : drafts) {
+        if (const auto* wrong = std::get_if<Refusal>(&draft))
+            return Refusal{wrong->status, "send: " + wrong->reason};
+        send.push_back(std::move(std::get<replica::Draft>(draft)));
+    }
+    return std::nullopt;
 }
 
 std::optional<Refusal> readSettle(const Request& request, const Caller& caller, queues::SettleJobs& call)
@@ -220,19 +244,14 @@ std::optional<Refusal> readSettle(const Request& request, const Caller& caller, 
     if (!refusal && call.results.empty())
         refusal =
             Refusal{400, "results must list the outcomes of jobs: [{\"lease\": ..., \"do\": \"done\"}]"};
-    if (refusal || values[1].missing())
-        return refusal;
-    std::vector<DraftOrRefusal> drafts;
-    if (values[1].kind == JsonKind::Array)
-        readDrafts(values[1].raw, limits, drafts);
-    if (values[1].kind != JsonKind::Array || drafts.size() > resultsMax)
-        return Refusal{400, "send must be an array of up to " + std::to_string(resultsMax) + " messages"};
-    for (DraftOrRefusal& draft : drafts) {
-        if (const auto* wrong = std::get_if<Refusal>(&draft))
-            return Refusal{wrong->status, "send: " + wrong->reason};
-        call.send.push_back(std::move(std::get<replica::Draft>(draft)));
-    }
-    return std::nullopt;
+    if (!refusal && !values[1].missing())
+        refusal = readOutput(values[1], limits, call.send);
+    std::uint64_t sends = 0;
+    for (const queues::JobResult& result : call.results)
+        sends += result.sends;
+    if (!refusal && sends != 0 && sends != call.send.size())
+        refusal = Refusal{400, "the sends of the results must add up to the number of messages in send"};
+    return refusal;
 }
 
 std::string_view nameOf(std::optional<messaging::JobState> state)
@@ -353,7 +372,7 @@ void settleJobs(const Request& request, const Caller& caller)
     if (const auto refusal = readSettle(request, caller, call))
         return caller.refuse(*refusal);
     queues::SettleJobs shown{call.queue, call.results, {}, call.take};
-    shown.send.resize(call.send.size());
+    shown.send.resize(call.send.empty() ? 0 : 1);
     const auto show = [caller, shown, minimal = request.prefersMinimal()](const queues::SettledJobs& jobs) {
         return settled(caller, shown, jobs, minimal);
     };

@@ -18,6 +18,9 @@ Intent intentOf(const queues::ShowQueues& request) { return {request.queue ? ope
 template <queues::ReadsQueues Request>
 Intent intentOf(const Request& request) { return {operations::inspectQueue, request.queue, Subject::Queue}; }
 Intent intentOf(const queues::ShowJob& request) { return {operations::followJob, request.queue, Subject::Queue}; }
+Intent intentOf(const queues::ShowFlow&) { return {operations::followFlow}; }
+Intent intentOf(const queues::ShowFlows&) { return {operations::followFlow}; }
+Intent intentOf(const queues::ChangeFlow&) { return {operations::manageFlow}; }
 Intent intentOf(const replica::SendGraph& request) { return {operations::publish, request.drafts.front().recipient}; }
 Intent intentOf(const replica::AckInbox& request) { return {operations::consume, request.cursor.recipient, Subject::Inbox}; }
 Intent intentOf(const replica::SetInbox& request) { return {operations::manage, request.order.recipient, Subject::Inbox}; }

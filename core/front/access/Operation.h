@@ -89,6 +89,8 @@ inline constexpr Operation listQueues{.right = Right::List, .effect = Effect::Re
 inline constexpr Operation inspectQueue{.right = Right::Consume, .effect = Effect::Reads, .byLeader = true, .readsMessages = true, .isForViewers = true};
 inline constexpr Operation recallQueue{.right = Right::Consume, .effect = Effect::Reads, .isForViewers = true};
 inline constexpr Operation followJob{.right = Right::Follow, .effect = Effect::Reads, .byLeader = true, .readsMessages = true, .isForViewers = true};
+inline constexpr Operation followFlow{.right = Right::Read, .effect = Effect::Reads, .byLeader = true, .readsMessages = true};
+inline constexpr Operation manageFlow{.right = Right::Read, .byLeader = true}; ///< the leader checks each of its queues
 inline constexpr Operation consume{.right = Right::Consume, .effect = Effect::Flows, .byLeader = true};
 inline constexpr Operation manage{.right = Right::Consume, .byLeader = true}; ///< an inbox, a queue or a bridge
 inline constexpr Operation inspectEndpoint{.right = Right::Endpoint, .effect = Effect::Reads, .byLeader = true, .readsMessages = true};

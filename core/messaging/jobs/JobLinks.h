@@ -16,7 +16,7 @@ struct JobLink
 {
     Seq seq;                   ///< 0: it is a message of the same entry
     std::int64_t distance = 0; ///< of that message from its successor
-    std::string queue{};       ///< in which it must end
+    std::string queue{};       ///< in which it must end; empty: it has been removed
 };
 
 /// What has become of a predecessor.

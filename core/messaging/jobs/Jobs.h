@@ -132,7 +132,7 @@ struct Job
     bool once = false;     ///< Leased: it has begun, and is dead if its lease ends
     bool failed = false;   ///< Cancelled: it has run to its end, and has failed
     bool resent = false;   ///< Cancelled: its attempt has failed, and another job makes the next one
-    bool regardless = false; ///< Waiting: from now on, a predecessor without success does not hold it
+    bool regardless = false; ///< Waiting: the predecessors that are without success now do not hold it
 
     /// The job with the same unique name that runs instead of this one; 0: none.
     Seq successor() const { return Seq(state == JobState::Cancelled ? take : 0); }

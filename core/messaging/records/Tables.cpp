@@ -98,6 +98,9 @@ constexpr Field jobOptions[]{
     {3, "max_time", member<&JobOptions::maxTime>, leaseLimit, Both, V1_1, "likewise"},
     {9, "after", member<&JobOptions::after>, {.textsMax = predecessorsMax}, Both, V1_2, "the job waits until the jobs with these ids have ended, and gets their results"},
     {10, "after_failure", member<&JobOptions::afterFailure>, oneOf("hold|cancel|run"), Both, V1_2, "what happens to the job if a predecessor does not succeed; default: hold"},
+    {12, "fail_fast", member<&JobOptions::failFast>, plain, Both, V2_0, "the first job of this job's flow that does not succeed cancels the others"},
+    {13, "unique_for", member<&JobOptions::uniqueFor>, oneOf("job|flow"), Both, V2_0, "with unique: whether the key is taken until the job has ended, or its whole flow; default: job"},
+    {14, "flow", member<&JobOptions::flow>, name, Both, V2_0, "the id of a job whose flow this one joins, with the rest of its request"},
     {11, "links", member<&JobOptions::links>, binary, Nothing, V1_2},
 };
 

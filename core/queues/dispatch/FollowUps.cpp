@@ -29,11 +29,13 @@ Result<std::optional<Error>> FollowUps::idConflict(const SettleJobs& request,
         const auto known = batch_.machine().findId(id);
         if (!known)
             return known.error();
-        const auto stored =
+        auto stored =
             *known ? batch_.reader().bySeq(**known) : std::optional<messaging::StoredMessage>();
         if (!stored)
             return stored.error();
         const auto inBatch = batch_.used().sent.find(id);
+        if (*stored && draft.group.empty()) // it may have inherited one
+            (*stored)->message.group.clear();
         const messaging::Fingerprint first = *stored ? fingerprintOf(**stored, own)
                                              : inBatch != batch_.used().sent.end()
                                                  ? inBatch->second
@@ -93,6 +95,35 @@ Result<std::optional<Error>> FollowUps::staleOutput(const SettleJobs& request, s
                           ". Settle this job by itself. Nothing was settled and nothing was sent"});
     }
     return std::optional<Error>();
+}
+
+Result<std::optional<Reply>> FollowUps::yieldToFlow(const SettleJobs& request, SettledJobs& settled)
+{
+    const JobOptionTable& options = batch_.state().options();
+    std::set<JobOptionTable::Name> names;
+    for (const messaging::Draft& draft : request.send) {
+        if (!draft.job || !draft.job->isUniqueForFlow())
+            continue;
+        const auto known = batch_.machine().findId(messaging::hashMessageId(draft.msgId, draft.idSpace));
+        if (!known)
+            return known.error();
+        const JobOptionTable::Name name = options.nameOf(draft.job->unique, draft.recipient, draft.idSpace);
+        if (batch_.used().flowNames.contains(name))
+            return std::optional(Reply{When::NextBatch});
+        names.insert(name);
+        std::string queue;
+        batch_.ledger().forEachQueueOf(draft.recipient,
+                                       [&](const QueueHead& head) { queue = queue.empty() ? head.name : queue; });
+        const Seq holder =
+            *known ? Seq() : batch_.state().holderOf(name, queue.empty() ? draft.recipient : queue, batch_.time().stamp);
+        if (!holder)
+            continue;
+        for (SentMessage& message : settled.sent)
+            message = {std::move(message.msgId), holder, true, true};
+        return std::optional(Reply{When::Now, std::move(settled)});
+    }
+    batch_.used().flowNames.merge(names);
+    return std::optional<Reply>();
 }
 
 Result<std::vector<SentMessage>> FollowUps::sentBefore(const SettleJobs& request)

@@ -22,6 +22,8 @@ public:
     /// rerun, or reuses the forgotten id of an earlier job. Refuses the request if it is not clear to which
     /// of its jobs the output belongs.
     Result<std::optional<Error>> staleOutput(const SettleJobs& request, std::vector<SentMessage>& sent);
+    /// The reply to a graph that is not stored, because its unique name is taken; none: it can be stored.
+    Result<std::optional<Reply>> yieldToFlow(const SettleJobs& request, SettledJobs& settled);
     /// The messages in `send` that are stored already. If all are, the request is a repeat.
     Result<std::vector<SentMessage>> sentBefore(const SettleJobs& request);
 

@@ -100,6 +100,9 @@ Result<std::optional<messaging::StoredMessage>> QueueInspector::find(const ShowJ
 void QueueInspector::addHistory(const std::string& queue, Seq seq, JobReport& report) const
 {
     report.awaited = awaitedBy(queues_.graph(), report, seq);
+    report.flow = queues_.flows().member(queue, seq).value_or(FlowMember()).flow;
+    if (report.status == JobStatus::Leased && queues_.flows().stopOf(queue, seq) != Flow::Stop::None)
+        report.job.stopping = true;
     report.history = queues_.ledger().histories().find(queue, seq);
     if (report.status != JobStatus::Done && report.status != JobStatus::Failed)
         report.history.result.clear(); // of an earlier run

@@ -19,7 +19,7 @@ std::string inQuotes(const std::string& name)
 
 void Linker::refuse(Error::Kind kind, const std::string& why)
 {
-    if (!refusal_)
+    if (!refusal_ && committed_ == nullptr)
         refusal_ = Error{kind, why + ". Nothing was stored"};
 }
 
@@ -45,6 +45,11 @@ std::optional<std::size_t> Linker::positionOf(const std::string& id, const messa
     return found != new_.end() ? std::optional(found->second) : std::nullopt;
 }
 
+bool Linker::isStaged(const std::string& id) const
+{
+    return request_.part && committed_ == nullptr && !std::ranges::binary_search(request_.part->outsideIds, id);
+}
+
 std::string Linker::queueOf(const std::string& recipient, const std::string& id)
 {
     std::vector<std::string> names;
@@ -63,9 +68,7 @@ std::string Linker::queueOf(const std::string& recipient, const std::string& id)
 std::string Linker::followedQueueOf(const std::string& recipient, const std::string& id)
 {
     std::string queue = queueOf(recipient, id);
-    const QueueHead* head = batch_.ledger().find(queue);
-    if (const messaging::TokenPtr& token = batch_.principal();
-        token && !(head != nullptr ? mayFollowJobs(*token, *head) : mayFollowJobs(*token, {queue})))
+    if (const messaging::TokenPtr& token = batch_.principal(); !mayFollowJobs(batch_.state(), queue, token))
         refuse(
             Error::Kind::Forbidden,
             "the token " + inQuotes(token->name) + " may not see the result of " + inQuotes(id) +
@@ -75,13 +78,14 @@ std::string Linker::followedQueueOf(const std::string& recipient, const std::str
     return queue;
 }
 
-/// A job also waits for the one before it with the same key. Earlier requests cannot wait for this one, so a
-/// cycle lies within it.
+/// A job also waits for the one before it with the same key, and a job that yields stands for the one before it
+/// with its unique name. Earlier requests cannot wait for this one, so a cycle lies within it.
 void Linker::checkCycles()
 {
     const std::vector<messaging::Draft>& drafts = request_.send;
     std::vector<std::vector<std::size_t>> awaited(drafts.size());
     std::map<std::pair<std::string, std::string>, std::size_t> lastOfKey; // by queue and key
+    std::map<JobOptionTable::Name, std::size_t> holders;
     for (std::size_t i = 0; i < drafts.size(); ++i) {
         const messaging::Draft& draft = drafts[i];
         if (positionOf(draft.msgId, draft) != i)
@@ -89,6 +93,14 @@ void Linker::checkCycles()
         for (std::size_t k = 0; draft.job && k < draft.job->after.size(); ++k) {
             if (const auto other = positionOf(draft.job->after[k], draft))
                 awaited[i].push_back(*other);
+        }
+        if (draft.job && !draft.job->unique.empty()) {
+            const auto name = batch_.state().options().nameOf(draft.job->unique, draft.recipient, draft.idSpace);
+            const auto [holder, isFirst] = holders.try_emplace(name, i);
+            if (!isFirst && draft.job->replace)
+                holder->second = i;
+            else if (!isFirst)
+                awaited[i].push_back(holder->second);
         }
         const std::string key = keyOf(draft);
         const auto addKey = [&](const std::string& queue) {
@@ -123,7 +135,7 @@ void Linker::checkCycles()
                                      : inQuotes(drafts[next].msgId) + ", and that leads back to it") +
                         (lastOfKey.empty()
                              ? ""
-                             : ". A job also waits for the earlier ones of its key, so send predecessors first"));
+                             : ". A job also waits for the earlier ones of its key or its unique name, so send predecessors first"));
         }
     }
 }
@@ -157,6 +169,20 @@ Result<std::map<Seq, std::string>> Linker::recipientsOf(std::vector<Seq> seqs)
     return recipients;
 }
 
+void Linker::linkStored(const messaging::Draft& draft, const std::string& id, Seq seq, const std::string* recipient)
+{
+    if (recipient != nullptr) {
+        linking_.stored.insert(seq);
+        return linking_.writer->add({seq, 0, followedQueueOf(*recipient, id)});
+    }
+    refuse(
+        Error::Kind::Invalid,
+        "the job " + inQuotes(draft.msgId) + " waits for " + inQuotes(id) +
+            (seq ? ", which is no longer kept, so its outcome is unknown. Send a job together with its predecessors, or keep them longer"
+                 : ", and no message has that id. Send a job after its predecessors, or together with them"));
+    linking_.writer->add({seq, INT32_MAX, {}}); // no entry has a message at that distance
+}
+
 Result<void> Linker::linkSome(std::size_t position)
 {
     constexpr std::size_t idsPerStep = 500;
@@ -165,15 +191,17 @@ Result<void> Linker::linkSome(std::size_t position)
     const auto ids = rest.first(std::min(rest.size(), idsPerStep));
     std::vector<messaging::IdHash> hashes;
     for (const std::string& id : ids) {
-        if (!positionOf(id, draft))
+        if (!positionOf(id, draft) && !isStaged(id))
             hashes.push_back(messaging::hashMessageId(id, draft.idSpace));
     }
     auto known = hashes.empty() ? std::vector<std::optional<Seq>>() : batch_.machine().findIds(hashes);
     if (!known)
         return known.error();
     std::vector<Seq> seqs;
-    for (const std::optional<Seq>& seq : *known) {
-        if (seq)
+    for (std::size_t i = 0; std::optional<Seq>& seq : *known) {
+        if (const messaging::IdHash& id = hashes[i++]; !seq && committed_ != nullptr)
+            seq = batch_.state().outputs().holderOf(*committed_, id);
+        if (seq.value_or(Seq()))
             seqs.push_back(*seq);
     }
     const auto recipients = recipientsOf(std::move(seqs));
@@ -194,18 +222,12 @@ Result<void> Linker::linkSome(std::size_t position)
                                   followedQueueOf(request_.send[*other].recipient, id)});
             continue;
         }
+        if (isStaged(id))
+            continue;
         const Seq seq = (next++)->value_or(Seq());
         const auto kept = recipients->find(seq);
-        if (kept == recipients->end() || batch_.guard().isBeingRemoved(seq)) {
-            refuse(
-                Error::Kind::Invalid,
-                "the job " + inQuotes(draft.msgId) + " waits for " + inQuotes(id) +
-                    (seq ? ", which is no longer kept, so its outcome is unknown. Send a job together with its predecessors, or keep them longer"
-                         : ", and no message has that id. Send a job after its predecessors, or together with them"));
-            break;
-        }
-        linking_.stored.insert(seq);
-        linking_.writer->add({seq, 0, followedQueueOf(kept->second, id)});
+        linkStored(draft, id, seq,
+                   kept != recipients->end() && !batch_.guard().isBeingRemoved(seq) ? &kept->second : nullptr);
     }
     linking_.written += ids.size();
     return {};
@@ -213,10 +235,16 @@ Result<void> Linker::linkSome(std::size_t position)
 
 Result<std::optional<Reply>> Linker::link()
 {
+    if (std::ranges::none_of(request_.send, &messaging::Draft::hasPredecessors)) {
+        linking_.links.resize(request_.send.size());
+        return std::optional<Reply>();
+    }
     if (auto found = findNew(); !found)
         return found.error();
     if (linking_.links.empty() && !linking_.writer) {
         checkCycles();
+        for (std::size_t i = 0; request_.part && i < request_.part->earlierRecipients.size(); ++i)
+            followedQueueOf(request_.part->earlierRecipients[i], request_.part->earlierRecipients[i]);
         batch_.spare(request_.linking);
     }
     // Only reading counts as work, so a graph that is complete in itself needs one batch.
@@ -232,7 +260,7 @@ Result<std::optional<Reply>> Linker::link()
             linking_.writer.reset();
             linking_.written = 0;
         } else if (batch_.used().work >= workEnd) {
-            return std::optional(Reply{When::NextBatch, {}, request_});
+            return std::optional(committed_ != nullptr ? Reply{When::NextBatch} : Reply{When::NextBatch, {}, request_});
         } else if (auto linked = linkSome(position); !linked) {
             return linked.error();
         }
@@ -243,7 +271,7 @@ Result<std::optional<Reply>> Linker::link()
     // Clients repeat a request after OverLimit, as a worker should. But a sender awaits its graph.
     if (refusal_ && refusal_->kind == Error::Kind::OverLimit && request_.results.empty())
         refusal_ = Error{Error::Kind::Forbidden, refusal_->text + ". Nothing was stored"};
-    return refusal_ ? std::optional(Reply{When::Now, std::move(*refusal_)}) : std::nullopt;
+    return refusal_ && committed_ == nullptr ? std::optional(Reply{When::Now, std::move(*refusal_)}) : std::nullopt;
 }
 
 } // namespace dsmsg::queues

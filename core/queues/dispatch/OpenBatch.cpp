@@ -101,7 +101,27 @@ Result<void> OpenBatch::adoptLeases()
 
 std::optional<Job> OpenBatch::jobOf(const Decision& decision, Seq seq) const
 {
-    return decision.head != nullptr ? queues_.ledger().job(*decision.head, seq) : std::nullopt;
+    auto job = decision.head != nullptr ? queues_.ledger().job(*decision.head, seq) : std::nullopt;
+    if (job && job->state == JobState::Leased && queues_.flows().wasUsed())
+        job->stopping = job->stopping || queues_.flows().stopOf(decision.queue(), seq) != Flow::Stop::None;
+    return job;
+}
+
+bool OpenBatch::holdsPlace(const Decision& decision, Seq seq) const
+{
+    const auto job = queues_.index().job(queues_.track(decision.queue()), seq);
+    const QueueRule& rule = decision.rule();
+    if (decision.traits().isPooled() || !job) // a new leader may not have read it yet
+        return !decision.traits().isPooled();
+    return !job->key.empty() || rule.concurrency != 0 ||
+           (!job->group.empty() &&
+            queues_.groups().find(decision.queue(), job->group).concurrency.value_or(rule.groupConcurrency) != 0);
+}
+
+Duration OpenBatch::leaseAllowed(const Decision& decision, Seq seq, UnixTime since) const
+{
+    const Duration allowed = termsOf(decision, seq).timeAllowed(since, time_.stamp);
+    return allowed != Duration::max() && holdsPlace(decision, seq) ? Duration::max() : allowed;
 }
 
 void OpenBatch::record(Decision& decision, Job job)
@@ -350,6 +370,8 @@ void OpenBatch::finish(DecidedBatch& decided)
         decided.operations.emplace_back(std::exchange(decision.change, std::move(kept)));
     }
     std::ranges::move(claims, std::back_inserter(decided.operations));
+    std::ranges::move(std::exchange(operations_, {}), std::back_inserter(decided.operations));
+    decided.isExclusive = std::exchange(isExclusive_, false) || decided.isExclusive;
     if (!decided.operations.empty())
         previous_ = std::move(decisions_);
     decided.ranDry = used_.ranDry;

@@ -32,6 +32,7 @@ public:
         std::size_t work = 0;         ///< time of the apply thread, in the unit of QueueLimits::slice
         bool ranDry = false;          ///< a take has found no job
         std::map<messaging::IdHash, messaging::Fingerprint> sent; ///< the messages that its requests send
+        std::set<JobOptionTable::Name> flowNames; ///< the unique names that its graphs take
     };
 
     /// One object serves all batches of a leadership. All arguments outlive it.
@@ -65,12 +66,21 @@ public:
     messaging::MessageReader& reader() { return reader_; }
     RunningLeases& leases() { return leases_; }
     const RemovalGuard& guard() const { return guard_; }
-    /// The applied record of a job; none: no operation has touched the job, or it is done.
+    /// The applied record of a job; none: no operation has touched the job, or it is done. A leased job of a
+    /// stopped flow is Job::stopping.
     std::optional<Job> jobOf(const Decision& decision, Seq seq) const;
     JobTerms termsOf(const Decision& decision, Seq seq) const
     {
         return {decision.rule(), queues_.options().find(seq)};
     }
+
+    /// Whether the job keeps others from running while it does, by its key or a limit of concurrency.
+    bool holdsPlace(const Decision& decision, Seq seq) const;
+    /// How much longer the lease of an attempt that began at `since` may be. A job that holds a place is not
+    /// taken from a handler that may still run.
+    Duration leaseAllowed(const Decision& decision, Seq seq, UnixTime since) const;
+    /// Whether the batch before this one is still in the log.
+    bool isSecond() const { return !previous_.empty(); }
 
     Used& used() { return used_; }
     /// Whether the entry and the answers can take another job. If not, requests wait for the next batch.
@@ -95,6 +105,10 @@ public:
     /// Advances the index of the queue by one step, and adopts its leases. False: the index still lacks some
     /// jobs that operations have touched, so nothing can be handed out.
     Result<bool> prepare(Decision& decision);
+    /// Adds an operation that belongs to no one queue. In the entry it follows those of the queues.
+    void addOperation(messaging::Order operation) { operations_.push_back(std::move(operation)); }
+    /// Has the next batch wait until this one is applied.
+    void makeExclusive() { isExclusive_ = true; }
     /// Gives a job its next state.
     void record(Decision& decision, Job job);
     /// Settles a job as dropped instead of done.
@@ -135,6 +149,9 @@ private:
     Used used_;
     /// The schedules that requests have set in this batch. Empty between batches.
     std::vector<messaging::Claim> claims_;
+    /// See addOperation() and makeExclusive(). finish() resets both.
+    std::vector<messaging::Order> operations_;
+    bool isExclusive_ = false;
     /// The decisions of this batch, by queue. Empty between batches.
     std::map<std::string, Decision> decisions_;
     /// The decisions of the last batch that had operations. begin() drops them once its entry is applied, so

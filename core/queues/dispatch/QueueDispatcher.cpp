@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/queues/dispatch/Changes.h"
+#include "core/queues/dispatch/FlowChanges.h"
 #include "core/queues/dispatch/Leavers.h"
 #include "core/queues/dispatch/Retiming.h"
 #include "core/queues/dispatch/Scheduler.h"
@@ -21,8 +22,9 @@ struct QueueDispatcher::Deciders
     explicit Deciders(QueueDispatcher& owner)
         : batch(owner.machine_, owner.queues_, owner.reader_, *owner.budget_, owner.leases_, owner.guard_)
         , takes(batch, wakeups, owner.attendance_, owner.budget_)
-        , settlements(batch, owner.attendance_)
+        , settlements(batch, owner.attendance_, outputs)
         , changes(batch, owner.inspector_)
+        , flows(batch, owner.inspector_)
         , kinds(batch, takes, replays, wakeups, owner.attendance_)
         , unused(batch, owner.attendance_)
     {
@@ -35,6 +37,7 @@ struct QueueDispatcher::Deciders
     }
     Result<Reply> serve(const ChangeQueue& request, QueueKind& kind) { return changes.serve(request, kind); }
     Result<Reply> serve(const ChangeJob& request, QueueKind&) { return changes.serve(request); }
+    Result<Reply> serve(const ChangeFlow& request, QueueKind&) { return flows.serve(request); }
     Result<Reply> serve(const PurgeQueue& request, QueueKind&) { return sweeps.serve(request); }
     Result<Reply> serve(const ReviveJobs& request, QueueKind&) { return sweeps.serve(request); }
     Result<Reply> serve(const ChangeJobs& request, QueueKind&) { return sweeps.serve(request); }
@@ -43,8 +46,10 @@ struct QueueDispatcher::Deciders
     OpenBatch batch;
     Wakeups wakeups;
     Takes takes;
+    LargeOutputs outputs{batch};
     Settlements settlements;
     Changes changes;
+    FlowChanges flows;
     Replays replays{batch};
     Sweeps sweeps{batch, replays};
     Scheduler scheduler{batch};
@@ -97,8 +102,10 @@ Result<DecidedBatch> QueueDispatcher::serve(const std::vector<QueueRequest>& req
     if (auto read = deciders_->takes.readMessages(decided.replies); !read)
         return read.error();
     deciders_->batch.finish(decided);
-    // Every entry tells some successors of their predecessors, also one that changes no job.
-    if (decided.operations.empty() && queues_.graph().hasNews() && !queues_.ledger().all().empty())
+    // Every entry goes on with the work on successors and flows, also one that changes no job.
+    if (decided.operations.empty() && queues_.hasNews() && time.keepsFlows)
+        decided.operations.emplace_back(FlowChange());
+    else if (decided.operations.empty() && queues_.hasNews() && !queues_.ledger().all().empty())
         decided.operations.emplace_back(
             JobChange{queues_.ledger().all().begin()->first, {}, false, {}, {}, {}});
     planNextBatch(decided);
@@ -138,6 +145,8 @@ Result<void> QueueDispatcher::decideUnasked(DecidedBatch& decided)
         return retimed;
     deciders_->settlements.endLeases();
     deciders_->scheduler.sendTicks(decided);
+    if (auto stored = deciders_->outputs.advance(decided); !stored)
+        return stored;
     if (auto ended = deciders_->kinds.endBatch(decided); !ended)
         return ended;
     deciders_->unused.advance();
@@ -149,7 +158,7 @@ void QueueDispatcher::planNextBatch(DecidedBatch& decided)
 {
     constexpr Duration soon = std::chrono::milliseconds(1);
     const QueueTime& time = deciders_->batch.time();
-    UnixTime wake = deciders_->wakeups.wakeDue(time.stamp);
+    UnixTime wake = std::min(deciders_->wakeups.wakeDue(time.stamp), deciders_->outputs.nextExpiry());
     decided.news = deciders_->wakeups.takeNews();
     if (deciders_->batch.hasLeasesToAdopt() || !deciders_->legacy.isIdle() || !deciders_->retiming.isIdle() ||
         !deciders_->leavers.isIdle())

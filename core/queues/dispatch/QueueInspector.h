@@ -53,7 +53,22 @@ public:
         return shown;
     }
 
+    // --- FlowReports.cpp ---
+
+    /// None: there is no such job, or the principal may not follow it. For a job in no flow, Flow::kept is 0.
+    Result<std::optional<Flow>> findFlow(const JobName& job, const messaging::TokenPtr& principal,
+                                         const QueueTime& time);
+    FlowReport reportOn(Flow flow, const messaging::TokenPtr& principal, bool hasHoldups) const;
+
 private:
+    Result<Shown<ShowFlow>> answer(const ShowFlow& request);
+    Result<Shown<ShowFlows>> answer(const ShowFlows& request);
+    Result<std::optional<Flow>> flowOfJob(Seq seq, const messaging::TokenPtr& principal);
+    Holdup holdupOf(FlowMember member) const;
+    std::string whyWaiting(const FlowMember& member, const Job& record) const;
+
+    // --- QueueInspector.cpp ---
+
     Result<Shown<ShowQueues>> answer(const ShowQueues& request);
     Result<Shown<ShowJob>> answer(const ShowJob& request);
     Result<Shown<ShowJobs>> answer(const ShowJobs& request);
@@ -133,5 +148,6 @@ Result<QueueInspector::Shown<Request>> QueueInspector::withQueue(const std::stri
 
 /// The error of a request that needs jobs which the index has not reached yet.
 Error stillReading();
+Error noSuchFlow();
 
 } // namespace dsmsg::queues

@@ -11,9 +11,9 @@ namespace {
 
 /// The delay that a job was sent with; 0 if it was sent for a fixed time. The message does not say which. But
 /// its stamp has microseconds, so a fixed time lies whole milliseconds after it only by rare chance.
-Duration delayOf(const IndexedJob& job)
+Duration delayOf(UnixTime received, UnixTime due)
 {
-    const Duration wait = job.due - job.received;
+    const Duration wait = due - received;
     return wait % Milliseconds(1) == Duration::zero() ? messaging::noteworthyWait(wait) : Duration::zero();
 }
 
@@ -50,14 +50,34 @@ Result<void> Retiming::advance()
                                                                                 : Result<bool>(false);
         if (!prepared)
             return prepared.error();
-        const bool isDone = decision.head == nullptr ||
-                            (*prepared && decision.tracked->current && retimeJobs(decision, next->second));
-        next = isDone ? queues.erase(next) : std::next(next);
+        const auto isDone = decision.head != nullptr && *prepared && decision.tracked->current
+                                ? retimeJobs(decision, next->second)
+                                : Result<bool>(decision.head == nullptr);
+        if (!isDone)
+            return isDone.error();
+        next = *isDone ? queues.erase(next) : std::next(next);
     }
     return {};
 }
 
-bool Retiming::retimeJobs(Decision& decision, Position& position)
+/// The index counts the wait of a successor from the end of its predecessors, so only its message has its delay.
+Result<Job> Retiming::recordOf(const Decision& decision, const IndexedJob& job)
+{
+    if (job.recorded)
+        return batch_.jobOf(decision, job.seq).value_or(Job());
+    UnixTime received = job.received;
+    if (batch_.state().graph().successor(job.seq).value_or(Successor()).freed != UnixTime()) {
+        const auto read = batch_.reader().bySeqs({&job.seq, 1});
+        if (!read)
+            return read.error();
+        if (read->empty() || read->front().message.at != job.due)
+            return Job();
+        received = read->front().message.receiveTs;
+    }
+    return Job{.seq = job.seq, .time = delayOf(received, job.due), .at = job.due, .note = {}};
+}
+
+Result<bool> Retiming::retimeJobs(Decision& decision, Position& position)
 {
     constexpr std::size_t workPerJob = 8;
     const JobIndex& index = batch_.index();
@@ -75,10 +95,10 @@ bool Retiming::retimeJobs(Decision& decision, Position& position)
         if (!isFromWrongClock(indexed->due, batch_.time().stamp) || decision.isTouched(*seq) ||
             batch_.guard().isBeingRemoved(*seq))
             continue;
-        auto job = indexed->recorded
-                       ? batch_.jobOf(decision, *seq)
-                       : Job{.seq = *seq, .time = delayOf(*indexed), .at = indexed->due, .note = {}};
-        if (!job || job->time == Duration::zero() ||
+        auto job = recordOf(decision, *indexed);
+        if (!job)
+            return job.error();
+        if (job->time == Duration::zero() ||
             !isFromWrongClock(job->at - job->time, batch_.time().stamp))
             continue;
         job->at = batch_.time().stamp + job->time;

@@ -34,7 +34,9 @@ private:
     };
 
     /// Retimes the jobs after `position`, and advances it. True: all jobs of the queue are checked.
-    bool retimeJobs(Decision& decision, Position& position);
+    Result<bool> retimeJobs(Decision& decision, Position& position);
+    /// The job's record, or the one that it would get. Its Job::time is 0 unless it waits for a delay.
+    Result<Job> recordOf(const Decision& decision, const IndexedJob& job);
     /// Retimes one schedule. False: it has an unapplied change, so a later batch must check it.
     bool retimeSchedule(const std::string& queue, const std::string& name);
 

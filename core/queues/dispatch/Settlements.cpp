@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/base/Utf8Prefix.h"
+#include "core/queues/dispatch/Enrolment.h"
 #include "core/queues/dispatch/Linker.h"
 #include "core/queues/dispatch/Transitions.h"
 
@@ -68,7 +69,7 @@ Result<std::string> Settlements::objection(const Decision& decision, const std::
         return std::string(result.action == SettleAction::Done && !sends ? "" : "the job is already done");
     }
     const bool isHolder = job->lease == result.lease.number;
-    if (job->state == JobState::Cancelled && isHolder && result.action > SettleAction::Check && !sends)
+    if (job->state == JobState::Cancelled && isHolder && isFinal(result.action) && result.action != SettleAction::Done && !sends)
         return std::string(); // a repeat
     if (job->state == JobState::Cancelled)
         return std::string(job->failed ? "the job has failed already"
@@ -81,7 +82,10 @@ Result<std::string> Settlements::objection(const Decision& decision, const std::
         return std::string(); // late, but no other worker holds the message
     if (!isHolder)
         return std::string("the lease ended, and another worker has had the job since");
-    if (result.action != SettleAction::Extend && result.action != SettleAction::Check)
+    const bool isStopping = result.action == SettleAction::Stopping;
+    if (result.action != SettleAction::Extend && result.action != SettleAction::Check && !isStopping)
+        return std::string();
+    if (isStopping && job->state == JobState::Leased && batch_.holdsPlace(decision, job->seq))
         return std::string();
     if (job->stopping)
         return std::string("the job is cancelled; stop working on it");
@@ -160,12 +164,13 @@ SettledJob Settlements::settle(QueueKind& kind, Decision& decision, const Job& j
         const Duration left = batch_.leases().left(decision.queue(), job, batch_.time().now);
         return {JobState::Leased, {}, batch_.time().now + left, batch_.time().stamp + left};
     }
-    const Duration allowed = batch_.termsOf(decision, job.seq).timeAllowed(job.at, batch_.time().stamp);
-    if (result.action == SettleAction::Extend) {
+    if (result.action == SettleAction::Extend || result.action == SettleAction::Stopping) {
+        const Duration allowed = batch_.leaseAllowed(decision, job.seq, job.at);
+        const Duration usual = job.stopping ? std::max(job.time, decision.rule().lease) : job.time;
         Job next = job;
         next.ahead = false;
         next.once = job.once || result.once;
-        next.time = std::max(std::min(result.after.value_or(job.time), allowed),
+        next.time = std::max(std::min(result.after.value_or(usual), allowed),
                              batch_.leases().left(decision.queue(), job, batch_.time().now));
         const SettledJob extended{
             JobState::Leased, {}, batch_.time().now + next.time, batch_.time().stamp + next.time};
@@ -174,6 +179,7 @@ SettledJob Settlements::settle(QueueKind& kind, Decision& decision, const Job& j
         return extended;
     }
     std::string reason = shortened(result.reason, reasonBytes);
+    const Duration allowed = batch_.termsOf(decision, job.seq).timeAllowed(job.at, batch_.time().stamp);
     std::string_view outcome = allowed <= Duration::zero() ? outcomes::timedOut : outcomes::failed;
     Job next;
     if (result.action == SettleAction::Return) {
@@ -255,6 +261,10 @@ Result<Reply> Settlements::serve(const SettleJobs& request, QueueKind& kind)
                            "the results and progress in one request may have at most " +
                                std::to_string(reportedBytesMax) + " bytes; settle fewer jobs at once",
                            Code::TooLarge}};
+    if (request.part && request.results.size() != 1)
+        return Reply{When::Now, Error{Error::Kind::Invalid, "a large output belongs to one job; settle it by itself"}};
+    if (auto early = request.part ? outputs_.preempt(request) : std::nullopt)
+        return std::move(*early);
     const auto may = maySettle(request, noteBytes);
     if (!may)
         return may.error();
@@ -289,14 +299,22 @@ Result<Reply> Settlements::serve(const SettleJobs& request, QueueKind& kind)
                           objections.front().empty();
     if (isHolder && !request.take) // a take notes its own worker
         attendance_.note(request.queue, jobs.front()->note, batch_.time().now);
-    // With `send` the request is atomic.
-    if (!request.send.empty() && !std::ranges::all_of(objections, &std::string::empty))
-        return refuseOrRepeat(request, kind, objections);
-    auto unlinked = request.linking ? Linker(batch_, request, settled.sent).link() : std::optional<Reply>();
-    if (!unlinked)
-        return unlinked.error();
-    if (std::optional<Reply>& reply = *unlinked)
+    std::vector<Joiners> joiners;
+    auto unsent = request.send.empty() ? std::optional<Reply>()
+                                       : admitOutput(request, kind, jobs, objections, settled, joiners);
+    if (!unsent)
+        return unsent.error();
+    if (std::optional<Reply>& reply = *unsent)
         return std::move(*reply);
+    if (request.part && !request.part->isLast) {
+        Decision& decision = batch_.decision(request.queue);
+        decision.touched.insert(jobs.front()->seq);
+        // The worker has finished, and no longer extends the lease.
+        if (jobs.front()->state == JobState::Leased)
+            settle(kind, decision, *jobs.front(), {.lease = {}, .action = SettleAction::Extend, .after = {}, .reason = {}}, 0);
+        settled.results.resize(1);
+        return outputs_.add(request, std::move(joiners), std::move(settled));
+    }
 
     const std::size_t before = batch_.used().changes;
     // The history repeats a part of each reason, and the name of the worker.
@@ -306,7 +324,67 @@ Result<Reply> Settlements::serve(const SettleJobs& request, QueueKind& kind)
     if (auto done = settleAll(request, kind, jobs, objections, bytesPerReason, settled); !done)
         return done.error();
     const bool changes = batch_.used().changes != before || !request.send.empty();
-    return takeAlong(request, kind, changes ? When::Applied : When::Now, std::move(settled));
+    if (request.part)
+        return outputs_.add(request, std::move(joiners), std::move(settled));
+    auto reply = takeAlong(request, kind, changes ? When::Applied : When::Now, std::move(settled));
+    if (reply)
+        reply->joiners = std::move(joiners);
+    return reply;
+}
+
+/// With `send` the request is atomic.
+Result<std::optional<Reply>> Settlements::admitOutput(const SettleJobs& request, QueueKind& kind,
+                                                      std::span<const std::optional<Job>> jobs,
+                                                      std::vector<std::string>& objections, SettledJobs& settled,
+                                                      std::vector<Joiners>& joiners)
+{
+    if (auto cancelled = refuseCancelled(request, jobs, objections))
+        return cancelled;
+    if (!std::ranges::all_of(objections, &std::string::empty)) {
+        auto reply = refuseOrRepeat(request, kind, objections);
+        return reply ? Result<std::optional<Reply>>(std::move(*reply)) : reply.error();
+    }
+    if (auto refused = request.part ? outputs_.refusal(request) : std::nullopt)
+        return refused;
+    auto early = request.results.empty() ? followUps_.yieldToFlow(request, settled) : std::optional<Reply>();
+    if (early && !*early)
+        early = Linker(batch_, request, settled.sent).link();
+    if (!early || *early)
+        return early;
+    Enrolment enrolment(batch_, request);
+    auto enrolled = enrolment.joiners();
+    if (!enrolled)
+        return enrolled.error();
+    if (std::optional<Error>& why = enrolment.refusal())
+        return std::optional(Reply{When::Now, std::move(*why)});
+    joiners = std::move(*enrolled);
+    if (request.part && (joiners.empty() || !joiners.front().change.job))
+        return std::optional(Reply{When::Now, Error{Error::Kind::Refused,
+                                                    "only a kept job of a plain queue can return so many messages"}});
+    return std::optional<Reply>();
+}
+
+/// Such a job is not done, or its successors would run without the jobs that it has returned.
+std::optional<Reply> Settlements::refuseCancelled(const SettleJobs& request, std::span<const std::optional<Job>> jobs,
+                                                  const std::vector<std::string>& objections)
+{
+    SettledJobs settled;
+    bool hasEnded = false;
+    for (std::size_t i = 0; i < jobs.size(); ++i) {
+        SettledJob& result = settled.results.emplace_back(SettledJob{std::nullopt, objections[i], {}, {}});
+        const std::optional<Job>& job = jobs[i];
+        Decision& decision = decisionOf(request, request.results[i]);
+        if (!job || !objections[i].empty() || !mayHaveOutput(request, request.results[i]) ||
+            (!job->stopping && batch_.state().flows().stopOf(decision.queue(), job->seq) == Flow::Stop::None))
+            continue;
+        result = {std::nullopt, "the job was cancelled, so nothing that it returned is stored", {}, {}, true};
+        if (job->state == JobState::Leased)
+            release(decision, *job, {}, {}, {.lease = {}, .action = SettleAction::Retry, .after = {}, .reason = {}});
+        hasEnded = hasEnded || job->state == JobState::Leased;
+    }
+    if (std::ranges::none_of(settled.results, &SettledJob::isCancelled))
+        return std::nullopt;
+    return Reply{hasEnded ? When::Applied : When::Now, std::move(settled)};
 }
 
 Result<void> Settlements::settleAll(const SettleJobs& request, QueueKind& kind,

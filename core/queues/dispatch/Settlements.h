@@ -6,6 +6,7 @@
 #include "core/queues/dispatch/Attendance.h"
 #include "core/queues/dispatch/FollowUps.h"
 #include "core/queues/dispatch/GroupLimits.h"
+#include "core/queues/dispatch/LargeOutputs.h"
 #include "core/queues/dispatch/QueueKind.h"
 
 namespace dsmsg::queues {
@@ -13,9 +14,10 @@ namespace dsmsg::queues {
 class Settlements
 {
 public:
-    Settlements(OpenBatch& batch, Attendance& attendance)
+    Settlements(OpenBatch& batch, Attendance& attendance, LargeOutputs& outputs)
         : batch_(batch)
         , attendance_(attendance)
+        , outputs_(outputs)
     {
     }
 
@@ -47,6 +49,15 @@ private:
     Result<void> settleAll(const SettleJobs& request, QueueKind& kind,
                            std::span<const std::optional<Job>> jobs, std::span<const std::string> objections,
                            std::size_t reasonBytes, SettledJobs& settled);
+    /// The reply to a request with `send` that is refused or put off. None: its messages can be stored, as
+    /// jobs of these flows.
+    Result<std::optional<Reply>> admitOutput(const SettleJobs& request, QueueKind& kind,
+                                             std::span<const std::optional<Job>> jobs,
+                                             std::vector<std::string>& objections, SettledJobs& settled,
+                                             std::vector<Joiners>& joiners);
+    /// Ends the attempts that were cancelled and return something. None: there is no such attempt.
+    std::optional<Reply> refuseCancelled(const SettleJobs& request, std::span<const std::optional<Job>> jobs,
+                                         const std::vector<std::string>& objections);
     /// Answers a request with `send` that has a lost lease. It may be the repeat of a request that succeeded.
     Result<Reply> refuseOrRepeat(const SettleJobs& request, QueueKind& kind,
                                  const std::vector<std::string>& objections);
@@ -55,6 +66,7 @@ private:
 
     OpenBatch& batch_;
     Attendance& attendance_;
+    LargeOutputs& outputs_;
     FollowUps followUps_{batch_};
     GroupLimits groups_{batch_};
 };

@@ -3,6 +3,7 @@
 
 #include "core/queues/dispatch/JobSearch.h"
 #include "core/queues/dispatch/QueueRemoval.h"
+#include "core/queues/dispatch/Revivals.h"
 
 namespace dsmsg::queues {
 
@@ -23,10 +24,8 @@ Result<Reply> Sweeps::sweepDead(Request request, const Change& change)
             return decision.finished(sweep);
         sweep.through = *seq;
         if (auto job = batch_.jobOf(decision, *seq);
-            job && job->note.contains(request.reason) && hasLabels(batch_.state(), *seq, request.labels)) {
-            change(std::move(*job));
+            job && job->note.contains(request.reason) && hasLabels(batch_.state(), *seq, request.labels) && change(std::move(*job)))
             ++sweep.jobs;
-        }
     }
     return decision.unfinished(std::move(request));
 }
@@ -42,7 +41,10 @@ Result<Reply> Sweeps::serve(const PurgeQueue& request)
         return Reply{When::Now, JobCount{}};
     if (request.what == PurgeQueue::What::Queue)
         return remove(decision);
-    return sweepDead(request, [&](const Job& dead) { batch_.drop(decision, dead.seq); });
+    return sweepDead(request, [&](const Job& dead) {
+        batch_.drop(decision, dead.seq);
+        return true;
+    });
 }
 
 Result<Reply> Sweeps::purgeAll(Decision& decision)
@@ -70,6 +72,14 @@ Result<Reply> Sweeps::remove(Decision& decision)
     return Reply{When::Applied, JobCount{decision.tracked->open()}};
 }
 
+bool Sweeps::revive(Decision& decision, Job dead)
+{
+    if (passesOver(batch_, decision, dead))
+        return false;
+    batch_.revive(decision, std::move(dead), batch_.time().stamp);
+    return true;
+}
+
 void Sweeps::reviveIfSelected(Decision& decision, Seq seq, ReviveJobs& request)
 {
     auto job = batch_.jobOf(decision, seq);
@@ -78,7 +88,8 @@ void Sweeps::reviveIfSelected(Decision& decision, Seq seq, ReviveJobs& request)
         return;
     const bool isDelayed = job->state == JobState::Waiting && job->at > batch_.time().stamp;
     if (request.which == ReviveJobs::Which::Dead && job->state == JobState::Dead) {
-        batch_.revive(decision, std::move(*job), batch_.time().stamp);
+        if (!revive(decision, std::move(*job)))
+            return;
     } else if (request.which == ReviveJobs::Which::Retrying && isDelayed &&
                awaitsRetry(JobStatus::Delayed, *job)) {
         job->at = batch_.time().stamp;
@@ -124,7 +135,7 @@ Result<Reply> Sweeps::serve(const ReviveJobs& request)
         return runRetries(decision, request);
     if (request.seqs.empty())
         return sweepDead(request,
-                         [&](Job dead) { batch_.revive(decision, std::move(dead), batch_.time().stamp); });
+                         [&](Job dead) { return revive(decision, std::move(dead)); });
     ReviveJobs rest = request;
     for (; !rest.seqs.empty() && batch_.hasRoom(); rest.seqs.pop_back())
         reviveIfSelected(decision, rest.seqs.back(), rest);
@@ -139,6 +150,8 @@ Result<void> Sweeps::changeSelected(Decision& decision, Seq seq, JobStatus statu
     if (!job.note.contains(request.reason) || batch_.guard().isBeingRemoved(seq))
         return {};
     if (job.resent || job.stopping) // the next attempt of a resent job is another job
+        return {};
+    if (!request.cancels && passesOver(batch_, decision, job))
         return {};
     if (status == JobStatus::Leased) {
         batch_.stop(decision, std::move(job));

@@ -25,8 +25,11 @@ private:
     Result<Reply> purgeAll(Decision& decision);
     Result<Reply> remove(Decision& decision);
     /// Calls `change` for the dead jobs that the request selects, as many as this batch has room for.
+    /// It says whether the job counts.
     template <class Request, class Change>
     Result<Reply> sweepDead(Request request, const Change& change);
+    /// False: the job may not run again.
+    bool revive(Decision& decision, Job dead);
     /// Revives the job or makes it due, if the request selects it.
     void reviveIfSelected(Decision& decision, Seq seq, ReviveJobs& request);
     Result<Reply> runRetries(Decision& decision, ReviveJobs request);

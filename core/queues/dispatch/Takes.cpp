@@ -89,7 +89,7 @@ Result<Reply> Takes::serve(const TakeJobs& request, std::uint64_t parts)
         return Reply{When::Applied, std::move(taken)};
     if (batch_.used().changes != changes) // it has found only expired or outdated jobs
         return Reply{When::Applied, {}, request};
-    if (decision.head == nullptr || (allowed > 0 && !queue.isExact()) ||
+    if (decision.head == nullptr || (allowed > 0 && (!queue.isExact() || batch_.state().graph().isRetracting())) ||
         decision.skippedLanes >= batch_.state().limits().slice)
         return Reply{When::NextBatch};
     if (queue.gates)
@@ -225,6 +225,7 @@ TakenJobs Takes::handOut(Decision& decision, const TakeJobs& request, std::size_
     const Duration asked = request.lease.value_or(decision.rule().lease);
     const std::size_t bytesBefore = batch_.used().messageBytes;
     const std::size_t bytesMax = takenBytesMax(budget_->free() - std::min(budget_->free(), bytesBefore));
+    const bool isRetracting = batch_.state().graph().isRetracting();
     TakenJobs taken;
     while (taken.messages.size() < most && batch_.used().messageBytes - bytesBefore < bytesMax &&
            batch_.hasRoom() && decision.skippedLanes < batch_.state().limits().slice) {
@@ -255,6 +256,17 @@ TakenJobs Takes::handOut(Decision& decision, const TakeJobs& request, std::size_
                 attendance_.noteWithheld(decision.queue(), batch_.time().now);
             continue;
         }
+        if (const Flow::Stop stop = batch_.state().flows().stopOf(decision.queue(), next->seq);
+            stop != Flow::Stop::None) {
+            batch_.record(decision, {.seq = next->seq,
+                                     .state = JobState::Cancelled,
+                                     .attempts = attempt - 1,
+                                     .at = batch_.time().stamp,
+                                     .note = reasonOf(stop)});
+            continue;
+        }
+        if (isRetracting && batch_.state().graph().successor(next->seq))
+            break;
         if (!before && cancelOutdated(decision, next->seq))
             continue;
         const JobTerms terms = batch_.termsOf(decision, next->seq);
@@ -262,7 +274,7 @@ TakenJobs Takes::handOut(Decision& decision, const TakeJobs& request, std::size_
             break;
         picker->pop();
         const Duration allowed = terms.timeAllowed(batch_.time().stamp, batch_.time().stamp);
-        const Duration lease = std::min(asked, allowed);
+        const Duration lease = allowed < asked && !batch_.holdsPlace(decision, next->seq) ? allowed : asked;
         batch_.record(decision,
                       {next->seq, JobState::Leased, attempt, ++decision.leases, 0, take, lease,
                        batch_.time().stamp, request.worker, next->suspicion, next->due, false, isAhead});

@@ -22,7 +22,7 @@ void QueueState::link(std::span<const messaging::MessageView> messages,
     for (std::size_t place = 0; place < options.after.size(); ++place) {
         const bool isRead = readLink(links, link);
         const std::size_t other = position + static_cast<std::size_t>(link.distance);
-        if (!isRead || other >= messages.size()) // no leader writes this, and the job must not run unasked
+        if (!isRead || (!link.seq && other >= messages.size())) // it is unknown, and the job must not run unasked
             ++job.unsuccessful;
         else if (link.seq)
             graph_.link(job, place, link.seq, link.queue, options.after[place]);
@@ -39,6 +39,7 @@ void QueueState::reindex(const Successor& job)
                             [&](const QueueHead& head) { index_.change(track(head.name), job); });
     if (TrackedQueue* queue = trackedByName(job.recipient))
         index_.change(*queue, job);
+    followInFlows(job);
 }
 
 void QueueState::followInGraph(const JobChange& operation)
@@ -46,9 +47,15 @@ void QueueState::followInGraph(const JobChange& operation)
     graph_.follow(operation);
     for (const Job& record : operation.jobs) {
         auto job = record.regardless ? graph_.successor(record.seq) : std::nullopt;
-        if (!job || !job->isHeld())
+        if (!job || !job->isHeld() || (rules_.followsReruns && record.state != JobState::Waiting))
             continue;
-        job->afterFailure = Successor::AfterFailure::Run;
+        if (rules_.followsReruns) {
+            job->forgiven = job->unsuccessful;
+            ++job->releases;
+            hasFlowFields_ = true;
+        } else {
+            job->afterFailure = Successor::AfterFailure::Run;
+        }
         job->freed = stamp_;
         graph_.put(*job);
         reindex(*job);

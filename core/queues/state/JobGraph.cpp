@@ -9,8 +9,9 @@ namespace {
 constexpr char successorRows = 'J';    // seq: Successor
 constexpr char predecessorRows = 'K';  // seq: Predecessor
 constexpr char linksBackwards = 'L';   // successor, place: predecessor
-constexpr char linksForwards = 'M';    // predecessor, successor: the LinkState that the successor has counted
+constexpr char linksForwards = 'M';    // predecessor, successor: what the successor has counted; see rowOf()
 constexpr char untoldList = 'N';       // predecessor: the successors up to this seq know its state
+constexpr char retractionList = '0'; // predecessor, if it is untold and was done
 constexpr char unsettledByQueue = 'P'; // queue, predecessor
 constexpr char purgeList = 'Q';        // queue: the seq up to which it was purged
 
@@ -31,9 +32,12 @@ LinkState stateOf(const Job& record)
     return record.state == JobState::Dead ? LinkState::Dead : LinkState::Open;
 }
 
-std::string rowOf(LinkState state)
+constexpr int linkStateBits = 8;
+
+/// `releases`: see Successor.
+std::string rowOf(LinkState state, std::uint64_t releases = 0)
 {
-    return withSeq({}, Seq(static_cast<std::uint64_t>(state)));
+    return withSeq({}, Seq(releases << linkStateBits | static_cast<std::uint64_t>(state)));
 }
 
 } // namespace
@@ -47,6 +51,11 @@ void JobGraph::load()
 bool JobGraph::hasNews() const
 {
     return wasUsed_ && (rows_.first(rows_.key(0, untoldList)) || rows_.first(rows_.key(0, purgeList)));
+}
+
+bool JobGraph::isRetracting() const
+{
+    return wasUsed_ && rows_.first(rows_.key(0, retractionList));
 }
 
 std::string JobGraph::listOfQueue(char list, std::string_view queue) const
@@ -67,6 +76,10 @@ std::optional<Successor> JobGraph::successor(Seq seq) const
     for (std::uint64_t* number : {&job.total, &job.open, &job.unsuccessful, &job.culprit.value})
         *number = reader.unsignedInteger();
     job.freed = UnixTime(messaging::readDuration(reader, messaging::timeMax));
+    if (!reader.finished()) {
+        job.forgiven = reader.unsignedInteger();
+        job.releases = reader.unsignedInteger();
+    }
     if (!reader.finished())
         rows_.damaged();
     return job;
@@ -81,6 +94,10 @@ void JobGraph::put(const Successor& job)
                                        job.unsuccessful, job.culprit.value})
         writer.unsignedInteger(number);
     writer.integer(job.freed.time_since_epoch().count());
+    if (job.releases > 0) {
+        writer.unsignedInteger(job.forgiven);
+        writer.unsignedInteger(job.releases);
+    }
     rows_.put(rows_.key(0, successorRows, job.seq.value), writer.buffer());
     wasUsed_ = true;
 }
@@ -190,14 +207,25 @@ void JobGraph::link(Successor& job, std::uint64_t place, Seq seq, const std::str
     ++job.open;
     auto known = predecessor(seq);
     if (!known)
-        put(seq, known.emplace(Predecessor{stateIn(queue, seq), queue, std::string(id)}));
+        put(seq, known.emplace(Predecessor{queue.empty() ? LinkState::Removed : stateIn(queue, seq), queue, std::string(id)}));
     // No successor has a higher seq, so a note that is there already will reach this one.
     if (const std::string note = rows_.key(0, untoldList, seq.value);
         known->state != LinkState::Open && !rows_.find(note))
         rows_.put(note, withSeq({}, job.seq.previous()));
 }
 
-/// A predecessor that is done stays so for its successors, also through a rerun or its removal.
+void JobGraph::reopened(const std::string& queue, Seq seq)
+{
+    auto job = predecessor(seq);
+    if (!job || job->queue != queue || job->state != LinkState::Done)
+        return;
+    job->state = LinkState::Open;
+    put(seq, *job);
+    rows_.put(rows_.key(0, untoldList, seq.value), withSeq({}, Seq()));
+    rows_.put(rows_.key(0, retractionList, seq.value), {});
+}
+
+/// A predecessor that is done stays so for its successors until reopened(), also through its removal.
 void JobGraph::setState(Seq seq, Predecessor job, LinkState state)
 {
     if (job.state == LinkState::Done || job.state == LinkState::Removed ||
@@ -242,7 +270,7 @@ void JobGraph::unlink(Seq predecessor, Seq successor)
     if (!job)
         return;
     rows_.erase(withSeq(listOfQueue(unsettledByQueue, job->queue), predecessor));
-    for (const char list : {predecessorRows, untoldList})
+    for (const char list : {predecessorRows, untoldList, retractionList})
         rows_.erase(rows_.key(0, list, predecessor.value));
     settledThrough_.erase(predecessor);
 }
@@ -286,27 +314,34 @@ std::optional<JobGraph::Told> JobGraph::step(UnixTime now)
     const std::string noteKey = rows_.key(0, untoldList, from.value);
     const bool hasMore = seq && successorAfter(from, *seq);
     hasMore ? rows_.put(noteKey, withSeq({}, *seq)) : rows_.erase(noteKey);
+    if (!hasMore)
+        rows_.erase(rows_.key(0, retractionList, from.value));
     auto job = seq ? successor(*seq) : std::nullopt;
     if (!job)
         return std::nullopt;
 
     const std::string link = withSeq(rows_.key(0, linksForwards, from.value), job->seq);
-    const auto counted = static_cast<LinkState>(messaging::numberIn(rows_.find(link).value_or("")));
+    const std::uint64_t row = messaging::numberIn(rows_.find(link).value_or(""));
+    const auto counted = static_cast<LinkState>(row % (1U << linkStateBits));
+    const bool wasForgiven = isUnsuccessful(counted) && row >> linkStateBits < job->releases;
     const LinkState state = predecessor(from).value_or(Predecessor()).state;
     if (state == counted)
         return std::nullopt;
-    rows_.put(link, rowOf(state));
+    // A forgiven job that is purged or cancelled has not failed anew.
+    const bool failsAnew = isUnsuccessful(state) && !wasForgiven;
+    rows_.put(link, rowOf(state, failsAnew ? job->releases : 0));
     const std::pair before(job->awaits(), job->isHeld());
     job->open = job->open + (state == LinkState::Open ? 1 : 0) - (counted == LinkState::Open ? 1 : 0);
     job->unsuccessful =
         job->unsuccessful + (isUnsuccessful(state) ? 1 : 0) - (isUnsuccessful(counted) ? 1 : 0);
-    if (isUnsuccessful(state))
+    job->forgiven -= wasForgiven && !isUnsuccessful(state) ? 1U : 0U;
+    if (failsAnew)
         job->culprit = from;
     if (before.first && !job->awaits())
         job->freed = now;
     put(*job);
     return Told{*job, before != std::pair(job->awaits(), job->isHeld()),
-                isUnsuccessful(state) && job->afterFailure == Successor::AfterFailure::Cancel};
+                failsAnew && job->afterFailure == Successor::AfterFailure::Cancel};
 }
 
 } // namespace dsmsg::queues

@@ -30,9 +30,11 @@ struct Successor
     std::uint64_t unsuccessful = 0;
     Seq culprit{};    ///< the last one that has ended without success
     UnixTime freed{}; ///< when it last ceased to wait
+    std::uint64_t forgiven = 0; ///< of `unsuccessful`: those that an operator has released it from
+    std::uint64_t releases = 0; ///< by operators. A link has the number at which it ended without success
 
     /// With Cancel this lasts only if the job is rerun, or has had no queue.
-    bool isHeld() const { return unsuccessful > 0 && afterFailure != AfterFailure::Run; }
+    bool isHeld() const { return unsuccessful > forgiven && afterFailure != AfterFailure::Run; }
     bool awaits() const { return open > 0 || isHeld(); }
 };
 
@@ -61,6 +63,8 @@ public:
     bool wasUsed() const { return wasUsed_; }
     /// Whether step() has work.
     bool hasNews() const;
+    /// Whether some successors may not know yet that a done predecessor runs again.
+    bool isRetracting() const;
     /// None: the job has no predecessors.
     std::optional<Successor> successor(Seq seq) const;
     /// None: no job waits for this one, or has done so.
@@ -82,6 +86,8 @@ public:
     void put(const Successor& job);
     /// Call after the ledger has applied `change`.
     void follow(const JobChange& change);
+    /// A settled job waits again, and so do its successors that have not run.
+    void reopened(const std::string& queue, Seq seq);
     /// The open jobs of the queue up to `through` are given up.
     void purged(const std::string& queue, Seq through);
     void removed(Seq seq);

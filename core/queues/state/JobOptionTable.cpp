@@ -109,6 +109,7 @@ void JobOptionTable::add(const messaging::MessageView& message, Seq seq)
     options.summary.clear();
     options.after.clear();
     options.links.clear();
+    options.flow.clear();
     if (!options.ref.empty())
         rows_.put(withSeq(listOfRef(options.ref), seq), message.recipient);
     std::string expiry;

@@ -20,9 +20,14 @@ struct QueueLimits
     std::size_t recentRemovals = 100'000;
     /// Stored bytes that one transaction of a removal rewrites, about.
     std::size_t removalBytes = std::size_t{4} << 20;
+    /// The large outputs of jobs take at most this much, and those that have begun by then.
+    std::size_t stagedBytes = std::size_t{512} << 20;
+
     // The exceptions, which differ from the usual ones only in tests.
     /// The calls of JobGraph::step() in one entry.
     std::size_t linkSteps = 8192;
+    /// The jobs of flows that one entry cancels, or finds purged.
+    std::size_t flowSteps = 1024;
     /// These decide what tokens may make.
     messaging::SharedLimits shared = messaging::usualSharedLimits();
 

@@ -39,6 +39,8 @@ Result<void> QueueState::load(const std::vector<messaging::StatePart>& parts)
         return loaded;
     options_.load();
     graph_.load();
+    flows_.load();
+    outputs_.load();
     groups_.load();
     owners_.load();
     hasLaterMark_ = std::ranges::count(parts, messaging::laterFieldsMark, &messaging::StatePart::key) > 0;
@@ -61,6 +63,7 @@ void QueueState::beginCommand(const messaging::CommandRules& rules, UnixTime sta
         ownerlessRoom_ = access.hasQueueLimits() ? 0 : owners_.limitOf(Possession::Queue) / 10;
     stamp_ = stamp;
     ledger_.beginCommand(rules);
+    flows_.beginCommand(stamp);
     if (rules.keepsHistories)
         index_.keepExpiries();
 }
@@ -97,6 +100,7 @@ void QueueState::removed(const messaging::RemovedMessage& message)
     ledger_.removed(message.recipient, message.seq);
     options_.removed(message.seq);
     graph_.removed(message.seq);
+    flows_.removed(message.seq);
     ledger_.forEachFiltered(message.recipient,
                             [&](const QueueHead& head) { index_.erase(track(head.name), message.seq); });
     if (TrackedQueue* queue = trackedByName(message.recipient)) {
@@ -127,6 +131,7 @@ bool QueueState::carryOut(const messaging::SetQueue& operation)
         ledger_.forget(operation.queue);
         schedules_.forget(operation.queue);
         graph_.purged(operation.queue, Seq(UINT64_MAX));
+        flows_.purged(operation.queue, Seq(UINT64_MAX));
         groups_.forget(operation.queue);
         index_.drop(operation.queue);
         return true;
@@ -148,6 +153,8 @@ void QueueState::reopen(QueueHead& head, const messaging::Reopening& job)
     const messaging::Message& message = job.message;
     if (!ledger_.reopen(head, job.seq))
         return;
+    if (rules_.followsReruns)
+        graph_.reopened(head.name, job.seq);
     IndexedJob indexed = indexedJobOf(message, job.seq, message.priority.value_or(0), &head);
     indexed.bytes = job.bytes;
     if (const auto successor = graph_.successor(job.seq))
@@ -189,6 +196,8 @@ bool QueueState::carryOut(const JobChange& operation)
         groups_.expire(stamp_);
     if (graph_.wasUsed())
         followInGraph(operation);
+    if (flows_.wasUsed())
+        followInFlows(operation);
     return true;
 }
 
@@ -214,7 +223,8 @@ Result<void> QueueState::write()
     if ((options_.hasLabels() || hasOutcomeFlags_ || graph_.wasUsed() || groups_.wasUsed()) &&
         !std::exchange(hasMark12_, true))
         parts.push_back({std::string(messaging::release12Mark), "1"});
-    if (ledger_.purges().wasUsed() && !std::exchange(hasMark20_, true)) {
+    flows_.write(); // a slice of a removal ends no command
+    if ((ledger_.purges().wasUsed() || flows_.wasUsed() || hasFlowFields_) && !std::exchange(hasMark20_, true)) {
         for (const messaging::ReleaseMark& mark : messaging::releaseMarks) {
             if (mark.release <= Release::V2_0)
                 parts.push_back({std::string(mark.key), "1"});

@@ -9,6 +9,7 @@
 
 #include "core/messaging/AppliedEntry.h"
 #include "core/messaging/Command.h"
+#include "core/queues/state/FlowTable.h"
 #include "core/queues/state/FormerConsumers.h"
 #include "core/queues/state/GroupTable.h"
 #include "core/queues/state/JobGraph.h"
@@ -18,6 +19,7 @@
 #include "core/queues/state/OwnerLedger.h"
 #include "core/queues/state/QueueLimits.h"
 #include "core/queues/state/ScheduleTable.h"
+#include "core/queues/state/StagedOutputs.h"
 
 namespace dsmsg::queues {
 
@@ -47,6 +49,8 @@ public:
     const ScheduleTable& schedules() const { return schedules_; }
     const JobOptionTable& options() const { return options_; }
     const JobGraph& graph() const { return graph_; }
+    const FlowTable& flows() const { return flows_; }
+    const StagedOutputs& outputs() const { return outputs_; }
     const GroupTable& groups() const { return groups_; }
     FormerConsumers& formerConsumers() { return former_; }
     const FormerConsumers& formerConsumers() const { return former_; }
@@ -75,16 +79,30 @@ public:
     /// Enforces unique names among jobs that were sent before their queue existed. Call it before `seq` is
     /// first handed out. Returns Cancelled records for the jobs of its name that lose, perhaps `seq` itself.
     std::vector<Job> outdatedNamesakes(const QueueHead* queue, Seq seq, UnixTime now) const;
+    /// The first job after `after` that holds this name, by itself or for its flow; 0: none.
+    Seq holderOf(const JobOptionTable::Name& name, const std::string& queue, UnixTime now, Seq after = {}) const;
+    /// The record of a job that has ended, if a later job has replaced it; else none.
+    std::optional<Job> asReplaced(const Job& job, UnixTime now) const;
+    /// The state of a kept message as a job of the queue, by the ledger and the graph.
+    MemberState memberStateIn(const std::string& queue, Seq seq) const;
+    /// A queue that needs this message: for a successor, for one that a large output of its flow may have, or
+    /// for the unique name of its flow. Empty: there is none.
+    std::string neededBy(Seq seq) const;
+    /// Whether endCommand() has work, which any entry lets it do.
+    bool hasNews() const { return graph_.hasNews() || flows_.hasNews(); }
 
     // --- applying, within a transaction ---
     void beginCommand(const messaging::CommandRules& rules, UnixTime stamp, const messaging::Access& access);
     /// The open job that has the message's unique name, and so keeps it from being stored; 0: none.
-    /// `operations` are those of the command that carries the message.
-    Seq holderOfName(const messaging::MessageView& message, std::span<const messaging::Order> operations);
+    /// `position` and `operations` are those in the command that carries the message.
+    Seq holderOfName(const messaging::MessageView& message, std::size_t position,
+                     std::span<const messaging::Order> operations);
+    /// Begins the flows that begin with earlier jobs, before the messages of the command are added.
+    void beginFlows(std::span<const messaging::Order> operations);
     void added(const messaging::MessageView& message, Seq seq);
     /// Stores a message's job options, after added(). Appends the cancellations that its unique name causes.
     /// True: the job has predecessors, and needs link().
-    bool takeName(const messaging::MessageView& message, Seq seq,
+    bool takeName(const messaging::MessageView& message, Seq seq, std::size_t position,
                   std::span<const messaging::Order> operations, std::vector<JobChange>& cancelled);
     /// Call before `operation` is carried out. Gives the changes to carry out after it: they cancel the jobs
     /// that come back from a worker, and were replaced while they ran.
@@ -92,8 +110,14 @@ public:
     /// Makes the job at `position` wait for its predecessors, after all messages of its command are added.
     void link(std::span<const messaging::MessageView> messages,
               std::span<const messaging::AppliedMessage> outcomes, std::size_t position);
-    /// Ends a command: tells some successors of their predecessors, and appends the jobs that this cancels.
-    void tellSuccessors(std::vector<JobChange>& cancelled);
+    /// Adds the messages of a command to their flows, after link().
+    void joinFlows(std::span<const messaging::MessageView> messages,
+                   std::span<const messaging::AppliedMessage> outcomes,
+                   std::span<const messaging::Order> operations);
+    /// Does a bounded part of the work on successors and stopped flows, and reports it in `entry`.
+    void endCommand(messaging::AppliedEntry& entry);
+    void carryOut(const FlowChange& operation);
+    void carryOut(const OutputStep& operation);
     void removed(const messaging::RemovedMessage& message);
     /// These three return false if the limit of queues is reached.
     bool carryOut(const messaging::SetQueue& operation);
@@ -132,19 +156,37 @@ private:
     {
         /// The queues of the recipient. Null stands for its own queue, if that does not exist yet.
         std::vector<const QueueHead*> queues;
-        std::vector<JobOptionTable::Named> jobs; ///< that wait or run in one of them
+        std::vector<JobOptionTable::Named> jobs; ///< that wait or run in one of them, or whose flow keeps the name
     };
     /// The record of a job that waits or runs, a default one if the ledger has none. None: the job has ended.
     std::optional<Job> liveJob(const QueueHead* queue, Seq seq) const;
     /// Finds the waiting and running jobs of a unique name, and takes ended jobs off that name's list.
     Namesakes namesakesOf(const messaging::MessageView& message, std::string_view unique);
-    Seq holderIn(const QueueHead* queue, const Namesakes& namesakes,
+    Seq holderIn(const QueueHead* queue, const Namesakes& namesakes, std::size_t position,
                  std::span<const messaging::Order> operations) const;
     JobChange cancellation(std::string_view queue, const Job& job, Seq successor) const;
 
     // --- AwaitingJobs.cpp ---
     void reindex(const Successor& job);
     void followInGraph(const JobChange& operation);
+    /// Tells some successors of their predecessors, and appends the jobs that this cancels.
+    void tellSuccessors(std::vector<JobChange>& cancelled);
+
+    // --- FlowJobs.cpp ---
+
+    /// A member whose flow is its own seq begins that flow.
+    void addMember(FlowMember member, std::string_view group);
+    /// 0: a flow begins with its first member.
+    Seq flowOf(const FlowChange& change) const;
+    /// The flow that the message at that position of a command joins; 0: none, or a new one.
+    Seq flowJoinedBy(std::size_t position, std::span<const messaging::Order> operations) const;
+    /// The job's flow, if the job's unique name holds for it, and it has not ended; else 0.
+    Seq flowThatKeepsName(Seq seq) const;
+    void noteHolders(const OutputStep& step, std::span<const messaging::MessageView> messages,
+                     std::span<const messaging::AppliedMessage> outcomes);
+    void followInFlows(const JobChange& operation);
+    void followInFlows(const Successor& job);
+    void stepThroughFlows(std::vector<JobChange>& cancelled);
 
     void reopen(QueueHead& head, const messaging::Reopening& job);
     /// What the index tracks for the messages to this name; null: nothing.
@@ -163,6 +205,8 @@ private:
     JobOptionTable options_{replicated_};
     JobLedger ledger_{replicated_, options_};
     JobGraph graph_{replicated_, ledger_};
+    FlowTable flows_{replicated_};
+    StagedOutputs outputs_{replicated_};
     GroupTable groups_{replicated_};
     ScheduleTable schedules_{replicated_};
     OwnerLedger owners_{replicated_, limits_.shared};
@@ -182,8 +226,13 @@ private:
     /// The same for the release12Mark. `hasOutcomeFlags_`: a job has got a flag that needs it.
     bool hasMark12_ = false;
     bool hasOutcomeFlags_ = false;
-    bool hasMark20_ = false; ///< the same for the release20Mark
+    /// The same for the release20Mark. `hasFlowFields_`: a row outside the FlowTable needs it.
+    bool hasMark20_ = false;
+    bool hasFlowFields_ = false;
 };
+
+/// The reason of the jobs that a stopped flow cancels.
+std::string reasonOf(Flow::Stop stop);
 
 /// The IndexedJob::expires of a message that is cancelled instead of handed out: see messaging::Token::reach.
 inline constexpr UnixTime notForWorkers{Duration(1)};

@@ -55,7 +55,7 @@ QueueState::Namesakes QueueState::namesakesOf(const messaging::MessageView& mess
     for (auto named = options_.next(name); named && found.jobs.size() < namesakesMax;
          named = options_.next(name, named->seq)) {
         if (named->seq > removed && std::ranges::any_of(found.queues, [&](const QueueHead* queue) {
-                return liveJob(queue, named->seq).has_value();
+                return liveJob(queue, named->seq).has_value() || flowThatKeepsName(named->seq);
             }))
             found.jobs.push_back(*named);
         else
@@ -66,10 +66,13 @@ QueueState::Namesakes QueueState::namesakesOf(const messaging::MessageView& mess
 
 /// The job that holds the unique name in this queue; 0: none. It must be running, or able to run before it
 /// expires. A job that `operations` settle does not count, so a worker can send a successor with its result.
-Seq QueueState::holderIn(const QueueHead* queue, const Namesakes& namesakes,
+/// Likewise, a flow may give its own name to one of its jobs.
+Seq QueueState::holderIn(const QueueHead* queue, const Namesakes& namesakes, std::size_t position,
                          std::span<const messaging::Order> operations) const
 {
     for (const auto& [seq, expires] : namesakes.jobs) {
+        if (const Seq flow = flowThatKeepsName(seq); flow && flow != flowJoinedBy(position, operations))
+            return seq;
         const auto job = liveJob(queue, seq);
         if (job &&
             (job->state == JobState::Leased ? !job->stopping && !isSettledBy(operations, queue->name, seq)
@@ -79,16 +82,44 @@ Seq QueueState::holderIn(const QueueHead* queue, const Namesakes& namesakes,
     return {};
 }
 
-Seq QueueState::holderOfName(const messaging::MessageView& message,
+Seq QueueState::holderOf(const JobOptionTable::Name& name, const std::string& queue, UnixTime now,
+                         Seq after) const
+{
+    auto named = options_.next(name, std::max(after, ledger_.removedThrough(queue)));
+    for (std::size_t left = namesakesMax; named && left > 0; --left, named = options_.next(name, named->seq)) {
+        const auto job = liveJob(ledger_.find(queue), named->seq);
+        if (flowThatKeepsName(named->seq) ||
+            (job && (job->state == JobState::Leased ? !job->stopping : std::max(now, job->at) < named->expires)))
+            return named->seq;
+    }
+    return {};
+}
+
+std::optional<Job> QueueState::asReplaced(const Job& job, UnixTime now) const
+{
+    if (job.successor() > job.seq)
+        return job;
+    const JobOptionTable::Name name = options_.nameOf(job.seq);
+    Seq later = job.seq;
+    for (std::size_t left = name.empty() ? 0 : namesakesMax; left > 0; --left) {
+        if (later = options_.nextEver(name, later); !later)
+            break;
+        if (options_.find(later).value_or(JobOptions()).replace)
+            return givingWay(job, later, now);
+    }
+    return std::nullopt;
+}
+
+Seq QueueState::holderOfName(const messaging::MessageView& message, std::size_t position,
                              std::span<const messaging::Order> operations)
 {
     const JobOptions options = jobOptionsIn(message);
     if (!options.yields())
         return {};
     const Namesakes namesakes = namesakesOf(message, options.unique);
-    const auto isHeld = [&](const QueueHead* queue) { return bool(holderIn(queue, namesakes, operations)); };
+    const auto isHeld = [&](const QueueHead* queue) { return bool(holderIn(queue, namesakes, position, operations)); };
     return std::ranges::all_of(namesakes.queues, isHeld)
-               ? holderIn(namesakes.queues.front(), namesakes, operations)
+               ? holderIn(namesakes.queues.front(), namesakes, position, operations)
                : Seq();
 }
 
@@ -114,12 +145,13 @@ std::vector<Job> QueueState::outdatedNamesakes(const QueueHead* queue, Seq seq, 
     return outdated;
 }
 
-bool QueueState::takeName(const messaging::MessageView& message, Seq seq,
+bool QueueState::takeName(const messaging::MessageView& message, Seq seq, std::size_t position,
                           std::span<const messaging::Order> operations, std::vector<JobChange>& cancelled)
 {
     const JobOptions options = jobOptionsIn(message);
     const Namesakes namesakes = options.unique.empty() ? Namesakes() : namesakesOf(message, options.unique);
     options_.add(message, seq);
+    hasFlowFields_ = hasFlowFields_ || options.hasFlowOptions();
     const std::size_t first = cancelled.size();
     for (const QueueHead* queue : namesakes.queues) {
         // A cancelled job needs a queue. A sender must not take the last free queues from the workers.
@@ -128,7 +160,7 @@ bool QueueState::takeName(const messaging::MessageView& message, Seq seq,
                 : ledger_.find(message.recipient) != nullptr || ledger_.all().size() >= ownerlessRoom_)
             continue;
         const std::string_view name = queue != nullptr ? queue->name : message.recipient;
-        if (const Seq holder = options.replace ? Seq() : holderIn(queue, namesakes, operations))
+        if (const Seq holder = options.replace ? Seq() : holderIn(queue, namesakes, position, operations))
             cancelled.push_back(cancellation(name, {.seq = seq, .note = {}}, holder));
         for (const JobOptionTable::Named& named : namesakes.jobs) {
             if (const auto job = liveJob(queue, named.seq);

@@ -19,7 +19,7 @@ struct LeaderRequest
                    PreviewRetention, RemoveMessage, ChangeToken, NoteBridge, ForceDelivery, ChangeMembers,
                    TransferLeadership, queues::ShowJob, queues::ChangeJob, queues::ShowSchedules,
                    queues::ChangeSchedule, AmendToken, ChangeHook, ExchangeSessions, ChangeUsers, SetRoom,
-                   ShowRoom, RemoveOwner, queues::ChangeJobs, SendGraph, NoteBackup>
+                   ShowRoom, RemoveOwner, queues::ChangeJobs, SendGraph, NoteBackup, queues::ShowFlow, queues::ShowFlows, queues::ChangeFlow>
 {
     using variant::variant;
     LeaderRequest();
@@ -35,7 +35,7 @@ struct LeaderAnswer
                    messaging::RetentionEffect, RemoveMessage::Outcome, messaging::SetToken,
                    messaging::SetBridge, ForcedDelivery, raft::Configuration, queues::JobReport,
                    queues::Schedules, ExchangedSessions, ChangeUsers::Count, messaging::Room,
-                   messaging::RoomReport, messaging::Departure, SentGraph, messaging::BackupNote>
+                   messaging::RoomReport, messaging::Departure, SentGraph, messaging::BackupNote, queues::FlowReport, queues::FlowPage>
 {
     using variant::variant;
     LeaderAnswer();
@@ -75,6 +75,8 @@ inline Milliseconds* waitIn(LeaderRequest& request)
 {
     if (auto* take = std::get_if<queues::TakeJobs>(&request))
         return &take->wait;
+    if (auto* flow = std::get_if<queues::ShowFlow>(&request))
+        return &flow->wait;
     auto* show = std::get_if<queues::ShowJob>(&request);
     return show != nullptr ? &show->wait : nullptr;
 }
@@ -84,8 +86,17 @@ inline queues::Cancellation* cancellationIn(LeaderRequest& request)
 {
     if (auto* take = std::get_if<queues::TakeJobs>(&request))
         return &take->cancelled;
+    if (auto* flow = std::get_if<queues::ShowFlow>(&request))
+        return flow->wait > Milliseconds::zero() ? &flow->cancelled : nullptr;
     auto* show = std::get_if<queues::ShowJob>(&request);
     return show != nullptr && show->wait > Milliseconds::zero() ? &show->cancelled : nullptr;
+}
+
+/// Whether the leader judges the client's rights by the queues of a flow, which only it knows.
+inline bool isAboutFlows(const LeaderRequest& request)
+{
+    return std::holds_alternative<queues::ShowFlow>(request) || std::holds_alternative<queues::ShowFlows>(request) ||
+           std::holds_alternative<queues::ChangeFlow>(request);
 }
 
 inline bool isSuccess(const LeaderAnswer& answer)

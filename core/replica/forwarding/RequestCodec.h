@@ -33,8 +33,12 @@ void parts(auto& io, A<Draft> auto& v)
 void parts(auto& io, A<queues::JobLabels> auto& v) { record(io, v.name, v.ref); }
 void parts(auto& io, A<queues::TakeJobs> auto& v) { record(io, v.queue, v.max, v.lease, v.takeId, v.worker, v.wait, v.ahead); }
 void parts(auto& io, A<messaging::HttpAnswer> auto& v) { record(io, later(v)); }
-void parts(auto& io, A<queues::JobResult> auto& v) { record(io, v.lease.seq, v.lease.number, v.action, v.after, v.reason, v.result, v.progress, v.lease.endpoint, v.answer, v.ran, v.once, v.putsOffGroup); }
-void parts(auto& io, A<queues::SettleJobs> auto& v) { record(io, v.queue, v.results, v.send, v.take); }
+void parts(auto& io, A<queues::JobResult> auto& v) { record(io, v.lease.seq, v.lease.number, v.action, v.after, v.reason, v.result, v.progress, v.lease.endpoint, v.answer, v.ran, v.once, v.putsOffGroup, v.sends); }
+void parts(auto& io, A<queues::OutputPart> auto& v) { record(io, v.key, v.number, v.isLast, v.earlierRecipients, v.outsideIds); }
+void parts(auto& io, A<queues::SettleJobs> auto& v) { record(io, v.queue, v.results, v.send, v.take, v.part); }
+void parts(auto& io, A<queues::ShowFlow> auto& v) { record(io, v.job.seq, v.job.msgId, v.job.idSpace, v.wait); }
+void parts(auto& io, A<queues::ShowFlows> auto& v) { record(io, v.state, v.isUnfinished, v.ref, v.group, v.after, v.limit); }
+void parts(auto& io, A<queues::ChangeFlow> auto& v) { record(io, v.job.seq, v.job.msgId, v.job.idSpace, v.cancels); }
 void parts(auto& io, A<queues::PurgeQueue> auto& v) { record(io, v.queue, v.what, v.reason, v.labels); }
 void parts(auto& io, A<queues::ReviveJobs> auto& v) { record(io, v.queue, v.seqs, v.reason, v.which, v.since, v.until, v.labels); }
 void parts(auto& io, A<queues::ChangeJobs> auto& v) { record(io, v.queue, v.cancels, v.status, v.labels, v.reason); }
@@ -131,7 +135,12 @@ void parts(auto& io, A<queues::QueueReport> auto& v)
 }
 
 void parts(auto& io, A<messaging::Attempt> auto& v) { record(io, later(v)); }
-void parts(auto& io, A<queues::JobReport> auto& v) { record(io, v.message, v.status, v.job, v.due, v.expires, v.history.attempts, v.history.progress, v.history.result, v.awaited, v.predecessors, v.successors, v.groupLimit); }
+void parts(auto& io, A<queues::JobReport> auto& v) { record(io, v.message, v.status, v.job, v.due, v.expires, v.history.attempts, v.history.progress, v.history.result, v.awaited, v.predecessors, v.successors, v.groupLimit, v.flow); }
+void parts(auto& io, A<queues::FlowCounts> auto& v) { record(io, v.queue, v.name, v.jobs); }
+void parts(auto& io, A<queues::Flow> auto& v) { record(io, v.seq, v.id, v.queue, v.name, v.ref, v.group, v.began, v.changed, v.failsFast, v.stop, v.outputs, v.counts); }
+void parts(auto& io, A<queues::Holdup> auto& v) { record(io, v.seq, v.id, v.queue, v.name, v.state, v.reason); }
+void parts(auto& io, A<queues::FlowReport> auto& v) { record(io, v.flow, v.state, v.holdups, v.retried); }
+void parts(auto& io, A<queues::FlowPage> auto& v) { record(io, v.flows, v.next); }
 void parts(auto& io, A<SentGraph> auto& v) { items(io, v.messages); }
 void parts(auto& io, A<queues::JobPage> auto& v) { record(io, v.jobs, v.next); }
 void parts(auto& io, A<queues::Schedules> auto& v) { record(io, v.schedules); }

@@ -36,6 +36,8 @@ void JobWaits::applied(const messaging::AppliedEntry& entry)
         return;
     for (const messaging::RemovedMessage& message : entry.removed)
         wakeFor(message.seq);
+    for (const Seq flow : entry.endedFlows)
+        wakeFor(flow);
     for (const messaging::JobChange& change : entry.jobs) {
         if (change.anew)
             wakeWhere([&](const Wait& wait) { return wait.queue == change.queue; });

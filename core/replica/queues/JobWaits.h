@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The requests that wait at a leader for the end of a job.
+// The requests that wait at a leader for the end of a job or of a flow.
 #pragma once
 
 #include <functional>

@@ -93,13 +93,17 @@ void QueueBatcher::add(queues::QueueRequest request, PendingRequest::Respond res
     if (!output)
         return respond(output.error());
     const auto [messages, bytes, predecessors, copies] = *output;
-    if (predecessors > 0)
+    if (messages > 0)
         settle->linking = std::make_shared<queues::Linking>();
+    const auto needsAllJobs = [](const Draft& draft) {
+        return draft.namesJobs() || (draft.job && draft.job->isUniqueForFlow());
+    };
+    const bool isEarly = messages > 0 && std::ranges::any_of(settle->send, needsAllJobs);
     const std::size_t sent = bytes + copies * (settings_.batchBytesMax / messaging::copiesPerEntry);
     const bool isLarge = messages + copies + predecessors > messaging::copiesPerEntry;
-    // A predecessor may be acknowledged before it is applied.
+    // A job that it names, or that has its unique name, may be acknowledged before it is applied.
     requests_.add(std::move(request), std::move(respond), sent, isLarge,
-                  predecessors > 0 ? engine_.core().status(engine_.now()).last : LogIndex());
+                  isEarly ? engine_.core().status(engine_.now()).last : LogIndex());
 }
 
 bool QueueBatcher::hasTickToSend()
@@ -257,6 +261,14 @@ void QueueBatcher::propose(const std::shared_ptr<Batch>& batch)
         screening_.charge(draft);
         messages.push_back(messageOf(std::move(draft), receiveTs, correction));
     };
+    const auto enrol = [&](std::vector<queues::Joiners>& all, std::span<Draft> drafts) {
+        for (queues::Joiners& joiners : all) {
+            joiners.bequeath(drafts);
+            for (messaging::FlowChange::Members& members : joiners.change.members)
+                members.first += messages.size();
+            batch->decided.operations.emplace_back(std::move(joiners.change));
+        }
+    };
     for (std::size_t i = 0; i < batch->requests.size(); ++i) {
         auto* settle = std::get_if<queues::SettleJobs>(&batch->requests[i]);
         if (settle == nullptr || batch->decided.replies[i].when != queues::When::Applied)
@@ -264,15 +276,17 @@ void QueueBatcher::propose(const std::shared_ptr<Batch>& batch)
         screening_.workload().note(settle->principal, settle->send.size());
         const std::vector<queues::SentMessage>& sent =
             std::get<queues::SettledJobs>(batch->decided.replies[i].answer).sent;
+        enrol(batch->decided.replies[i].joiners, settle->send);
         for (std::size_t k = 0; k < sent.size(); ++k) {
             if (sent[k].duplicate) // the request is a repeat, and only its take is new
                 continue;
             settle->send[k].msgId = sent[k].msgId;
-            if (Boxed<messaging::JobOptions>& job = settle->send[k].job; job && settle->linking)
+            if (Boxed<messaging::JobOptions>& job = settle->send[k].job; job)
                 job->links = std::move(settle->linking->links[k]);
             add(settle->send[k]);
         }
     }
+    enrol(batch->decided.joiners, batch->decided.messages);
     std::ranges::for_each(batch->decided.messages, add);
     const bool acts = !messages.empty() || !batch->decided.operations.empty();
     // The dispatcher has compared the ids with the applied state. If an unapplied message may have one of
@@ -298,6 +312,8 @@ void QueueBatcher::propose(const std::shared_ptr<Batch>& batch)
         if (!std::holds_alternative<queues::TakeJobs>(request) &&
             !std::holds_alternative<queues::SettleJobs>(request))
             offers_.outdate(queueOf(request), at->index);
+        if (std::holds_alternative<queues::ChangeFlow>(request))
+            outdateOffers(batch->decided.operations, at->index);
     }
     ++inLog_;
     lastEntry_ = at->index;
@@ -309,6 +325,14 @@ void QueueBatcher::propose(const std::shared_ptr<Batch>& batch)
                       }
                       answerApplied(batch, entry);
                   });
+}
+
+void QueueBatcher::outdateOffers(std::span<const messaging::Order> operations, LogIndex entry)
+{
+    for (const messaging::Order& operation : operations) {
+        if (const auto* change = std::get_if<messaging::JobChange>(&operation))
+            offers_.outdate(change->queue, entry);
+    }
 }
 
 void QueueBatcher::answerApplied(const std::shared_ptr<Batch>& batch,

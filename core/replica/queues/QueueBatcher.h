@@ -101,6 +101,8 @@ private:
     bool hasTickToSend();
     /// Asks for a call of endTurn() if a batch is needed.
     void wakeIfDue();
+    /// Ends the offers at the queues whose jobs the operations change.
+    void outdateOffers(std::span<const messaging::Order> operations, LogIndex entry);
     /// Repeats some of the takes that wait at that queue.
     void wakeTakers(const std::string& queue);
     /// Fails every request, except those of the batches in the log.

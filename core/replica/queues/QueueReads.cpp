@@ -8,10 +8,32 @@ namespace dsmsg::replica {
 queues::QueueTime queueTime(const Engine& engine, const Leadership& leadership)
 {
     return {engine.now(), leadership.stamp(), false, leadership.certainNow(),
-            isMetBy(messaging::needOfOwners, engine.core().configuration())};
+            isMetBy(messaging::needOfOwners, engine.core().configuration()), allKnow(Release::V2_0, engine)};
 }
 
 /// If too many requests wait already, this one is answered at once, as if its time were over.
+bool QueueReads::mayWait(Instant end, const queues::Cancellation& cancelled) const
+{
+    return engine_.now() < end && !(cancelled && cancelled->load()) &&
+           waits_.size() < settings_.queueRequestsWaitingMax;
+}
+
+void QueueReads::await(const queues::ShowFlow& request, AnswerTo<queues::ShowFlow> answer, Instant end)
+{
+    const auto look = [this, request, answer = std::move(answer), end](queues::ShowFlow::Answer shown) {
+        const auto* report = std::get_if<queues::FlowReport>(&shown);
+        if (report == nullptr || report->state > queues::FlowState::Stopping || !mayWait(end, request.cancelled))
+            return answer(std::move(shown));
+        queues::ShowFlow again = request;
+        if (!report->flow.queue.empty()) // the job that it has named may be removed first
+            again.job = {report->flow.seq};
+        waits_.add(report->flow.queue, report->flow.seq, end, request.cancelled,
+                   [this, again, answer, end] { await(again, answer, end); });
+        engine_.wake();
+    };
+    show(request, look, engine_.now() + showTimeout);
+}
+
 void QueueReads::await(const queues::ShowJob& request, AnswerTo<queues::ShowJob> answer, Instant end)
 {
     const auto look = [this, request, answer = std::move(answer), end](queues::ShowJob::Answer shown) {
@@ -26,8 +48,7 @@ void QueueReads::await(const queues::ShowJob& request, AnswerTo<queues::ShowJob>
                                                           : messaging::JobStatus::Cancelled;
             job->job.note = "no attempt is known to have succeeded: the job or its queue was purged";
         }
-        if (job == nullptr || job->status >= messaging::JobStatus::Dead || engine_.now() >= end ||
-            request.isCancelled() || waits_.size() >= settings_.queueRequestsWaitingMax)
+        if (job == nullptr || job->status >= messaging::JobStatus::Dead || !mayWait(end, request.cancelled))
             return answer(std::move(shown));
         waits_.add(request.queue, job->message->seq, end, request.cancelled,
                    [this, request, answer, end] { await(request, answer, end); });

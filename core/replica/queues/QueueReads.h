@@ -31,6 +31,11 @@ public:
     {
         await(request, std::move(answer), engine_.now() + request.wait);
     }
+    void handle(const queues::ShowFlow& request, AnswerTo<queues::ShowFlow> answer)
+    {
+        await(request, std::move(answer), engine_.now() + request.wait);
+    }
+
     JobWaits& waits() { return waits_; }
     const JobWaits& waits() const { return waits_; }
 
@@ -40,8 +45,10 @@ private:
     /// Asks again until `end` while the index of the queue is behind.
     template <class Request>
     void show(const Request& request, AnswerTo<Request> answer, Instant end);
-    /// Asks again until `end` while the job is open.
+    /// Asks again until `end` while the job is open, or the flow has not ended.
     void await(const queues::ShowJob& request, AnswerTo<queues::ShowJob> answer, Instant end);
+    void await(const queues::ShowFlow& request, AnswerTo<queues::ShowFlow> answer, Instant end);
+    bool mayWait(Instant end, const queues::Cancellation& cancelled) const;
 
     Engine& engine_;
     Leadership& leadership_;

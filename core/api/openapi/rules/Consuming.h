@@ -68,8 +68,32 @@ inline constexpr std::string_view settle = R"rules(
   count, unless the request has `send`: then nothing is settled or sent, and the answer is 409.
 - 413: the `result` and `progress` values of one request exceed 256 KiB.
 - If `/send` would refuse a message of `send`, the request gets that status, and nothing is settled or sent.
+- `send` has up to 250 000 messages. With several results, give each its `sends`: otherwise the messages inherit
+  nothing, and join a flow only if all the jobs are in it. A cancelled job that returns messages is not done: the
+  answer is 409. `sends` and `stopping` need the `release` 2.0.
+- With over 10 000 messages, the request has one result, `done`, and lists predecessors first. Its answer has no
+  `sent` and takes no jobs. The messages are durable when the job is done, and appear within seconds.
+- `stopping` says that the handler was told to stop, and still runs. It extends the lease of a job that has a key or
+  counts in a limit of concurrency, also after its `max_time` or a cancellation. Otherwise it is an `extend`.
 - Ids that begin with `out:`, `out2:` and so on are derived from a job's id. If an earlier job with the same
   id has used such an id, the message is stored under another id, which `sent` names.
+)rules";
+
+inline constexpr std::string_view flows = R"rules(
+The list has the flows whose first job the token may follow. A page may be short or empty although `more` is true.
+)rules";
+
+inline constexpr std::string_view flow = R"rules(
+Name any job of the flow. A job that is in no flow counts as a flow of one. The token needs `consume`, or `send`
+and `read`, for that job's queue. It sees ids, names and reasons only of the queues for which it has these rights.
+)rules";
+
+inline constexpr std::string_view flowChange = R"rules(
+The token needs `consume` for every queue of the flow.
+
+- `cancel` is final. The answer waits up to 2 s for the jobs that workers hold. After that, the flow is `stopping`
+  until they have ended. A flow that is done stays done.
+- `retry` runs the dead, failed and cancelled jobs again, with all their attempts. A cancelled flow gets 409.
 )rules";
 
 inline constexpr std::string_view jobs = R"rules(

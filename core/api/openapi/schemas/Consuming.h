@@ -39,9 +39,10 @@ Job = {...Content, ...Predecessors, recipient?: text "absent only after Prefer: 
     time_left?: num "seconds until the job reaches its max_time", endpoint?: Destination "from the queue $endpoints"}
 Release = {release?: text "with jobs: the oldest release among the nodes, from 1.1 on"}
 Jobs = {...Ok, queue: text, ...Release, messages: Job[]}
-Verdict = exactly{lease: text "as it came with the job", do: 'done'|'extend'|'return'|'retry'|'dead'|'check'|'fail'|'cancel'|'resent',
+Verdict = exactly{lease: text "as it came with the job", do: 'done'|'extend'|'stopping'|'return'|'retry'|'dead'|'check'|'fail'|'cancel'|'resent',
     after?: num "seconds until the job is due again, or until the lease ends",
     reason?: text "why the attempt failed; above 4096 bytes, only the first 1024 and the end are kept",
+    sends?: int "how many of the messages in send this job returns, after those of the results before it",
     ran?: num "seconds that the attempt has run, if it began later than its lease",
     group?: bool "with return or retry: postpone the job's whole group by after seconds",
     once?: bool "with extend: the job has begun, and is dead if its lease ends",
@@ -118,6 +119,7 @@ JobFacts = {state: JobState|'cancelled'|'purged'|'done', attempts: int "of a don
 Attempt = {...AttemptFacts, answer?: ShownAnswer}
 ShownJob = {...Message, ...JobFacts, ...Predecessors,
     successors?: Relative[] "the first jobs that wait for it, in the queues that the token may follow", more_successors?: bool,
+    flow?: int "the seq of its flow",
     group_limit?: 'paused'|'put_off'|'concurrency'|'rate' "why takes skip this ready job",
     progress? result?: any "as its worker has reported it",
     history: Attempt[] "the first finished attempt and the last 19; empty if the first succeeded and reported nothing"}
@@ -133,6 +135,23 @@ JobsQuery = {state?: JobState|'cancelled'|'purged'|'done'|'failed' "required unl
     retrying?: bool "true: only delayed jobs that await a retry; false: only the others",
     order?: 'oldest'|'newest' "newest: the highest seq first; for ready and delayed jobs only with name or ref"}
 JobPage = {...Ok, jobs: AnyJob[], more: bool, next_after: text|null}
+
+FlowState = 'running'|'stopping'|'failed'|'cancelled'|'done'
+FlowCounts = {waiting: int "for a worker, a time or a key", awaiting: int "for predecessors", held leased dead failed: int,
+    cancelled: int "or purged, or removed while open", replaced: int "another job does their work", done total: int}
+FlowFacts = {seq: int "of its first job", state: FlowState, id queue name ref group: text|null "of its first job",
+    began: num, changed: num "when the state of one of its jobs last changed", fail_fast: bool,
+    growing: bool "a job has returned many jobs, and they are not all counted yet", jobs: FlowCounts}
+Holdup = {seq: int, id queue: text, name: text|null, state: 'waiting'|'awaiting'|'held'|'leased'|'dead'|'failed'|'cancelled', reason: text}
+ShownFlow = {...FlowFacts, names: {queue: text|null "null: further queues, or those that the token may not follow", name: text|null, ...FlowCounts}[],
+    holdups: Holdup[] "up to 3 jobs of each state that keeps the flow from being done, the gravest first"}
+FlowQuery = {...JobName, wait?: num "seconds to wait until the flow has ended, up to 60; then its current state is shown"}
+FoundFlow = {...Ok, flow: ShownFlow}
+FlowChange = exactly{...JobName, do: 'cancel'|'retry'}
+ChangedFlow = {...Ok, flow: ShownFlow, retried?: int "the jobs that run again"}
+FlowsQuery = {state?: FlowState|'unfinished' "unfinished: running, stopping or failed", ref? group?: text "only flows whose first job has this value",
+    limit?: int "page size, up to 1000; default: 50", after?: int "next_after of the previous page"}
+FlowPage = {...Ok, flows: FlowFacts[], more: bool, next_after: int|null}
 ScheduleRequest = exactly{...ScheduleOptions, ...GivenSchedule,
     message?: exactly{payload?: any, sender? key? group?: text, priority? ttl?: num, headers?: any,
     job?: JobOptions, recipient?: text "for a queue with a filter: one that matches; default: the name of the queue"}}

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/queues/dispatch/Revivals.h"
+
+namespace dsmsg::queues {
+
+std::optional<Error> whyNotRevive(OpenBatch& batch, const Flow& flow)
+{
+    const QueueState& state = batch.state();
+    if (flow.stop == Flow::Stop::Cancellation)
+        return Error{Error::Kind::Refused, "the flow was cancelled, and that is final; send it again"};
+    if (!state.options().find(flow.seq).value_or(JobOptions()).isUniqueForFlow())
+        return std::nullopt;
+    const Seq holder = state.holderOf(state.options().nameOf(flow.seq), flow.queue, batch.time().stamp, flow.seq);
+    if (!holder || state.flows().flowOf(holder) == flow.seq)
+        return std::nullopt;
+    return Error{Error::Kind::Refused, "the flow's unique name now belongs to seq " + std::to_string(holder.value) +
+                                           "; wait for the end of that flow, or cancel it"};
+}
+
+std::optional<Error> whyNotRevive(OpenBatch& batch, const Decision& decision, const Job& job)
+{
+    const QueueState& state = batch.state();
+    if (const auto replaced = state.asReplaced(job, batch.time().stamp))
+        return Error{Error::Kind::Refused, "this job was replaced by seq " +
+                                               std::to_string(replaced->successor().value) +
+                                               ", and would undo its work; rerun that job, or send a new one"};
+    const auto member = state.flows().member(decision.queue(), job.seq);
+    const auto flow = member ? state.flows().find(member->flow) : std::nullopt;
+    return flow ? whyNotRevive(batch, *flow) : std::nullopt;
+}
+
+bool passesOver(OpenBatch& batch, Decision& decision, const Job& job)
+{
+    if (!whyNotRevive(batch, decision, job))
+        return false;
+    if (auto replaced = batch.state().asReplaced(job, batch.time().stamp); replaced && job.state == JobState::Dead)
+        batch.record(decision, std::move(*replaced));
+    return true;
+}
+
+} // namespace dsmsg::queues
