@@ -63,11 +63,13 @@ public:
     ///
     /// Messages with the same `ack` are stored in the order of the calls. A single one is sent at once; those
     /// that come while it is in flight share the next request. Beyond the window's bound they are rejected.
-    /// The time limit begins with this call. A draft with JobOptions::after is sent as by sendGraph().
+    /// The time limit begins with this call. A draft with JobOptions::after or `flow` is sent as by
+    /// sendGraph().
     void send(const Draft& draft, std::function<void(SendResult)> receiver);
     /// Sends the drafts in a request of their own, beside other requests. Messages and results keep the
     /// order of `drafts`, which must not be empty. The first draft's `ack` applies to all. The batch counts
-    /// as one send in the window. If a draft has JobOptions::after, the batch is sent by sendGraph().
+    /// as one send in the window. If a draft has JobOptions::after or `flow`, the batch is sent by
+    /// sendGraph().
     void sendBatch(QList<Draft> drafts, std::function<void(QList<SendResult>)> receiver);
     /// As sendBatch(), but stores all drafts or none: up to 10 000, and 8 MiB. They may await each other, in
     /// any order. The request begins when all earlier sends have their results. Ack::All is refused. Needs

@@ -118,7 +118,7 @@ QByteArray Client::bodyOf(Draft& draft)
 
 void Client::send(const Draft& draft, std::function<void(SendResult)> receiver)
 {
-    if (draft.job.after.isEmpty())
+    if (!namesJobs(draft))
         return sendOne(draft, draft.ack, std::move(receiver));
     sendGraph({draft},
               [receiver = std::move(receiver)](const QList<SendResult>& all) { receiver(all.first()); });
@@ -160,7 +160,7 @@ void Client::sendOne(const Draft& draft, std::optional<Ack> lane, std::function<
 void Client::sendBatch(QList<Draft> drafts, std::function<void(QList<SendResult>)> receiver)
 {
     DSMSG_ASSERT(!drafts.isEmpty(), "a batch without a message has no result");
-    if (hasSuccessor(drafts))
+    if (std::ranges::any_of(std::as_const(drafts), namesJobs))
         return sendGraph(std::move(drafts), std::move(receiver));
     for (Draft& draft : drafts)
         markOrigin(draft);

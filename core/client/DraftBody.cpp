@@ -22,12 +22,17 @@ QByteArray jobOptionsJson(const JobOptions& job)
     QByteArrayList members;
     for (const auto& [member, text] :
          {std::pair("\"name\":", &job.name), std::pair("\"ref\":", &job.ref),
-          std::pair("\"summary\":", &job.summary), std::pair("\"unique\":", &job.unique)}) {
+          std::pair("\"summary\":", &job.summary), std::pair("\"unique\":", &job.unique),
+          std::pair("\"flow\":", &job.flow)}) {
         if (!text->isEmpty())
             members += member + jsonString(*text);
     }
     if (job.replace)
         members += "\"replace\":true";
+    if (job.failFast)
+        members += "\"fail_fast\":true";
+    if (job.uniqueFor == UniqueFor::Flow)
+        members += R"("unique_for":"flow")";
     if (job.attempts)
         members += "\"attempts\":" + QByteArray::number(*job.attempts);
     if (job.backoff) {
@@ -118,6 +123,8 @@ QString flawOfDraft(const Draft& draft)
         return QStringLiteral("priority must be from -9 to 9");
     if (draft.job.afterFailure != AfterFailure::Hold && draft.job.after.isEmpty())
         return QStringLiteral("job.afterFailure needs job.after");
+    if (draft.job.uniqueFor != UniqueFor::Job && draft.job.unique.isEmpty())
+        return QStringLiteral("job.uniqueFor needs job.unique");
     return {};
 }
 
@@ -127,9 +134,9 @@ bool isForQueue(const Draft& draft)
            !draft.job.isEmpty();
 }
 
-bool hasSuccessor(const QList<Draft>& drafts)
+bool namesJobs(const Draft& draft)
 {
-    return std::ranges::any_of(drafts, [](const Draft& draft) { return !draft.job.after.isEmpty(); });
+    return !draft.job.after.isEmpty() || !draft.job.flow.isEmpty();
 }
 
 Draft inJson(Draft draft)

@@ -19,8 +19,8 @@ QString flawOfDraft(const Draft& draft);
 
 /// Whether the draft has a field that only queues use. POST /in does not take those.
 bool isForQueue(const Draft& draft);
-/// Whether one of the drafts has JobOptions::after, which a node before release 1.2 would ignore.
-bool hasSuccessor(const QList<Draft>& drafts);
+/// Whether the draft has JobOptions::after or JobOptions::flow. Its request is then one graph.
+bool namesJobs(const Draft& draft);
 /// Converts a draft with a content type into a JSON draft, with the payload that a node would store for it.
 /// At least a majority acknowledges it, as for POST /in.
 Draft inJson(Draft draft);

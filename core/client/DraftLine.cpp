@@ -25,9 +25,9 @@ constexpr std::array<std::string_view, 17> storedOnly{
     "lease",     "attempt",      "expires",          "expires_in", "attempts", "died",  "dead_reason",
     "time_left", "predecessors", "more_predecessors"};
 /// Further members of a job that a queue has listed. In any other line they are unknown.
-constexpr std::array<std::string_view, 15> jobOnly{
+constexpr std::array<std::string_view, 16> jobOnly{
     "state",  "reason", "due",        "worker",          "since",       "cancelling", "history", "progress",
-    "result", "awaits", "successors", "more_successors", "group_limit", "retrying",   "failed"};
+    "result", "awaits", "successors", "more_successors", "group_limit", "retrying",   "failed",  "flow"};
 
 /// The send times of a stored message.
 struct Times
@@ -127,7 +127,7 @@ Result<void> readMember(std::string_view name, const JsonValue& value, Draft& dr
         draft.job = job.value_or(JobOptions());
         return job ? Result<void>()
                    : invalid(
-                         R"(job must be an object such as {"unique": "a", "replace": true, "attempts": 3, "backoff": [1, 10], "max_time": 60, "after": ["id-1"], "after_failure": "hold"})");
+                         R"(job must be an object such as {"unique": "a", "replace": true, "attempts": 3, "backoff": [1, 10], "max_time": 60, "after": ["id-1"], "after_failure": "hold", "fail_fast": true, "unique_for": "flow", "flow": "id-0"})");
     }
     if (name == "correction_metadata") {
         times.error = numberOf(JsonObject(JsonObject(value.raw)["accuracy"].raw)["confidence_interval"]);

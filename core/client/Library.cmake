@@ -4,10 +4,10 @@
 # here, and every one that it includes, is under the MIT licence (LICENSE.txt); the suite `packaging` looks at them.
 
 set(dsmsg_client_sources
-  Access.cpp Access.h Answers.cpp Answers.h Backoff.cpp Backoff.h BatchJudge.cpp BatchJudge.h BodyJson.cpp BodyJson.h
+  Access.cpp Access.h AdminCalls.h Answers.cpp Answers.h Backoff.cpp Backoff.h BatchJudge.cpp BatchJudge.h BodyJson.cpp BodyJson.h
   Call.cpp Call.h Client.cpp Client.h ClientSend.cpp
   ClockEstimate.cpp ClockEstimate.h ClockMeter.cpp ClockMeter.h DraftBody.cpp DraftBody.h DraftLine.cpp DraftLine.h EndpointAdmin.cpp EndpointAdmin.h Endpoints.cpp Endpoints.h
-  EventConnection.cpp EventConnection.h EventStream.cpp EventStream.h HeadersJson.cpp HeadersJson.h Http.cpp Http.h Inbox.h JsonText.cpp JsonText.h
+  EventConnection.cpp EventConnection.h EventStream.cpp EventStream.h FlowAdmin.cpp FlowAdmin.h FlowTypes.h HeadersJson.cpp HeadersJson.h Http.cpp Http.h Inbox.h JsonText.cpp JsonText.h
   MessageJson.cpp MessageJson.h Outbox.cpp Outbox.h QueueAdmin.cpp QueueAdmin.h QueueAnswers.cpp QueueAnswers.h QueueJob.h QueueTypes.h
   QueueWire.cpp QueueWire.h QueueWorker.cpp QueueWorkerLeases.cpp QueueWorker.h Route.h SendQueue.cpp SendQueue.h Subscription.cpp Subscription.h SubscriptionNotice.h
   Types.cpp Types.h Verdicts.cpp Verdicts.h dsmsg/Client.h)
@@ -23,7 +23,7 @@ list(TRANSFORM dsmsg_client_base_sources PREPEND ${PROJECT_SOURCE_DIR}/core/base
 set(dsmsg_client_headers
   base/Assert.h base/Clock.h base/Code.h base/HostAddresses.h base/Ids.h base/Random.h base/Result.h
   client/Access.h client/Backoff.h client/Call.h client/Client.h client/ClockEstimate.h client/ClockMeter.h client/EndpointAdmin.h client/Endpoints.h
-  client/EventConnection.h client/EventStream.h client/Http.h client/Inbox.h client/Outbox.h client/QueueAdmin.h client/QueueJob.h client/QueueTypes.h
+  client/EventConnection.h client/EventStream.h client/FlowAdmin.h client/FlowTypes.h client/Http.h client/Inbox.h client/Outbox.h client/QueueAdmin.h client/QueueJob.h client/QueueTypes.h
   client/QueueWorker.h client/SendQueue.h client/Subscription.h
   client/SubscriptionNotice.h client/Types.h)
 

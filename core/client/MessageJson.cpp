@@ -11,7 +11,13 @@ namespace dsmsg::client {
 
 namespace {
 
-/// False: `list` is not an array of ids. A number counts as its digits, as in a msg_id.
+/// A number counts as its digits, as in a msg_id.
+QString jobIdOf(const JsonValue& id)
+{
+    return id.kind == JsonKind::Number ? QString::fromLatin1(bytesOf(id.raw)) : textOf(id);
+}
+
+/// False: `list` is not an array of ids.
 bool readPredecessorIds(const JsonValue& list, QStringList& ids)
 {
     JsonScanner scanner = scannerOf(list.raw);
@@ -19,7 +25,7 @@ bool readPredecessorIds(const JsonValue& list, QStringList& ids)
         JsonValue id;
         if (!scanner.value(id))
             return false;
-        ids.append(id.kind == JsonKind::Number ? QString::fromLatin1(bytesOf(id.raw)) : textOf(id));
+        ids.append(jobIdOf(id));
         return !ids.constLast().isEmpty();
     });
 }
@@ -56,7 +62,12 @@ std::optional<JobOptions> jobOptionsOf(const JsonValue& value)
     const auto choice = std::ranges::find(afterFailureNames, textOf(object["after_failure"]).toStdString());
     if (choice != afterFailureNames.end())
         job.afterFailure = AfterFailure(choice - afterFailureNames.begin());
-    const std::array<bool, 10> read{!job.unique.isEmpty(),
+    const auto scope = std::ranges::find(uniqueForNames, textOf(object["unique_for"]).toStdString());
+    if (scope != uniqueForNames.end())
+        job.uniqueFor = UniqueFor(scope - uniqueForNames.begin());
+    job.failFast = isTrue(object["fail_fast"]);
+    job.flow = jobIdOf(object["flow"]);
+    const std::array<bool, 13> read{!job.unique.isEmpty(),
                                     object["replace"].kind == JsonKind::Boolean,
                                     job.attempts.has_value(),
                                     job.backoff.has_value(),
@@ -65,7 +76,10 @@ std::optional<JobOptions> jobOptionsOf(const JsonValue& value)
                                     !job.ref.isEmpty(),
                                     !job.summary.isEmpty(),
                                     readPredecessorIds(object["after"], job.after),
-                                    choice != afterFailureNames.end()};
+                                    choice != afterFailureNames.end(),
+                                    scope != uniqueForNames.end(),
+                                    object["fail_fast"].kind == JsonKind::Boolean,
+                                    !job.flow.isEmpty()};
     const bool isWhole =
         value.kind == JsonKind::Object && std::ranges::count(read, true) == std::ranges::distance(object);
     return isWhole ? std::optional(job) : std::nullopt;

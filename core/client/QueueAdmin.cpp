@@ -11,6 +11,7 @@
 #include <QTimer>
 #include <QVariant>
 
+#include "core/client/AdminCalls.h"
 #include "core/client/DraftBody.h"
 #include "core/client/QueueAnswers.h"
 #include "core/client/Route.h"
@@ -19,35 +20,11 @@ namespace dsmsg::client {
 
 namespace {
 
-[[gnu::cold]] Error foreignAnswer(const QString& path)
-{
-    return Error{Error::Kind::Corrupt, "the answer to " + path.toStdString() + " is not from a dsmsg node"};
-}
-
 /// QJsonValue writes NaN and infinity as null, which resets a setting. As a text, the node refuses them by
 /// name.
 QJsonValue settingJson(const QVariant& value)
 {
     return std::isfinite(value.toDouble()) ? QJsonValue::fromVariant(value) : QJsonValue(value.toString());
-}
-
-/// Makes a request whose answer `read` turns into a value. Cold code is compiled for size.
-template <class Value>
-[[gnu::cold]] void askLeader(Client& client, const Call::Request& request,
-                             std::optional<Value> (*read)(const JsonObject&),
-                             QueueAdmin::Receiver<Value> receiver)
-{
-    client.request(
-        request, Client::To::Leader,
-        [read, path = request.path, receiver = std::move(receiver)](const Result<QByteArray>& body) {
-            if (!body)
-                return receiver(body.error());
-            JsonScanner scanner = scannerOf(viewOf(*body));
-            JsonObject answer;
-            if (auto value = answer.scan(scanner) ? read(answer) : std::nullopt)
-                return receiver(std::move(*value));
-            receiver(foreignAnswer(path));
-        });
 }
 
 } // namespace
@@ -157,23 +134,16 @@ void QueueAdmin::jobs(const JobsQuery& query, Receiver<JobPage> receiver) const
     askLeader(*client_, Route("listJobs").request(queue_, parameters), readJobPage, std::move(receiver));
 }
 
-QString QueueAdmin::queryFor(const JobId& id) const
-{
-    const auto* seq = std::get_if<quint64>(&id);
-    const QString space = idSpace_ ? QLatin1String("&id_space=") + inUrl(*idSpace_) : QString();
-    return seq ? QStringLiteral("seq=%1").arg(*seq)
-               : QLatin1String("id=") + inUrl(std::get<QString>(id)) + space;
-}
-
 void QueueAdmin::job(const JobId& id, Receiver<JobStatus> receiver) const
 {
-    askLeader(*client_, Route("showJob").request(queue_, queryFor(id)), readOneJob, std::move(receiver));
+    askLeader(*client_, Route("showJob").request(queue_, jobInQuery(id, idSpace_)), readOneJob,
+              std::move(receiver));
 }
 
 void QueueAdmin::related(const JobId& id, const char* list, quint64 after,
                          Receiver<RelatedPage> receiver) const
 {
-    const QString query = queryFor(id) + andParameter("list", QLatin1String(list)) +
+    const QString query = jobInQuery(id, idSpace_) + andParameter("list", QLatin1String(list)) +
                           andParameter("after", QString::number(after));
     askLeader(*client_, Route("showJob").request(queue_, query), readRelatedPage, std::move(receiver));
 }
@@ -190,34 +160,17 @@ void QueueAdmin::successors(const JobId& id, quint64 after, Receiver<RelatedPage
 
 void QueueAdmin::wait(const JobId& id, Milliseconds timeout, Receiver<JobStatus> receiver) const
 {
-    constexpr Milliseconds pollMax{2000}; // within the limit of one attempt
-    constexpr Milliseconds pollMin{200};  // a node may answer early
-    const auto asked = std::chrono::steady_clock::now();
-    const double seconds = double(std::clamp(timeout, Milliseconds(0), pollMax).count()) / 1000;
-    const auto look = [self = *this, id, timeout, asked, pollMin,
-                       receiver = std::move(receiver)](Result<JobStatus> job) {
-        const auto took = std::chrono::ceil<Milliseconds>(std::chrono::steady_clock::now() - asked);
-        if (!job || job->hasEnded() || took >= timeout)
-            return receiver(std::move(job));
-        const Milliseconds pause = std::max(pollMin - took, Milliseconds(0));
-        QTimer::singleShot(pause, self.client_, [self, id, left = timeout - took - pause, receiver] {
-            self.wait(id, left, receiver);
-        });
+    const auto again = [self = *this, id, receiver](const JobStatus&, Milliseconds left) {
+        self.wait(id, left, receiver);
     };
-    askLeader<JobStatus>(
-        *client_,
-        Route("showJob").request(queue_, queryFor(id) + QLatin1String("&wait=") + QString::number(seconds)),
-        readOneJob, look);
+    awaitEnd<JobStatus>(*client_, Route("showJob").request(queue_, jobInQuery(id, idSpace_)), readOneJob,
+                        timeout, std::move(receiver), again);
 }
 
 void QueueAdmin::change(const JobId& id, const QByteArray& members, Receiver<JobStatus> receiver) const
 {
-    const auto* seq = std::get_if<quint64>(&id);
-    const QByteArray space = idSpace_ ? ",\"id_space\":" + jsonString(*idSpace_) : QByteArray();
-    const QByteArray which =
-        seq ? "\"seq\":" + QByteArray::number(*seq) : "\"id\":" + jsonString(std::get<QString>(id)) + space;
-    askLeader(*client_, Route("changeJob").request(queue_, {}, '{' + which + ',' + members + '}'), readOneJob,
-              std::move(receiver));
+    const QByteArray body = '{' + jobInBody(id, idSpace_) + ',' + members + '}';
+    askLeader(*client_, Route("changeJob").request(queue_, {}, body), readOneJob, std::move(receiver));
 }
 
 void QueueAdmin::cancel(const JobId& id, Receiver<JobStatus> receiver) const

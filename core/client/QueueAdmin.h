@@ -73,7 +73,6 @@ public:
     void removeSchedule(const QString& name, Receiver<QueueChange> receiver) const;
 
 private:
-    QString queryFor(const JobId& id) const;
     void related(const JobId& id, const char* list, quint64 after, Receiver<RelatedPage> receiver) const;
     void change(const JobId& id, const QByteArray& members, Receiver<JobStatus> receiver) const;
     void changeAll(const char* action, const JobSelection& which, Receiver<QueueChange> receiver) const;

@@ -70,6 +70,7 @@ std::optional<JobStatus> jobIn(const JsonObject& object)
     job.successors = relatedJobsOf(object["successors"]);
     job.moreSuccessors = isTrue(object["more_successors"]);
     job.groupLimit = textOf(object["group_limit"]);
+    job.flow = counter(object["flow"]);
     return job;
 }
 
@@ -104,6 +105,42 @@ std::optional<Schedule> scheduleIn(const JsonObject& object)
     schedule.last = numberOf(object["last"]);
     schedule.json = bytesOf(object.raw());
     return schedule;
+}
+
+std::optional<FlowCounts> flowCountsIn(const JsonObject& object)
+{
+    return FlowCounts{textOf(object["queue"]),     textOf(object["name"]),    counter(object["waiting"]),
+                      counter(object["awaiting"]), counter(object["held"]),   counter(object["leased"]),
+                      counter(object["dead"]),     counter(object["failed"]), counter(object["cancelled"]),
+                      counter(object["replaced"]), counter(object["done"]),   counter(object["total"])};
+}
+
+std::optional<FlowHoldup> holdupIn(const JsonObject& object)
+{
+    return FlowHoldup{counter(object["seq"]), textOf(object["id"]),    textOf(object["queue"]),
+                      textOf(object["name"]), textOf(object["state"]), textOf(object["reason"])};
+}
+
+std::optional<FlowStatus> flowIn(const JsonObject& object)
+{
+    const auto state = std::ranges::find(flowStateNames, textOf(object["state"]).toStdString());
+    if (state == flowStateNames.end())
+        return std::nullopt;
+    return FlowStatus{counter(object["seq"]),
+                      textOf(object["id"]),
+                      textOf(object["queue"]),
+                      textOf(object["name"]),
+                      textOf(object["ref"]),
+                      textOf(object["group"]),
+                      FlowState(state - flowStateNames.begin()),
+                      numberOf(object["began"]).value_or(0),
+                      numberOf(object["changed"]).value_or(0),
+                      isTrue(object["fail_fast"]),
+                      isTrue(object["growing"]),
+                      flowCountsIn(JsonObject(object["jobs"].raw)).value_or(FlowCounts()),
+                      listWith(object["names"], flowCountsIn).value_or(QList<FlowCounts>()),
+                      listWith(object["holdups"], holdupIn).value_or(QList<FlowHoldup>()),
+                      bytesOf(object.raw())};
 }
 
 } // namespace
@@ -222,6 +259,22 @@ std::optional<Schedule> readOneSchedule(const JsonObject& answer)
 {
     JsonScanner scanner = scannerOf(answer["schedule"].raw);
     return scanWith(scanner, scheduleIn);
+}
+
+std::optional<FlowStatus> readOneFlow(const JsonObject& answer)
+{
+    auto flow = flowIn(JsonObject(answer["flow"].raw));
+    if (flow)
+        flow->retried = counter(answer["retried"]);
+    return flow;
+}
+
+std::optional<FlowPage> readFlowPage(const JsonObject& answer)
+{
+    auto flows = listWith(answer["flows"], flowIn);
+    if (!flows)
+        return std::nullopt;
+    return FlowPage{std::move(*flows), counterOf(answer["next_after"])};
 }
 
 } // namespace dsmsg::client

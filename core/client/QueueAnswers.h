@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: MIT
 //
-// Reads the answers of the routes that QueueAdmin asks (API.md). None: the object is not such an answer.
+// Reads the answers of the routes that QueueAdmin and FlowAdmin ask (API.md). None: the object is not such an
+// answer.
 #pragma once
 
+#include "core/client/FlowTypes.h"
 #include "core/client/JsonText.h"
 #include "core/client/QueueTypes.h"
 
@@ -19,5 +21,7 @@ std::optional<JobPage> readJobPage(const JsonObject& answer);
 std::optional<JobStatus> readOneJob(const JsonObject& answer);
 std::optional<QList<Schedule>> readSchedules(const JsonObject& answer);
 std::optional<Schedule> readOneSchedule(const JsonObject& answer);
+std::optional<FlowStatus> readOneFlow(const JsonObject& answer);
+std::optional<FlowPage> readFlowPage(const JsonObject& answer);
 
 } // namespace dsmsg::client

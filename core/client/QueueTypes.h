@@ -165,6 +165,7 @@ struct JobStatus
     QList<RelatedJob> successors{}; ///< the first 100; a JobPage has none
     bool moreSuccessors = false;
     QString groupLimit{}; ///< why its group holds a ready job back: paused, put_off, rate or concurrency
+    quint64 flow = 0;     ///< the seq of its flow; 0: none
 
     bool hasEnded() const { return state >= JobState::Dead; }
 };

@@ -105,7 +105,7 @@ void QueueWorker::settle(const QString& lease, QueueResult result, Told told)
         if (const QString own = flawOfDraft(draft); !own.isEmpty())
             flaw = QStringLiteral("its output cannot be sent: ") + own;
     }
-    if (!acceptsGraphs_ && hasSuccessor(result.send))
+    if (!acceptsGraphs_ && std::ranges::any_of(std::as_const(result.send), namesJobs))
         flaw =
             QStringLiteral("its output has a job with `after`, which needs release 1.2; upgrade all nodes");
     if (!flaw.isEmpty())

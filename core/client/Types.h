@@ -57,6 +57,15 @@ enum class AfterFailure
 /// The names of the values of AfterFailure, in their order.
 inline constexpr std::array afterFailureNames{"hold", "cancel", "run"};
 
+/// How long a unique name stays taken: until its job has ended, or that job's whole flow.
+enum class UniqueFor
+{
+    Job,
+    Flow,
+};
+/// The names of the values of UniqueFor, in their order.
+inline constexpr std::array uniqueForNames{"job", "flow"};
+
 /// The options of one job. An unset one defaults to the queue's setting. Durations are seconds.
 struct JobOptions
 {
@@ -72,11 +81,17 @@ struct JobOptions
     /// are in the same graph. Needs release 1.2.
     QStringList after{};
     AfterFailure afterFailure = AfterFailure::Hold; ///< needs `after`
+    /// The first job of this job's flow that does not succeed cancels the others. This and the next two need
+    /// release 2.0.
+    bool failFast = false;
+    UniqueFor uniqueFor = UniqueFor::Job; ///< needs `unique`
+    QString flow{}; ///< the id of a job whose flow this one joins, with the rest of its graph
 
     bool isEmpty() const
     {
         return unique.isEmpty() && !replace && !attempts && !backoff && !maxTime && name.isEmpty() &&
-               ref.isEmpty() && summary.isEmpty() && after.isEmpty() && afterFailure == AfterFailure::Hold;
+               ref.isEmpty() && summary.isEmpty() && after.isEmpty() && afterFailure == AfterFailure::Hold &&
+               !failFast && uniqueFor == UniqueFor::Job && flow.isEmpty();
     }
 };
 

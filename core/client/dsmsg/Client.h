@@ -20,6 +20,7 @@
 
 #include "core/client/Client.h"
 #include "core/client/EndpointAdmin.h"
+#include "core/client/FlowAdmin.h"
 #include "core/client/QueueAdmin.h"
 
 namespace dsmsg {
@@ -36,6 +37,13 @@ using client::ClockOffset;
 using client::DeadJobs;
 using client::Draft;
 using client::EndpointAdmin;
+using client::FlowAdmin;
+using client::FlowCounts;
+using client::FlowHoldup;
+using client::FlowPage;
+using client::FlowsQuery;
+using client::FlowState;
+using client::FlowStatus;
 using client::GroupPage;
 using client::GroupSettings;
 using client::Headers;
@@ -84,5 +92,6 @@ using client::SubscribeQuery;
 using client::Subscription;
 using client::SubscriptionNotice;
 using client::SubscriptionState;
+using client::UniqueFor;
 
 } // namespace dsmsg
