@@ -57,6 +57,7 @@ add_library(dsmsg_cli STATIC
   mqtt/Mqtt.cpp mqtt/NodeSettings.cpp mqtt/NodeSettings.h mqtt/Remote.cpp mqtt/Remote.h mqtt/RetainedReader.cpp mqtt/RetainedReader.h
   mqtt/SourceFiles.cpp mqtt/SourceFiles.h mqtt/Text.cpp mqtt/Text.h mqtt/TextFile.cpp mqtt/TextFile.h mqtt/Upload.cpp mqtt/Upload.h
   queue/Job.cpp queue/JobList.cpp queue/JobList.h queue/JobText.cpp queue/JobText.h queue/Queue.cpp queue/QueueText.cpp queue/QueueText.h
+  queue/Flow.cpp queue/FlowText.cpp queue/FlowText.h
   queue/Figures.cpp queue/Figures.h queue/Groups.cpp queue/Groups.h queue/Schedule.cpp
   queue/SettingOptions.cpp queue/SettingOptions.h
   request/Replies.cpp request/Replies.h request/Request.cpp

@@ -10,7 +10,7 @@ std::vector<CommandGroup> commandGroups()
     return {
         {"Messages",
          {&sendCommand, &pubCommand, &messagesCommand, &tailCommand, &inboxCommand, &requestCommand}},
-        {"Work queues", {&workCommand, &queueCommand, &jobCommand, &scheduleCommand}},
+        {"Work queues", {&workCommand, &queueCommand, &jobCommand, &flowCommand, &scheduleCommand}},
         {"Webhooks", {&hookCommand, &endpointCommand}},
         {"MQTT and other systems", {&mqttCommand, &bridgesCommand}},
         {"Running a cluster",

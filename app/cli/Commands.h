@@ -42,6 +42,7 @@ extern const Command requestCommand;
 extern const Command workCommand;
 extern const Command queueCommand;
 extern const Command jobCommand;
+extern const Command flowCommand;
 extern const Command scheduleCommand;
 extern const Command bridgesCommand;
 extern const Command mqttCommand;

@@ -48,9 +48,10 @@ QString help()
 /// The command for a word that other programs use; else `word`.
 QString commandFor(const QString& word)
 {
-    for (const char* row : {"pub publish produce enqueue push", "tail sub subscribe", "work worker consume",
-                            "hook webhook", "mqtt topic user session client device retained",
-                            "status health concern", "queue dlq", "cluster node member", "schedule cron"}) {
+    for (const char* row :
+         {"pub publish produce enqueue push", "tail sub subscribe", "work worker consume", "hook webhook",
+          "mqtt topic user session client device retained", "status health concern", "queue dlq",
+          "cluster node member", "schedule cron", "flow workflow graph"}) {
         const QStringList words = wordsOf(row);
         if (std::ranges::any_of(words, [&word](const QString& one) { return isNumberOf(word, one); }))
             return words.first();

@@ -10,14 +10,16 @@ namespace {
 void complete(client::JobOptions& job, const client::JobOptions& common)
 {
     using Options = client::JobOptions;
-    for (QString Options::*label : {&Options::name, &Options::ref, &Options::summary}) {
+    for (QString Options::*label : {&Options::name, &Options::ref, &Options::summary, &Options::flow}) {
         if ((job.*label).isEmpty())
             job.*label = common.*label;
     }
     if (job.unique.isEmpty()) {
         job.unique = common.unique;
         job.replace = job.replace || common.replace;
+        job.uniqueFor = std::max(job.uniqueFor, common.uniqueFor);
     }
+    job.failFast = job.failFast || common.failFast;
     if (job.after.isEmpty() && !common.after.isEmpty()) {
         job.after = common.after;
         job.afterFailure = common.afterFailure;

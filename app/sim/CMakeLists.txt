@@ -28,7 +28,7 @@ dsmsg_sim_part(dsmsg_sim
           world/QueueCaller.h world/QueueManager.cpp world/QueueManager.h world/QueueViews.cpp world/QueueViews.h
           world/ReadingClient.cpp world/ReadingClient.h world/RetentionClient.cpp world/RetentionClient.h world/SetBack.cpp
           world/GraphDrafts.cpp world/GraphDrafts.h world/GraphSender.cpp world/GraphSender.h world/GroupManager.cpp world/GroupManager.h
-          world/RoomOperator.cpp world/RoomOperator.h
+          world/FlowOperator.cpp world/FlowOperator.h world/RoomOperator.cpp world/RoomOperator.h
           world/SimClock.cpp world/SimClock.h world/SimDisk.cpp world/SimDisk.h world/SimNetwork.cpp world/SimNetwork.h world/SimNode.cpp
           world/SimNode.h world/SimClients.cpp world/SimPorts.cpp world/SimProcess.cpp world/SimProcess.h world/SimTime.cpp
           world/SimWatch.cpp world/SimState.cpp world/SimState.h world/StoredLog.cpp world/StoredLog.h world/Stranger.cpp world/Stranger.h
@@ -46,6 +46,7 @@ dsmsg_sim_part(dsmsg_sim
           checkers/Rights.h checkers/SessionModel.cpp checkers/SessionModel.h checkers/Snapshots.cpp checkers/Snapshots.h
           checkers/GraphModel.cpp checkers/GraphModel.h checkers/GroupModel.cpp checkers/GroupModel.h checkers/JobGraphs.cpp
           checkers/JobGraphs.h checkers/JobGroups.cpp checkers/JobGroups.h checkers/JobModelGraphs.cpp
+          checkers/FlowModel.cpp checkers/FlowModel.h checkers/JobFlows.cpp checkers/JobFlows.h checkers/JobModelFlows.cpp
           checkers/RoomModel.cpp checkers/RoomModel.h checkers/RoomUse.h
           checkers/Ticks.cpp checkers/Ticks.h checkers/TokenHistory.cpp checkers/TokenHistory.h
   DEPENDS dsmsg_disk dsmsg_memory_store dsmsg_replica dsmsg_messaging dsmsg_state dsmsg_raft dsmsg_base)

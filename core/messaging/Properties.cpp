@@ -237,7 +237,8 @@ Need needOf(const Properties& properties)
         if (property.since > Release::V1_0 && isSet(properties.*member))
             need.add({property.since, property.name});
     });
-    if (properties.job && (properties.job->hasLabels() || properties.hasPredecessors() || properties.job->hasFlowOptions()))
+    if (properties.job &&
+        (properties.job->hasLabels() || properties.hasPredecessors() || properties.job->hasFlowOptions()))
         need.add(needOf(RecordView(*properties.job)));
     return need;
 }

@@ -31,6 +31,7 @@ dsmsg_layer(queues WITHOUT_MOC
           state/compat/LegacyQueues.cpp state/compat/LegacyQueues.h
           dispatch/JobSearch.cpp dispatch/JobSearch.h dispatch/QueueFigures.cpp
           dispatch/QueueRemoval.cpp dispatch/QueueRemoval.h state/JobEnds.cpp state/PurgeTable.cpp state/PurgeTable.h
+          DecidedBatch.cpp OutputParts.cpp OutputParts.h
           Flow.h state/FlowJobs.cpp state/FlowTable.cpp state/FlowTable.h state/StagedOutputs.cpp state/StagedOutputs.h
           dispatch/Enrolment.cpp dispatch/Enrolment.h dispatch/FlowChanges.cpp dispatch/FlowChanges.h dispatch/FlowReports.cpp
           dispatch/LargeOutputs.cpp dispatch/LargeOutputs.h dispatch/Revivals.cpp dispatch/Revivals.h

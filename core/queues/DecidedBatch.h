@@ -45,8 +45,8 @@ struct Reply
     When when = When::Now;
     QueueAnswer answer{};
     std::optional<QueueRequest> rest{}; ///< with Applied or NextBatch: the request that continues this one
-    Standby standby{}; ///< with Later
-    std::vector<Joiners> joiners{}; ///< with Applied
+    Standby standby{};                  ///< with Later
+    std::vector<Joiners> joiners{};     ///< with Applied
 };
 
 struct DecidedBatch
@@ -54,7 +54,7 @@ struct DecidedBatch
     std::vector<Reply> replies;               ///< one for each request, in their order
     std::vector<messaging::Order> operations; ///< for one log entry
     std::vector<messaging::Draft> messages;   ///< the leader's own, such as ticks; for the same entry
-    std::vector<Joiners> joiners; ///< among `messages`
+    std::vector<Joiners> joiners;             ///< among `messages`
     std::vector<std::string> news;            ///< queues that may have a job for a waiting take
     std::vector<std::string> warnings;        ///< for the operator
     std::optional<Instant> due;               ///< when the next batch is needed even without a request
@@ -62,6 +62,9 @@ struct DecidedBatch
     std::size_t handedOut = 0;                ///< the number of jobs that it leases or reopens
     bool ranDry = false;                      ///< a take has found no job
     bool isExclusive = false;                 ///< the next batch must wait until this one is applied
+
+    /// Moves the messages of the entry out of the requests and `messages`, and completes `operations`.
+    std::vector<messaging::Draft> takeMessages(std::span<QueueRequest> requests);
 };
 
 } // namespace dsmsg::queues

@@ -27,8 +27,8 @@ enum class MemberState : std::uint8_t
     Done
 };
 
-inline constexpr std::array<std::string_view, 9> memberStateNames{"waiting", "awaiting",  "held",     "leased", "dead",
-                                             "failed",  "cancelled", "replaced", "done"};
+inline constexpr std::array<std::string_view, 9> memberStateNames{
+    "waiting", "awaiting", "held", "leased", "dead", "failed", "cancelled", "replaced", "done"};
 
 inline bool isLive(MemberState state)
 {
@@ -49,7 +49,8 @@ enum class FlowState : std::uint8_t
     Done
 };
 
-inline constexpr std::array<std::string_view, 5> flowStateNames{"running", "stopping", "failed", "cancelled", "done"};
+inline constexpr std::array<std::string_view, 5> flowStateNames{"running", "stopping", "failed", "cancelled",
+                                                                "done"};
 
 /// The jobs of a flow that have one queue and one name.
 struct FlowCounts

@@ -229,7 +229,7 @@ struct JobReport
     Relatives predecessors{};
     Relatives successors{};
     std::string groupLimit{}; ///< GroupLimit::name, if it is ready and its group is at a limit
-    Seq flow{}; ///< 0: it is in none
+    Seq flow{};               ///< 0: it is in none
 };
 
 struct ShowJob
@@ -359,7 +359,8 @@ struct ShowFlows
 };
 
 template <class Request>
-concept ReadsQueues = std::is_same_v<Request, ShowFlow> || std::is_same_v<Request, ShowFlows> || std::is_same_v<Request, ShowQueues> || std::is_same_v<Request, ShowJob> ||
+concept ReadsQueues = std::is_same_v<Request, ShowFlow> || std::is_same_v<Request, ShowFlows> ||
+    std::is_same_v<Request, ShowQueues> || std::is_same_v<Request, ShowJob> ||
     std::is_same_v<Request, ShowJobs> || std::is_same_v<Request, ShowSchedules>;
 
 /// The time of a batch or a read, which the Raft thread gives the dispatcher.
@@ -370,7 +371,7 @@ struct QueueTime
     bool maySend = false; ///< the batch may send the messages of schedules
     UnixTime certain{};   ///< the true time is at least this, so a ttl may end by it
     bool keepsOwners = true; ///< all members know the OwnerLedger
-    bool keepsFlows = true; ///< all members know the FlowTable
+    bool keepsFlows = true;  ///< all members know the FlowTable
     /// Counts a schedule's message of so many bytes towards its quotas, or says why there is no room for it.
     /// Null: there is room.
     std::function<std::string(std::string_view recipient, std::size_t bytes)> admitTick{};

@@ -121,7 +121,7 @@ struct OutputPart
 {
     std::uint64_t key = 0; ///< see OutputStep
     std::uint64_t number = 0;
-    bool isLast = false; ///< only this one settles the job
+    bool isLast = false;                          ///< only this one settles the job
     std::vector<std::string> earlierRecipients{}; ///< of the predecessors that are in earlier parts
     std::vector<std::string> outsideIds{};        ///< the predecessors that are in no part, ascending
     /// The leader sets it when the output is committed: the answer waits so long for its messages.
@@ -140,8 +140,8 @@ struct SettleJobs
     std::optional<TakeJobs> take{};
     messaging::TokenPtr principal{};
     std::optional<OutputPart> part{};
-    /// The leader sets it if the request has messages.
-    std::shared_ptr<Linking> linking{};
+    /// The dispatcher sets it if the request has messages.
+    mutable std::shared_ptr<Linking> linking{};
 
     /// Whether the request only sends a test event to an endpoint.
     bool isTest() const { return results.empty() && !take && queue.starts_with(messaging::endpointPrefix); }
@@ -357,7 +357,8 @@ struct ChangeSchedule
 
 using QueueRequest = std::variant<TakeJobs, SettleJobs, ChangeQueue, PurgeQueue, ReviveJobs, ChangeJob,
                                   ChangeSchedule, ChangeJobs, ChangeFlow>;
-using QueueAnswer = std::variant<Error, TakenJobs, SettledJobs, QueueRule, JobCount, JobReport, Schedules, FlowReport>;
+using QueueAnswer =
+    std::variant<Error, TakenJobs, SettledJobs, QueueRule, JobCount, JobReport, Schedules, FlowReport>;
 
 inline const std::string& queueOf(const QueueRequest& request)
 {

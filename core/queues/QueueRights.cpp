@@ -17,7 +17,8 @@ bool mayFollowJobs(const messaging::Token& token, const QueueHead& queue)
 bool mayFollowJobs(const QueueState& queues, const std::string& queue, const messaging::TokenPtr& principal)
 {
     const QueueHead* head = queues.ledger().find(queue);
-    return !principal || (head != nullptr ? mayFollowJobs(*principal, *head) : mayFollowJobs(*principal, {queue}));
+    return !principal ||
+           (head != nullptr ? mayFollowJobs(*principal, *head) : mayFollowJobs(*principal, {queue}));
 }
 
 std::string whyNotReadJobs(const messaging::Token& token, const QueueRule& rule)

@@ -98,10 +98,12 @@ std::optional<Error> Screening::denial(const Requester& requester, std::span<con
 std::optional<Error> Screening::denial(const Requester& requester, LeaderRequest& request) const
 {
     const auto* show = std::get_if<queues::ShowQueues>(&request);
-    const messaging::TokenPtr principal =
-        (show != nullptr && !show->queue) || isAboutFlows(request) ? principalOf(requester.credential) : nullptr;
+    const messaging::TokenPtr principal = (show != nullptr && !show->queue) || isAboutFlows(request)
+                                              ? principalOf(requester.credential)
+                                              : nullptr;
     auto why = denial(requester, draftsIn(request));
-    const bool narrows = why && why->kind == Error::Kind::Forbidden && principal && (show == nullptr || principal->mayListSome());
+    const bool narrows = why && why->kind == Error::Kind::Forbidden && principal &&
+                         (show == nullptr || principal->mayListSome());
     return narrows ? std::nullopt : why;
 }
 

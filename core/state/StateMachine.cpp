@@ -317,8 +317,9 @@ Result<void> StateMachine::addMessages(const Batch& batch, const SessionState::E
         if (firsts[position] != position) {
             known = out.messages[firsts[position]].seq;
             yielded = out.messages[firsts[position]].yielded;
-        } else if (const Seq holder =
-                       known || message.job.empty() ? Seq() : queues_.holderOfName(message, position, batch.orders)) {
+        } else if (const Seq holder = known || message.job.empty()
+                                          ? Seq()
+                                          : queues_.holderOfName(message, position, batch.orders)) {
             known = holder;
             yielded = true;
         }
@@ -336,7 +337,8 @@ Result<void> StateMachine::addMessages(const Batch& batch, const SessionState::E
         state.kept.bytes += contentBytes(message);
         accounts_.added(message.recipient, state.lastSeq, contentBytes(message) + message.key.size());
         queues_.added(message, state.lastSeq);
-        if (!message.job.empty() && queues_.takeName(message, state.lastSeq, position, batch.orders, out.jobs))
+        if (!message.job.empty() &&
+            queues_.takeName(message, state.lastSeq, position, batch.orders, out.jobs))
             successors.push_back(position);
         if (const std::string* owner = effect != nullptr ? effect->retainerOf(position) : nullptr)
             sessions_.retain(message, state.lastSeq, *owner, *access_);

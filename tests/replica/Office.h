@@ -83,21 +83,13 @@ public:
     template <class Answer>
     std::optional<Answer> ask(const QueueRequest& request)
     {
-        auto decided = state_->dispatcher().serve({request}, time());
+        std::vector<QueueRequest> requests{request};
+        auto decided = state_->dispatcher().serve(requests, time());
         if (!decided)
             return std::nullopt;
         std::vector<messaging::Message> messages;
-        if (const auto* settle = std::get_if<SettleJobs>(&request)) {
-            for (std::size_t i = 0; decided->replies[0].when == When::Applied && i < settle->send.size();
-                 ++i) {
-                Draft draft = settle->send[i];
-                if (draft.job && settle->linking)
-                    draft.job->links = settle->linking->links.at(i);
-                messages.push_back(messageOf(std::move(draft), stamp(), {}));
-            }
-        }
-        for (Draft& tick : decided->messages)
-            messages.push_back(messageOf(std::move(tick), stamp(), {}));
+        for (Draft& draft : decided->takeMessages(requests))
+            messages.push_back(messageOf(std::move(draft), stamp(), {}));
         if (!decided->operations.empty() || !messages.empty())
             commit(messages, decided->operations);
         due = decided->due;
@@ -171,7 +163,10 @@ public:
 
     Instant now() const { return now_; }
     UnixTime stamp() const { return UnixTime(now_.time_since_epoch()) + ahead_; }
-    QueueTime time() const { return {now_, stamp(), true, stamp() - doubted_}; }
+    QueueTime time() const
+    {
+        return {now_, stamp(), true, stamp() - doubted_, true, release >= Release::V2_0};
+    }
 
     template <class Request>
     Request::Answer show(const Request& request)

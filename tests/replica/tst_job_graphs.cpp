@@ -26,7 +26,7 @@ class TestJobGraphs : public QObject
     }
     static SettleJobs graph(std::vector<Draft> drafts, const messaging::TokenPtr& principal = {})
     {
-        return {{}, {}, std::move(drafts), {}, principal, std::make_shared<Linking>()};
+        return {{}, {}, std::move(drafts), {}, principal};
     }
     /// Returns the refusal; empty: the graph is stored.
     static std::string store(Office& office, std::vector<Draft> drafts,

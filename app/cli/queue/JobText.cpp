@@ -22,13 +22,6 @@ QString cutForTable(const QString& text)
     return shortened(printable(text), payloadMax);
 }
 
-QString lastLineOf(const QString& reason)
-{
-    const QString whole = reason.trimmed();
-    const QString line = whole.section(u'\n', -1).trimmed().right(reasonMax);
-    return line == whole ? printable(line) : printable(line).prepend(cutMark);
-}
-
 QString timeOrNothing(const std::optional<double>& time)
 {
     return time ? localTime(*time) : QString();
@@ -85,6 +78,13 @@ QString otherOptions(const client::Message& message)
 }
 
 } // namespace
+
+QString lastLineOf(const QString& reason)
+{
+    const QString whole = reason.trimmed();
+    const QString line = whole.section(u'\n', -1).trimmed().right(reasonMax);
+    return line == whole ? printable(line) : printable(line).prepend(cutMark);
+}
 
 QString nameOfState(client::JobState state)
 {
@@ -180,6 +180,7 @@ QStringList jobInWords(const client::JobStatus& job)
     add("held", job.awaits.held
                     ? u"revive or rerun the predecessor if it is still stored; or run or cancel this job"_s
                     : QString());
+    add("flow", job.flow != 0 ? filled("dsmsg flow show --seq %1", job.flow) : QString());
     add("limit", groupLimitInWords(job.groupLimit));
     add("awaits", awaitsInWords(job.awaits));
     const auto addRelated = [&add](const char* name, const QList<client::RelatedJob>& jobs, bool more,

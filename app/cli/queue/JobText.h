@@ -10,6 +10,7 @@
 namespace dsmsg::cli {
 
 /// The answer to GET /queue/{name}/dead.
+QString lastLineOf(const QString& reason);
 QStringList deadInWords(const QList<client::Message>& messages);
 QString nameOfState(client::JobState state);
 /// A table of jobs, of which there is at least one.

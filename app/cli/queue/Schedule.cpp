@@ -118,9 +118,10 @@ int run(const CommandLine& line)
         return line.wrongUsage(u"the form is: dsmsg schedule list QUEUE"_s);
     if (!(sets || lists || shows || removes) || words.mid(0, 3).contains(QString()))
         return line.wrongAction();
-    for (const char* option : {"cron",     "timezone", "missed",  "value",    "from",    "ttl", "key",
-                               "priority", "group",    "header",  "every",    "overlap", "to",  "unique",
-                               "replace",  "attempts", "backoff", "max-time", "name",    "ref", "summary"})
+    for (const char* option :
+         {"cron",    "timezone", "missed", "value",   "from",    "ttl",        "key",      "priority",
+          "group",   "header",   "every",  "overlap", "to",      "unique",     "replace",  "attempts",
+          "backoff", "max-time", "name",   "ref",     "summary", "unique-for", "fail-fast"})
         if (!sets && line.isSet(option))
             return line.wrongUsage(filled("--%1 is for set", option));
     const auto options = line.clientOptions();

@@ -53,8 +53,11 @@ bool readJobOptions(const CommandLine& line, client::JobOptions& job)
     job.summary = line.text("summary");
     job.unique = line.text("unique");
     job.replace = line.isSet("replace");
-    if (job.unique.isEmpty() && (job.replace || line.isSet("unique"))) {
-        line.wrongUsage(u"--unique takes a NAME, and --replace needs it"_s);
+    job.uniqueFor =
+        line.choice("unique-for", "job") == "flow"_L1 ? client::UniqueFor::Flow : client::UniqueFor::Job;
+    job.failFast = line.isSet("fail-fast");
+    if (job.unique.isEmpty() && (job.replace || line.isSet("unique") || line.isSet("unique-for"))) {
+        line.wrongUsage(u"--unique takes a NAME, and --replace and --unique-for need it"_s);
         return false;
     }
     return readLimit(line, "attempts", job.attempts) && readBackoff(line, job.backoff) &&
@@ -63,6 +66,11 @@ bool readJobOptions(const CommandLine& line, client::JobOptions& job)
 
 bool readAfterOptions(const CommandLine& line, client::JobOptions& job)
 {
+    job.flow = line.text("flow");
+    if (line.isSet("flow") && job.flow.isEmpty()) {
+        line.wrongUsage(u"--flow takes the ID of a job"_s);
+        return false;
+    }
     job.after = line.texts("after");
     const QString choice = line.choice("after-failure", "hold");
     job.afterFailure = choice == "cancel"_L1 ? client::AfterFailure::Cancel

@@ -22,6 +22,9 @@ inline constexpr CommandLine::Option jobOptions[] = {
     {"summary", "TEXT", "a line that job lists show instead of the payload"},
     {"unique", "NAME", "deduplicate: store nothing while the queue has an open job with this unique NAME"},
     {"replace", "", "with --unique: store the new job, and cancel the waiting job with that NAME"},
+    {"unique-for", "WHAT", "with --unique: NAME is taken until the job has ended, or its whole flow (job)",
+     "job flow"},
+    {"fail-fast", "", "the first job of its flow that does not succeed cancels the others"},
     {"attempts", "N", "the job is dead after N failures; 0: never (the queue's setting)"},
     {"backoff", "DURATION[,DURATION...]", "retry delays after its failures (the queue's setting)"},
     {"max-time", "DURATION", "an attempt ends after this long; 0: no limit (the queue's setting)"},
@@ -33,6 +36,7 @@ inline constexpr CommandLine::Option afterOptions[] = {
      true},
     {"after-failure", "WHAT",
      "if an --after job ends without success, the job is held, cancelled or run (hold)", "hold cancel run"},
+    {"flow", "ID", "the job joins the flow of the job with this ID"},
 };
 /// These four complain and return false when an option is wrong.
 bool readJobOptions(const CommandLine& line, client::JobOptions& job);

@@ -126,6 +126,16 @@ struct GraphView
     bool isSound = true; ///< false: it has a cycle, or names an id that no message has
 };
 
+/// The jobs that one attempt returns.
+struct OutputView
+{
+    std::string queue;
+    Seq job;
+    std::uint64_t lease = 0;
+    std::vector<std::string> ids{};
+    std::set<std::string> heirs{}; ///< those without a group of their own
+};
+
 /// The logical contents of a node's ledger and schedules.
 struct LedgerView
 {
@@ -143,6 +153,7 @@ struct LedgerView
         std::map<Seq, Kept> jobs; ///< for each kept message
     };
     std::map<std::string, Queue> queues;
+    std::map<Seq, queues::Flow> flows;
 };
 
 /// The sums of a node's accounts, once it has counted all messages, and what its state holds.
@@ -211,6 +222,7 @@ public:
     virtual void onJobTaken(const ClusterView&, const queues::LeasedMessage&) {}
     /// Before the first try.
     virtual void onGraphSubmitted(const ClusterView&, const GraphView&) {}
+    virtual void onOutputSubmitted(const ClusterView&, const OutputView&) {}
     virtual void onGraphAnswered(const ClusterView&, const std::vector<replica::Accepted>&) {}
     virtual void onBatch(const ClusterView&, const BatchView&) {}
     /// A report on queues, from an answer to a client or from a node's own index.

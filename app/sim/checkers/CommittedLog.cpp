@@ -70,6 +70,7 @@ void CommittedLog::add(const NodeView& node, const raft::EntryPtr& entry)
     auto batch = messaging::readBatch(entries_.back().effect->data);
     if (!batch)
         return fail("the committed entry ", entry->index, " cannot be decoded: ", batch.error().text);
+    queues_.beginFlows(*batch, entry->index);
     std::map<std::string, Seq> yielded;
     std::map<Seq, Seq> stored; // the seq of each stored message, by its position in the entry
     for (const std::string_view encoded : batch->messages) {
@@ -77,12 +78,13 @@ void CommittedLog::add(const NodeView& node, const raft::EntryPtr& entry)
         if (!message)
             return fail("a message of entry ", entry->index, " cannot be decoded: ", message.error().text);
         const Seq next = lastSeq_.next();
-        seqs.push_back(place(message->toMessage(), *batch, entry->index, yielded));
+        seqs.push_back(place(message->toMessage(), seqs.size(), *batch, entry->index, yielded));
         if (seqs.back() == next)
             stored[Seq(seqs.size())] = next;
     }
     for (const auto& [position, seq] : stored)
         link(seq, entry->index, yielded);
+    queues_.joinFlows(*batch, stored, entry->index);
     for (messaging::Order& order : batch->orders) {
         if (const auto* offer = std::get_if<messaging::JobOffer>(&order))
             order = leasesOf(*offer, stored);
@@ -91,14 +93,14 @@ void CommittedLog::add(const NodeView& node, const raft::EntryPtr& entry)
     forget(*messaging::readBatch(entry->data));
 }
 
-Seq CommittedLog::place(messaging::Message message, const messaging::Batch& batch, LogIndex index,
-                        std::map<std::string, Seq>& yielded)
+Seq CommittedLog::place(messaging::Message message, std::size_t position, const messaging::Batch& batch,
+                        LogIndex index, std::map<std::string, Seq>& yielded)
 {
     if (const Placed* known = find(message.msgId); known != nullptr && !known->forgotten)
         return known->seq;
     if (const auto repeated = yielded.find(message.msgId); repeated != yielded.end())
         return repeated->second;
-    if (const Seq holder = queues_.holderOfName(message, batch, index)) {
+    if (const Seq holder = queues_.holderOfName(message, position, batch, index)) {
         yields_[message.msgId].insert(holder);
         return yielded[message.msgId] = holder;
     }
@@ -116,7 +118,10 @@ void CommittedLog::link(Seq seq, LogIndex index, const std::map<std::string, Seq
     std::vector<Seq> predecessors;
     for (const std::string& id : message.job->after) {
         const Placed* known = find(id);
-        predecessors.push_back(yielded.contains(id) ? yielded.at(id) : known != nullptr ? known->seq : Seq());
+        predecessors.push_back(yielded.contains(id)   ? yielded.at(id)
+                               : known != nullptr     ? known->seq
+                               : yields_.contains(id) ? *yields_.at(id).begin()
+                                                      : Seq());
     }
     queues_.link(seq, predecessors, index);
 }

@@ -62,7 +62,7 @@ public:
 private:
     void add(const NodeView& node, const raft::EntryPtr& entry);
     /// `yielded`: the ids of this entry that were not stored, because an open job has their unique name.
-    Seq place(messaging::Message message, const messaging::Batch& batch, LogIndex index,
+    Seq place(messaging::Message message, std::size_t position, const messaging::Batch& batch, LogIndex index,
               std::map<std::string, Seq>& yielded);
     /// Finds the predecessors of a new job by their ids.
     void link(Seq seq, LogIndex index, const std::map<std::string, Seq>& yielded);

@@ -36,11 +36,25 @@ void GraphModel::remove(Seq seq, LogIndex index)
     }
 }
 
-bool GraphModel::runRegardless(Seq job, UnixTime now)
+void GraphModel::reopen(Seq predecessor, LogIndex index)
+{
+    const auto found = predecessors_.find(predecessor);
+    if (found == predecessors_.end() || found->second.state() != LinkState::Done)
+        return;
+    found->second.states[index] = LinkState::Open;
+    follow(predecessor, LinkState::Open, index);
+}
+
+bool GraphModel::runRegardless(Seq job, UnixTime now, bool forgives)
 {
     if (!waitOf(job).isHeld)
         return false;
-    successors_[job].policy = "run";
+    for (const auto& [predecessor, state] : successors_[job].told) {
+        if (state > LinkState::Done)
+            successors_[job].forgiven.insert(predecessor);
+    }
+    if (!forgives)
+        successors_[job].policy = "run";
     successors_[job].freed = now;
     return true;
 }
@@ -54,9 +68,12 @@ std::optional<GraphModel::Told> GraphModel::tellNext(UnixTime now)
         const bool awaited = waitOf(seq).awaits();
         if (std::exchange(job.told[predecessor], state) == state)
             continue;
+        if (state <= LinkState::Done)
+            job.forgiven.erase(predecessor);
         if (awaited && !waitOf(seq).awaits())
             job.freed = now;
-        return Told{seq, job.policy == "cancel" && state != LinkState::Open && state != LinkState::Done};
+        return Told{seq,
+                    job.policy == "cancel" && state > LinkState::Done && !job.forgiven.contains(predecessor)};
     }
     return std::nullopt;
 }
@@ -70,7 +87,8 @@ ModelWait GraphModel::waitOf(Seq job) const
     for (const auto& [predecessor, state] : found->second.told) {
         if (state == LinkState::Open)
             ++wait.open;
-        else if (state != LinkState::Done && found->second.policy != "run")
+        else if (state != LinkState::Done && found->second.policy != "run" &&
+                 !found->second.forgiven.contains(predecessor))
             wait.isHeld = true;
     }
     return wait;

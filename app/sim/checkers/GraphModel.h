@@ -36,8 +36,11 @@ public:
     /// Ignores a job that is no predecessor, or that was done or removed.
     void follow(Seq predecessor, LinkState state, LogIndex index);
     void remove(Seq seq, LogIndex index);
-    /// Lets a held job go on. False: it is not held.
-    bool runRegardless(Seq job, UnixTime now);
+    /// A predecessor that was done runs again.
+    void reopen(Seq predecessor, LogIndex index);
+    /// Lets a held job go on: despite the failures so far if it `forgives`, or else despite all. False: it is
+    /// not held.
+    bool runRegardless(Seq job, UnixTime now, bool forgives);
 
     struct Told
     {
@@ -63,6 +66,7 @@ private:
         std::string policy;
         std::vector<Seq> after;
         std::map<Seq, LinkState> told;
+        std::set<Seq> forgiven;
         UnixTime freed{};
     };
     struct Predecessor

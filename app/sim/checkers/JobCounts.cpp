@@ -55,7 +55,8 @@ std::string numbersOf(const queues::QueueSummary& summary)
                 numbersOf(summary.totals));
 }
 
-bool fitsReport(const ModelQueue& queue, const queues::JobReport& report)
+/// `mayBeStopping`: by its flow, which its record does not say.
+bool fitsReport(const ModelQueue& queue, const queues::JobReport& report, bool mayBeStopping)
 {
     const ModelJob* job = queue.find(report.message->seq);
     if (const Seq seq = report.message->seq; job == nullptr)
@@ -69,6 +70,7 @@ bool fitsReport(const ModelQueue& queue, const queues::JobReport& report)
     record.ahead = report.job.ahead;
     record.once = report.job.once;
     record.regardless = report.job.regardless;
+    record.stopping = record.stopping || (mayBeStopping && report.job.stopping);
     return report.status < JobStatus::Cancelled && report.job == record &&
            report.awaited.open == job->wait.open &&
            report.awaited.whyHeld.empty() != (job->awaits() && job->wait.isHeld) &&
@@ -129,7 +131,8 @@ void JobCounts::onJobReport(const ClusterView&, const queues::JobReport& report)
         messaging::JobHistory expected = model().history(report.message->seq, state->first);
         if (report.status != JobStatus::Done)
             expected.result.clear();
-        if (fitsReport(state->second, report) && report.history == expected)
+        if (fitsReport(state->second, report, model().flows().wasEverStopped(report.message->seq)) &&
+            report.history == expected)
             return;
     }
     fail("seq ", report.message->seq, " of ", name, " is shown with the status ",

@@ -7,8 +7,11 @@ namespace dsmsg::sim {
 
 void JobLimits::onCommand(const raft::Entry& entry, const messaging::Batch& batch)
 {
-    // A rate counts the leases since it was set.
+    returning_.clear();
     for (const messaging::Order& order : batch.orders) {
+        if (const auto* step = std::get_if<messaging::OutputStep>(&order))
+            returning_.insert(step->job);
+        // A rate counts the leases since it was set.
         const auto* set = std::get_if<messaging::SetQueue>(&order);
         if (set == nullptr || !set->rule)
             continue;
@@ -54,10 +57,15 @@ void JobLimits::checkTimes(const Step& step)
 {
     for (const messaging::Job& job : step.change.jobs) {
         const ModelJob* before = step.before.find(job.seq);
-        if (job.state != messaging::JobState::Leased || before == nullptr || job.stopping)
+        if (job.state != messaging::JobState::Leased || before == nullptr || job.stopping ||
+            returning_.contains(job.seq))
             continue;
         const Duration most = before->setting(&messaging::JobOptions::maxTime, step.before.rule.maxTime);
-        if (most == Duration::zero())
+        // A job that keeps others from running has its lease for as long as its handler runs.
+        const std::string& group = before->message->group;
+        const bool holdsPlace = !before->message->key.empty() || step.before.rule.concurrency != 0 ||
+                                (!group.empty() && step.before.ruleOf(group).concurrency != 0);
+        if (most == Duration::zero() || holdsPlace || !batchOf(step.entry).exact.contains(step.change.queue))
             continue;
         const bool extends = before->is(messaging::JobState::Leased);
         const Duration used = extends ? batchOf(step.entry).stamp - before->record->at : Duration::zero();

@@ -21,6 +21,7 @@ private:
     void checkTimes(const Step& step);
 
     std::map<std::string, std::vector<UnixTime>> starts_; ///< of leases, within the period of the rate
+    std::set<Seq> returning_; ///< the jobs of which this entry stages an output, which keeps their leases
 };
 
 } // namespace dsmsg::sim

@@ -39,6 +39,9 @@ void recordJob(ModelQueue& queue, const messaging::Job& next, queues::JobTotals&
     ModelJob& job = found->second;
     if (next.state == JobState::Cancelled) {
         queue.failed.erase(next.seq);
+        queue.replaced.erase(next.seq);
+        if (next.resent || next.successor())
+            queue.replaced.insert(next.seq);
         if (next.failed) {
             queue.failed.insert(next.seq);
             ++queue.ends[job.name()].second;
@@ -206,10 +209,12 @@ void JobModel::forget(const std::string& name, LogIndex index)
         queue.purgedThrough = former.purgedThrough;
         queue.purged = former.purged;
         queue.failed = former.failed;
+        queue.replaced = former.replaced;
         queue.cancelled = {former.cancelled.begin(), former.cancelled.upper_bound(former.position)};
     }
     queue.groups.dropExceptions();
     purgePredecessors(name, lastSeq(), index);
+    purgeMembers(name, lastSeq(), index);
     for (Seq seq = queue.position.next(); seq <= lastSeq(); ++seq) {
         if (message(seq).recipient == name && !removed_.contains(seq))
             addJob(queue, seq);
@@ -232,7 +237,8 @@ void JobModel::dropPosition(const std::string& name, LogIndex index)
 
 void JobModel::remove(Seq seq, LogIndex index)
 {
-    removed_.try_emplace(seq, index);
+    if (removed_.try_emplace(seq, index).second)
+        flows_.remove(seq, index);
     graph_.remove(seq, index);
     ModelQueue& queue = edit(message(seq).recipient, index);
     const bool wasOpen = queue.open.erase(seq) > 0;
@@ -249,37 +255,55 @@ std::vector<ModelJob> JobModel::namesakes(const messaging::Message& message, Log
     std::erase_if(names_[uniqueNameOf(message)], [&](Seq seq) {
         const ModelJob* job = at(message.recipient, index).find(seq);
         if (job == nullptr || job->is(JobState::Dead))
-            return true;
+            return !flowThatKeepsName(seq, index);
         jobs.push_back(*job);
         return false;
     });
     return jobs;
 }
 
-Seq JobModel::holderOfName(const messaging::Message& message, const messaging::Batch& batch, LogIndex index)
+Seq JobModel::holderOfName(const messaging::Message& message, std::size_t position,
+                           const messaging::Batch& batch, LogIndex index)
 {
     std::set<Seq> settled;
+    Seq joined;
     for (const messaging::Order& order : batch.orders) {
         if (const auto* jobs = std::get_if<messaging::JobChange>(&order))
             settled.insert(jobs->settled.begin(), jobs->settled.end());
+        if (const auto* flow = std::get_if<messaging::FlowChange>(&order);
+            flow != nullptr && flow->has(position))
+            joined = flowNamedBy(flow->job, index);
     }
+    std::set<Seq> holders;
     for (const ModelJob& job : namesakes(message, index)) {
         const UnixTime next = std::max(batch.stamp, job.record ? job.record->at : batch.stamp);
         const bool willRun = job.is(JobState::Leased)
                                  ? !job.isStopping() && !settled.contains(job.seq)
                                  : !job.message->ttl || next - job.message->receiveTs < *job.message->ttl;
-        if (willRun && !message.job->replace)
-            return job.seq;
+        if (willRun)
+            holders.insert(job.seq);
     }
-    return {};
+    for (const Seq seq : names_[uniqueNameOf(message)]) {
+        if (const Seq flow = flowThatKeepsName(seq, index); flow && flow != joined)
+            holders.insert(seq);
+    }
+    return holders.empty() || message.job->replace ? Seq() : *holders.begin();
 }
 
-void JobModel::cancel(Seq seq, LogIndex index, LogIndex from)
+void JobModel::listName(Seq seq)
+{
+    if (isNamed(message(seq)))
+        names_[uniqueNameOf(message(seq))].insert(seq);
+}
+
+void JobModel::cancel(Seq seq, LogIndex index, LogIndex from, bool isReplaced)
 {
     cancelledAt_[seq] = from;
     ModelQueue& queue = create(message(seq).recipient, index);
-    recordJob(queue, {.seq = seq, .state = JobState::Cancelled, .note = {}}, queue.totals);
+    recordJob(queue, {.seq = seq, .state = JobState::Cancelled, .take = isReplaced ? 1U : 0U, .note = {}},
+              queue.totals);
     graph_.follow(seq, stateOf(seq, index), index);
+    followInFlow(seq, index);
 }
 
 void JobModel::add(messaging::Message message, LogIndex index)
@@ -287,10 +311,9 @@ void JobModel::add(messaging::Message message, LogIndex index)
     const messaging::Message& added = messages_.emplace_back(std::move(message));
     for (const ModelJob& job : namesakes(added, index)) {
         if (added.job->replace && job.is(JobState::Waiting))
-            cancel(job.seq, index, index);
+            cancel(job.seq, index, index, true);
     }
-    if (isNamed(added))
-        names_[uniqueNameOf(added)].insert(lastSeq());
+    listName(lastSeq());
     addJob(edit(added.recipient, index), lastSeq());
 }
 
@@ -319,6 +342,8 @@ void JobModel::change(const messaging::JobChange& change, const messaging::Batch
             continue;
         addJob(queue, seq);
         queue.open[seq].isRerun = true;
+        if (batch.rules.followsReruns)
+            graph_.reopen(seq, index);
         queue.cancelled.erase(seq);
         queue.purged.erase(seq);
         editHistory(seq, index).progress.clear();
@@ -344,9 +369,15 @@ void JobModel::change(const messaging::JobChange& change, const messaging::Batch
     if (batch.rules.keepsPurges)
         notePurges(queue, change);
     changeJobs(queue, change);
-    followInGraph(change, batch.stamp, index);
+    followInGraph(change, batch, index);
+    if (change.anew)
+        purgeMembers(change.queue, change.through, index);
+    for (const std::vector<Seq>* seqs : {&change.settled, &change.dropped})
+        std::ranges::for_each(*seqs, [&](Seq seq) { followInFlow(seq, index); });
+    for (const messaging::Job& job : change.jobs)
+        followInFlow(job.seq, index);
     for (const Seq seq : replaced)
-        cancel(seq, index, index.next());
+        cancel(seq, index, index.next(), true);
 }
 
 void JobModel::applyOrders(const messaging::Batch& batch, LogIndex index)
@@ -371,8 +402,11 @@ void JobModel::applyOrders(const messaging::Batch& batch, LogIndex index)
                 for (Seq seq = range.first; seq < range.end() && seq <= lastSeq(); ++seq)
                     remove(seq, index);
             }
+        } else {
+            changeFlow(order, index);
         }
     }
+    stopFlows(index);
     tellSuccessors(batch.stamp, index);
 }
 

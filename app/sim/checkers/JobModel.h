@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "app/sim/checkers/FlowModel.h"
 #include "app/sim/checkers/GraphModel.h"
 #include "app/sim/checkers/GroupModel.h"
 #include "core/messaging/Command.h"
@@ -63,6 +64,7 @@ struct ModelQueue
     std::map<Seq, ModelJob> open;
     std::set<Seq> cancelled; ///< or failed
     std::set<Seq> failed;    ///< says which, for a job in `cancelled`
+    std::set<Seq> replaced;  ///< likewise; by its unique name, or resent
     /// For each name, how many jobs are done, and how many have failed.
     std::map<std::string, std::pair<std::uint64_t, std::uint64_t>> ends;
     std::map<std::string, messaging::Schedule> schedules;
@@ -87,7 +89,12 @@ public:
     using History = std::map<LogIndex, ModelQueue>; ///< a queue after each entry that changed it
 
     /// The open job whose unique name keeps the message from being stored; 0: none.
-    Seq holderOfName(const messaging::Message& message, const messaging::Batch& batch, LogIndex index);
+    Seq holderOfName(const messaging::Message& message, std::size_t position, const messaging::Batch& batch,
+                     LogIndex index);
+    /// Begins an entry.
+    void beginFlows(const messaging::Batch& batch, LogIndex index);
+    /// After link(). `stored`: the seq of each stored message, by its position from 1 on.
+    void joinFlows(const messaging::Batch& batch, const std::map<Seq, Seq>& stored, LogIndex index);
     /// Gives the message the next seq.
     void add(messaging::Message message, LogIndex index);
     /// Makes a job wait, after all messages of its entry are added.
@@ -109,6 +116,7 @@ public:
     const messaging::JobHistory& history(Seq seq, LogIndex index) const;
 
     const GraphModel& graph() const { return graph_; }
+    const FlowModel& flows() const { return flows_; }
     /// A successor that has been open from its entry up to `index`; 0: there is none.
     Seq successorThatNeeds(Seq predecessor, LogIndex index) const;
     /// How many jobs the end of a predecessor has cancelled.
@@ -119,7 +127,8 @@ private:
     /// The jobs with the unique name of the message that wait or run.
     std::vector<ModelJob> namesakes(const messaging::Message& message, LogIndex index);
     /// `from`: see cancelledAt().
-    void cancel(Seq seq, LogIndex index, LogIndex from);
+    void cancel(Seq seq, LogIndex index, LogIndex from, bool isReplaced);
+    void listName(Seq seq);
     ModelQueue& edit(const std::string& queue, LogIndex index);
     ModelQueue& create(const std::string& queue, LogIndex index);
     void change(const messaging::JobChange& change, const messaging::Batch& batch, LogIndex index);
@@ -135,8 +144,21 @@ private:
     /// Copies what the graph says of the job into its queue.
     void showWait(Seq seq, LogIndex index);
     void purgePredecessors(const std::string& queue, Seq through, LogIndex index);
-    void followInGraph(const messaging::JobChange& change, UnixTime stamp, LogIndex index);
+    void followInGraph(const messaging::JobChange& change, const messaging::Batch& batch, LogIndex index);
     void tellSuccessors(UnixTime stamp, LogIndex index);
+
+    // --- JobModelFlows.cpp ---
+
+    queues::MemberState memberStateOf(Seq seq, LogIndex index) const;
+    Seq flowNamedBy(Seq seq, LogIndex index) const;
+    /// The job's flow, if that holds the job's unique name; else 0.
+    Seq flowThatKeepsName(Seq seq, LogIndex index) const;
+    void addToFlow(Seq flow, Seq seq, LogIndex index);
+    void followInFlow(Seq seq, LogIndex index);
+    void changeFlow(const messaging::Order& order, LogIndex index);
+    void purgeMembers(const std::string& queue, Seq through, LogIndex index);
+    /// Cancels the jobs of the stopped flows.
+    void stopFlows(LogIndex index);
 
     std::map<std::string, History> queues_;
     std::deque<messaging::Message> messages_; ///< by seq
@@ -147,6 +169,10 @@ private:
     std::map<Seq, LogIndex> cancelledAt_;
     std::map<Seq, std::map<LogIndex, messaging::JobHistory>> histories_;
     GraphModel graph_;
+    FlowModel flows_;
+    std::set<Seq> purgedMembers_; ///< by this entry
+    /// By job, the flow of each committed output, and its parts that are not stored yet.
+    std::map<Seq, std::pair<Seq, std::uint64_t>> outputs_;
     std::uint64_t cancelledSuccessors_ = 0;
 };
 

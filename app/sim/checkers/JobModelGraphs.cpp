@@ -51,6 +51,14 @@ void JobModel::showWait(Seq seq, LogIndex index)
 {
     if (const std::string& queue = message(seq).recipient; at(queue, index).open.contains(seq))
         edit(queue, index).open[seq].follow(graph_.waitOf(seq));
+    const ModelWait wait = graph_.waitOf(seq);
+    if (const Seq flow = flows_.flowOf(seq);
+        flow && flows_.at(flow, index).jobs.at(seq) < queues::MemberState::Leased)
+        flows_.follow(seq,
+                      wait.isHeld     ? queues::MemberState::Held
+                      : wait.awaits() ? queues::MemberState::Awaiting
+                                      : queues::MemberState::Waiting,
+                      index);
 }
 
 void JobModel::purgePredecessors(const std::string& queue, Seq through, LogIndex index)
@@ -61,7 +69,8 @@ void JobModel::purgePredecessors(const std::string& queue, Seq through, LogIndex
     }
 }
 
-void JobModel::followInGraph(const messaging::JobChange& change, UnixTime stamp, LogIndex index)
+void JobModel::followInGraph(const messaging::JobChange& change, const messaging::Batch& batch,
+                             LogIndex index)
 {
     const ModelQueue& queue = at(change.queue, index);
     if (change.anew)
@@ -76,7 +85,9 @@ void JobModel::followInGraph(const messaging::JobChange& change, UnixTime stamp,
     for (const messaging::Job& job : change.jobs) {
         if (queue.open.contains(job.seq) || queue.cancelled.contains(job.seq))
             graph_.follow(job.seq, stateOf(job.seq, index), index);
-        if (job.regardless && graph_.runRegardless(job.seq, stamp))
+        const bool forgives = batch.rules.followsReruns;
+        if (job.regardless && (!forgives || job.state == JobState::Waiting) &&
+            graph_.runRegardless(job.seq, batch.stamp, forgives))
             showWait(job.seq, index);
     }
 }
@@ -89,7 +100,7 @@ void JobModel::tellSuccessors(UnixTime stamp, LogIndex index)
         const ModelJob* job = queue.find(told->job);
         if (!told->cancels || !queue.exists || job == nullptr || !job->is(JobState::Waiting))
             continue;
-        cancel(told->job, index, index.next());
+        cancel(told->job, index, index.next(), false);
         ++cancelledSuccessors_;
     }
 }

@@ -143,7 +143,8 @@ void Jobs::onChange(const ClusterView& cluster, const Step& step)
         if (before == nullptr || !before->is(JobState::Leased) || job.state == JobState::Leased)
             continue;
         if (job.lease != before->record->lease ||
-            (job.state == JobState::Cancelled && !before->isStopping() && !job.note.starts_with("no luck")))
+            (job.state == JobState::Cancelled && !before->isStopping() &&
+             !model().flows().wasEverStopped(job.seq) && !job.note.starts_with("no luck")))
             fail("entry ", step.entry.index, " takes seq ", job.seq, " of ", queue, " from its worker");
         if (!job.note.starts_with("its lease ended"))
             continue;

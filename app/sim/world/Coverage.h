@@ -206,6 +206,10 @@ namespace dsmsg::sim {
     X(GraphHeld, "graph: a held job shown")                                                                  \
     X(GraphRunRegardless, "graph: a held job run by an operator")                                            \
     X(GraphCancelled, "graph: a job cancelled by the end of a predecessor")                                  \
+    X(FlowCancelled, "flow: cancelled")                                                                      \
+    X(FlowRetried, "flow: retried")                                                                          \
+    X(FlowFailedFast, "flow: failed fast")                                                                   \
+    X(FlowOutputStaged, "flow: an output stored in parts")                                                   \
     X(GroupChanged, "group: exception changed")                                                              \
     X(GroupPutOff, "group: put off by a worker")                                                             \
     X(GroupAtConcurrency, "group: concurrency reached")                                                      \

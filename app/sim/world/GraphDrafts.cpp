@@ -86,6 +86,18 @@ std::vector<replica::Draft> drawGraph(Random& random, const std::string& name,
     return graph;
 }
 
+void drawFlowOptions(Random& random, replica::Draft& first, std::span<const std::string> earlier)
+{
+    messaging::JobOptions job = first.job ? *first.job : messaging::JobOptions();
+    job.failFast = random.chance(1, 3);
+    if (job.yields() && random.chance(1, 2))
+        job.uniqueFor = "flow";
+    if (!earlier.empty() && random.chance(1, 8))
+        job.flow = earlier[random.below(earlier.size())];
+    if (job != messaging::JobOptions())
+        first.job = std::move(job);
+}
+
 GraphView viewOf(std::span<const replica::Draft> graph)
 {
     GraphView view;

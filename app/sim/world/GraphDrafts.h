@@ -11,6 +11,8 @@ namespace dsmsg::sim {
 /// The ids begin with `name`. Some jobs also wait for one of the `earlier` ids.
 std::vector<replica::Draft> drawGraph(Random& random, const std::string& name,
                                       std::span<const std::string> earlier);
+/// Now and then makes the flow of this job unique or fail fast, or has it join that of an `earlier` job.
+void drawFlowOptions(Random& random, replica::Draft& first, std::span<const std::string> earlier);
 GraphView viewOf(std::span<const replica::Draft> graph);
 
 } // namespace dsmsg::sim

@@ -36,6 +36,8 @@ void GraphSender::sendOne()
         first.job =
             messaging::JobOptions{.unique = text("name", random_.below(3)), .replace = random_.chance(1, 2)};
     }
+    if (lab_.allRun(Release::V2_0))
+        drawFlowOptions(random_, request.drafts.front(), earlier_);
     const GraphView view = viewOf(request.drafts);
     lab_.judge.graphSubmitted(view);
     caller_.ask(request, 3, [this, view](const replica::SentGraph& graph) {
@@ -49,13 +51,22 @@ void GraphSender::sendOne()
     });
 }
 
-/// Its first and its last job wait for each other, or one of them for an id that no message has.
+/// Its first and its last job wait for each other, also by way of a unique name, or one of them for an id
+/// that no message has.
 void GraphSender::sendUnsound(replica::SendGraph request)
 {
     replica::Draft& first = request.drafts.front();
     replica::Draft& last = request.drafts.back();
     first.job = messaging::JobOptions{.after = {last.msgId}};
     last.job = messaging::JobOptions{.after = {random_.chance(1, 2) ? first.msgId : "unknown"}};
+    if (request.drafts.size() > 2 && random_.chance(1, 2)) {
+        replica::Draft& alias = request.drafts[1];
+        alias.recipient = first.recipient;
+        alias.key = "another key";
+        alias.job = messaging::JobOptions{.unique = first.msgId};
+        first.job->unique = first.msgId;
+        last.job->after = {alias.msgId};
+    }
     GraphView view = viewOf(request.drafts);
     view.isSound = false;
     lab_.judge.graphSubmitted(view);

@@ -78,6 +78,8 @@ SettleJobs JobWorker::action(const std::string& queue, const TakenJobs& taken)
     if (random_.chance(1, 3))
         settle.take = nextTake(queue);
     const bool sends = random_.chance(2, 3);
+    const bool returnsJobs =
+        options_.graphs && !finishing_ && taken.release >= Release::V2_0 && random_.chance(1, 3);
     for (const queues::LeasedMessage& message : taken.messages) {
         queues::JobResult& result = settle.results.emplace_back();
         result.lease = message.lease;
@@ -96,6 +98,12 @@ SettleJobs JobWorker::action(const std::string& queue, const TakenJobs& taken)
                 draft.payload = "1";
                 if (options_.edges && !finishing_ && random_.chance(1, 12))
                     drawEdgeTimes(draft, random_);
+                result.sends = returnsJobs ? 1 : 0;
+            }
+            if (returnsJobs && random_.chance(1, 3)) {
+                const std::vector<replica::Draft> output = drawOutput(queue, message);
+                settle.send.insert(settle.send.end(), output.begin(), output.end());
+                result.sends += static_cast<std::uint32_t>(output.size());
             }
             continue;
         }
@@ -104,6 +112,8 @@ SettleJobs JobWorker::action(const std::string& queue, const TakenJobs& taken)
         constexpr std::array ends{SettleAction::Fail, SettleAction::Cancel, SettleAction::Resent};
         result.action =
             random_.chance(1, 5) ? ends[random_.below(ends.size())] : actions[random_.below(actions.size())];
+        if (result.action == SettleAction::Extend && taken.release >= Release::V2_0 && random_.chance(1, 3))
+            result.action = SettleAction::Stopping;
         result.once = result.action == SettleAction::Extend && random_.chance(1, 3);
         if (result.action != SettleAction::Dead)
             result.after = milliseconds(random_.between(100, 1000));
@@ -115,9 +125,56 @@ SettleJobs JobWorker::action(const std::string& queue, const TakenJobs& taken)
         if (random_.chance(1, 20))
             result.lease.number += random_.below(3);
     }
-    if (options_.graphs && !finishing_ && taken.release >= Release::V1_2 && random_.chance(1, 10))
+    if (options_.graphs && !finishing_ && !returnsJobs && taken.release >= Release::V1_2 &&
+        random_.chance(1, 10))
         addGraph(settle, taken);
     return settle;
+}
+
+std::vector<replica::Draft> JobWorker::drawOutput(const std::string& queue, const queues::LeasedMessage& job)
+{
+    std::vector<replica::Draft> output = drawGraph(random_, text('o', options_.number, '-', ++asked_), {});
+    if (replica::Draft& first = output.front(); !first.hasPredecessors() && random_.chance(1, 5)) {
+        first.key.clear();
+        first.job =
+            messaging::JobOptions{.unique = text("name", random_.below(3)), .replace = random_.chance(1, 2)};
+    }
+    drawFlowOptions(random_, output.front(), {});
+    OutputView view{queue, job.lease.seq, job.lease.number};
+    for (replica::Draft& draft : output) {
+        if (!draft.job) // so it is a job even if its queue has just been removed
+            draft.job = messaging::JobOptions{.name = "child"};
+        view.ids.push_back(draft.msgId);
+        if (draft.group.empty())
+            view.heirs.insert(draft.msgId);
+    }
+    lab_.judge.outputSubmitted(view);
+    return output;
+}
+
+void JobWorker::returnInParts(const std::string& queue, const queues::LeasedMessage& job)
+{
+    SettleJobs settle{queue, {{job.lease, SettleAction::Done, {}, {}}}, drawOutput(queue, job)};
+    lab_.judge.jobDone(queue, job.lease.seq, job.lease.number, {});
+    for (replica::Draft& draft : settle.send)
+        draft.ttl.reset(); // a successor in a later part would find no predecessor
+    if (auto parts = queues::cutOutput(std::move(settle), 1 + random_.below(2)))
+        tellParts(std::move(*parts), 0);
+}
+
+void JobWorker::tellParts(queues::OutputParts parts, std::size_t next)
+{
+    const SettleJobs part = parts[next];
+    caller_.ask(part, 4, [this, parts = std::move(parts), next](const queues::SettledJobs& told) {
+        if (!told.results.front().lost.empty() || random_.chance(1, 20))
+            return;
+        if (random_.chance(1, 10)) // the whole request is repeated
+            tellParts(parts, 0);
+        else if (next + 1 < parts.size())
+            tellParts(parts, next + 1);
+        else
+            lab_.coverage.seen(Kind::FlowOutputStaged);
+    });
 }
 
 void JobWorker::addGraph(SettleJobs& settle, const TakenJobs& taken)
@@ -151,8 +208,14 @@ void JobWorker::work(const std::string& queue, const TakenJobs& taken)
     if (taken.messages.empty() || (!finishing_ && random_.chance(1, 10)))
         return; // the worker dies
     const std::int64_t most = random_.chance(1, 6) && !finishing_ ? 4000000 : 100000;
-    lab_.events.after(Duration(random_.between(0, most)),
-                      [this, queue, taken] { tell(action(queue, taken), 4, caller_.abandoned()); });
+    lab_.events.after(Duration(random_.between(0, most)), [this, queue, taken = taken]() mutable {
+        if (options_.graphs && !finishing_ && taken.release >= Release::V2_0 && random_.chance(1, 8)) {
+            returnInParts(queue, taken.messages.back());
+            taken.messages.pop_back();
+        }
+        if (!taken.messages.empty())
+            tell(action(queue, taken), 4, caller_.abandoned());
+    });
 }
 
 void JobWorker::tell(const SettleJobs& settle, int repeats, std::uint64_t abandoned)

@@ -3,12 +3,13 @@
 // A realistic queue worker: it takes messages, works, and settles them, mostly with a follow-up message. It
 // repeats unanswered requests. It may die during its work, or be so slow that another worker has its messages
 // by then. It returns some messages, fails others, and now and then settles a lease that it never had. It
-// may send a graph of jobs with its results, and put off the group of a job.
+// may return other jobs at each attempt, whole or in parts, and put off the group of a job.
 #pragma once
 
 #include <string>
 
 #include "app/sim/world/QueueCaller.h"
+#include "core/queues/OutputParts.h"
 
 namespace dsmsg::sim {
 
@@ -45,6 +46,11 @@ private:
     /// `abandoned`: QueueCaller::abandoned() before the first try.
     void tell(const queues::SettleJobs& settle, int repeats, std::uint64_t abandoned);
     queues::SettleJobs action(const std::string& queue, const queues::TakenJobs& taken);
+    /// Draws the jobs that this attempt returns.
+    std::vector<replica::Draft> drawOutput(const std::string& queue, const queues::LeasedMessage& job);
+    /// Settles the job with an output in parts. Now and then it dies between two.
+    void returnInParts(const std::string& queue, const queues::LeasedMessage& job);
+    void tellParts(queues::OutputParts parts, std::size_t next);
     /// Adds a graph, whose jobs may wait for those that are being settled.
     void addGraph(queues::SettleJobs& settle, const queues::TakenJobs& taken);
 

@@ -70,6 +70,9 @@ Judge::Judge(const ClusterView& cluster)
     checkers_.push_back(std::make_unique<JobAttempts>(*committed_));
     checkers_.push_back(std::make_unique<JobLimits>(*committed_));
     checkers_.push_back(std::make_unique<JobGraphs>(*committed_));
+    auto flows = std::make_unique<JobFlows>(*committed_);
+    flows_ = flows.get();
+    checkers_.push_back(std::move(flows));
     auto groups = std::make_unique<JobGroups>(*committed_);
     groups_ = groups.get();
     checkers_.push_back(std::move(groups));

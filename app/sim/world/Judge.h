@@ -10,6 +10,7 @@
 #include "app/sim/checkers/Checker.h"
 #include "app/sim/checkers/CommittedLog.h"
 #include "app/sim/checkers/Foresight.h"
+#include "app/sim/checkers/JobFlows.h"
 #include "app/sim/checkers/JobGroups.h"
 #include "app/sim/checkers/Jobs.h"
 #include "app/sim/checkers/Removals.h"
@@ -53,6 +54,7 @@ public:
     void leaseTold(const LeaseTold& lease) { each(&Checker::onLeaseTold, lease); }
     void jobTaken(const queues::LeasedMessage& job) { each(&Checker::onJobTaken, job); }
     void graphSubmitted(const GraphView& graph) { each(&Checker::onGraphSubmitted, graph); }
+    void outputSubmitted(const OutputView& output) { each(&Checker::onOutputSubmitted, output); }
     void graphAnswered(const std::vector<replica::Accepted>& messages)
     {
         each(&Checker::onGraphAnswered, messages);
@@ -100,6 +102,7 @@ public:
     const Removals& removals() const { return *removals_; }
     const Foresight& foresight() const { return *foresight_; }
     const Jobs& jobs() const { return *jobs_; }
+    const JobFlows& flows() const { return *flows_; }
     const JobGroups& groups() const { return *groups_; }
     const Ticks& ticks() const { return *ticks_; }
     const TokenHistory& tokenHistory() const { return *tokenHistory_; }
@@ -121,6 +124,7 @@ private:
     const Removals* removals_ = nullptr;
     const Foresight* foresight_ = nullptr;
     const Jobs* jobs_ = nullptr;
+    const JobFlows* flows_ = nullptr;
     const JobGroups* groups_ = nullptr;
     const Ticks* ticks_ = nullptr;
     const TokenHistory* tokenHistory_ = nullptr;

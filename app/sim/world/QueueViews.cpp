@@ -69,6 +69,8 @@ LedgerView ledgerView(const replica::State& state, messaging::MessageReader& rea
                                       queues.ledger().job(head, stored.seq),
                                       queues.ledger().histories().find(name, stored.seq)};
     }
+    for (Seq flow; (flow = queues.flows().flowBefore(flow, false));)
+        view.flows[flow] = queues.flows().find(flow).value_or(queues::Flow());
     return view;
 }
 

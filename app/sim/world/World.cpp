@@ -253,8 +253,10 @@ void World::addQueueUsers()
     for (worker.number = 1; worker.number <= 4; ++worker.number)
         workers_.push_back(std::make_unique<JobWorker>(lab_, worker, call));
     manager_ = std::make_unique<QueueManager>(lab_, count_, call);
-    if (worker.graphs)
+    if (worker.graphs) {
         graphSender_ = std::make_unique<GraphSender>(lab_, count_, call);
+        flowOperator_ = std::make_unique<FlowOperator>(lab_, count_, call);
+    }
     if (random_.chance(2, 3))
         groupManager_ = std::make_unique<GroupManager>(lab_, count_, call);
 }
@@ -284,8 +286,10 @@ WorldResult World::run()
     for (const auto& devices : devices_)
         devices->start();
     manager_->start();
-    if (graphSender_)
+    if (graphSender_) {
         graphSender_->start();
+        flowOperator_->start();
+    }
     if (groupManager_)
         groupManager_->start();
     retention_->start();
@@ -373,8 +377,10 @@ void World::healedTime()
     for (const auto& devices : devices_)
         devices->finish();
     manager_->finish();
-    if (graphSender_)
+    if (graphSender_) {
         graphSender_->finish();
+        flowOperator_->finish();
+    }
     if (groupManager_)
         groupManager_->finish();
     if (smallDisks_) // frees disk space, which the clients need for their last messages
@@ -459,8 +465,9 @@ std::string World::unfinishedMembers() const
 std::string World::unfinishedJobs() const
 {
     const auto leader = std::ranges::find_if(nodes_, [](const auto& each) { return each->leads(); });
-    return lab_.judge.jobs().unfinished(leader != nodes_.end() ? (*leader)->view().time.cluster
-                                                               : trueTime(lab_.events.now()));
+    return lab_.judge.flows().unfinished() + lab_.judge.jobs().unfinished(leader != nodes_.end()
+                                                                              ? (*leader)->view().time.cluster
+                                                                              : trueTime(lab_.events.now()));
 }
 
 std::string World::describeDivergence() const

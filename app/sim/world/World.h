@@ -16,6 +16,7 @@
 #include "app/sim/world/Consumer.h"
 #include "app/sim/world/Devices.h"
 #include "app/sim/world/FaultPlan.h"
+#include "app/sim/world/FlowOperator.h"
 #include "app/sim/world/GraphSender.h"
 #include "app/sim/world/GroupManager.h"
 #include "app/sim/world/JobWorker.h"
@@ -123,6 +124,7 @@ private:
     std::unique_ptr<Stranger> stranger_;
     std::vector<std::unique_ptr<JobWorker>> workers_;
     std::unique_ptr<QueueManager> manager_;
+    std::unique_ptr<FlowOperator> flowOperator_;
     std::unique_ptr<GraphSender> graphSender_;   ///< null in a third of the seeds
     std::unique_ptr<GroupManager> groupManager_; ///< same
     std::vector<std::unique_ptr<Devices>> devices_;

@@ -13,7 +13,8 @@ namespace dsmsg::api {
 
 namespace {
 
-/// Within this time, a worker of the clients has stopped or given back the jobs that it holds and has not begun.
+/// Within this time, a worker of the clients has stopped or given back the jobs that it holds and has not
+/// begun.
 constexpr Milliseconds stoppingTime{2000};
 
 void writeUnlessEmpty(JsonWriter& json, std::string_view name, const std::string& text)
@@ -84,7 +85,8 @@ Response retriedResponse(const queues::FlowReport& report)
     return json.finish();
 }
 
-std::optional<Refusal> readFlowListing(const Request& request, const HttpLimits& limits, queues::ShowFlows& asked)
+std::optional<Refusal> readFlowListing(const Request& request, const HttpLimits& limits,
+                                       queues::ShowFlows& asked)
 {
     const auto query = Query::parse(request.query, limits.queryPairsMax);
     if (!query)
@@ -93,7 +95,9 @@ std::optional<Refusal> readFlowListing(const Request& request, const HttpLimits&
     asked.isUnfinished = state == "unfinished";
     asked.state = named<queues::FlowState>(queues::flowStateNames, state.value_or(""));
     if (state && !asked.state && !asked.isUnfinished)
-        return Refusal{400, "state must be running, stopping, failed, cancelled, done, or unfinished for the first three"};
+        return Refusal{
+            400,
+            "state must be running, stopping, failed, cancelled, done, or unfinished for the first three"};
     for (const auto& [name, text] : {std::pair("ref", &asked.ref), std::pair("group", &asked.group)}) {
         if (query->find(name) == "")
             return Refusal{400, std::string(name) + " is empty; leave it out to list all flows"};
@@ -106,7 +110,8 @@ std::optional<Refusal> readFlowListing(const Request& request, const HttpLimits&
     return readLimit(*query, limits, asked.limit);
 }
 
-std::optional<Refusal> readFlowChange(const Request& request, const Caller& caller, queues::ChangeFlow& change)
+std::optional<Refusal> readFlowChange(const Request& request, const Caller& caller,
+                                      queues::ChangeFlow& change)
 {
     constexpr std::array<std::string_view, 4> names{"id", "seq", "id_space", "do"};
     std::array<JsonValue, names.size()> values;
@@ -173,15 +178,17 @@ void changeFlow(const Request& request, const Caller& caller)
     if (!change.cancels)
         return caller.administer(request, std::move(change), retriedResponse);
     const auto answer = caller.answerWith(flowResponse, request.rawPath, request.query);
-    caller.client.administer(std::move(change), [caller, answer](front::Outcome<queues::FlowReport> cancelled) {
-        const auto* report = std::get_if<queues::FlowReport>(&cancelled);
-        if (report == nullptr || report->state != queues::FlowState::Stopping)
-            return answer(cancelled);
-        caller.client.administer(queues::ShowFlow{{report->flow.seq}, {}, stoppingTime},
-                                 [answer, cancelled](const front::Outcome<queues::FlowReport>& later) {
-                                     answer(std::holds_alternative<front::Failure>(later) ? cancelled : later);
-                                 });
-    });
+    caller.client.administer(
+        std::move(change), [caller, answer](front::Outcome<queues::FlowReport> cancelled) {
+            const auto* report = std::get_if<queues::FlowReport>(&cancelled);
+            if (report == nullptr || report->state != queues::FlowState::Stopping)
+                return answer(cancelled);
+            caller.client.administer(queues::ShowFlow{{report->flow.seq}, {}, stoppingTime},
+                                     [answer, cancelled](const front::Outcome<queues::FlowReport>& later) {
+                                         answer(std::holds_alternative<front::Failure>(later) ? cancelled
+                                                                                              : later);
+                                     });
+        });
 }
 
 } // namespace dsmsg::api

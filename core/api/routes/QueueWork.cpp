@@ -116,8 +116,8 @@ std::optional<Refusal> readReported(std::string_view name, const JsonValue& valu
 
 std::optional<Refusal> readResult(const JsonValue& value, const HttpLimits& limits, queues::JobResult& result)
 {
-    constexpr std::array<std::string_view, 11> names{"lease",    "do",     "after", "reason", "result",
-                                                     "progress", "answer", "ran",   "once",   "group", "sends"};
+    constexpr std::array<std::string_view, 11> names{"lease",  "do",  "after", "reason", "result", "progress",
+                                                     "answer", "ran", "once",  "group",  "sends"};
     std::array<JsonValue, names.size()> values;
     if (value.kind != JsonKind::Object)
         return Refusal{400, "each item of results must be an object: {\"lease\": ..., \"do\": \"done\"}"};
@@ -150,7 +150,8 @@ std::optional<Refusal> readResult(const JsonValue& value, const HttpLimits& limi
     result.action = action->second;
     if (!values[2].missing()) {
         const auto after = decodeDouble(values[2].raw);
-        const bool mayBeNone = result.action != SettleAction::Extend && result.action != SettleAction::Stopping && after && *after == 0;
+        const bool mayBeNone = result.action != SettleAction::Extend &&
+                               result.action != SettleAction::Stopping && after && *after == 0;
         result.after = mayBeNone ? std::optional(Duration::zero()) : readLease(values[2]);
         if (!result.after)
             return Refusal{400, "after must be a number of seconds, from 0.1 to a year; 0 for no pause"};
@@ -191,7 +192,8 @@ std::optional<Refusal> readResult(const JsonValue& value, const HttpLimits& limi
     return refusal ? refusal : readText("reason", values[3], value.raw.size(), result.reason);
 }
 
-std::optional<Refusal> readOutput(const JsonValue& value, HttpLimits limits, std::vector<replica::Draft>& send)
+std::optional<Refusal> readOutput(const JsonValue& value, HttpLimits limits,
+                                  std::vector<replica::Draft>& send)
 {
     if (value.kind != JsonKind::Array)
         return Refusal{400, "send must be an array of messages"};

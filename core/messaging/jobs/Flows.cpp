@@ -74,7 +74,8 @@ OutputStep readOutputStep(CborReader& reader)
     if (reader.array() != outputStepFields)
         reader.fail();
     OutputStep step{std::string(reader.bytes()), Seq(reader.unsignedInteger())};
-    if (const std::uint64_t kind = reader.unsignedInteger(); kind <= std::to_underlying(OutputStep::Kind::Drop))
+    if (const std::uint64_t kind = reader.unsignedInteger();
+        kind <= std::to_underlying(OutputStep::Kind::Drop))
         step.kind = static_cast<OutputStep::Kind>(kind);
     else
         reader.fail();

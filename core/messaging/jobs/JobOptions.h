@@ -9,8 +9,8 @@ inline constexpr std::size_t jobNameBytesMax = 256; ///< of a name, and of a ref
 inline constexpr std::size_t jobSummaryBytesMax = 1024;
 inline constexpr std::size_t predecessorsMax = 200'000;                  ///< of all jobs of one request
 inline constexpr std::size_t predecessorBytesMax = std::size_t{8} << 20; ///< of the ids of one job
-inline constexpr std::size_t outputMessagesMax = 250'000; ///< that one job returns
-inline constexpr std::size_t entryMessagesMax = 10'000;   ///< a larger output goes in OutputSteps
+inline constexpr std::size_t outputMessagesMax = 250'000;                ///< that one job returns
+inline constexpr std::size_t entryMessagesMax = 10'000; ///< a larger output goes in OutputSteps
 
 /// What a message asks of the queues that hand it out. A setting that is unset is that of the queue.
 struct JobOptions
@@ -40,7 +40,8 @@ struct JobOptions
     bool hasLabels() const { return !name.empty() || !ref.empty() || !summary.empty(); }
     bool hasOnlyLabels() const
     {
-        return unique.empty() && !attempts && backoff.empty() && !maxTime && after.empty() && !hasFlowOptions();
+        return unique.empty() && !attempts && backoff.empty() && !maxTime && after.empty() &&
+               !hasFlowOptions();
     }
     bool operator==(const JobOptions&) const = default;
     static const Table table;

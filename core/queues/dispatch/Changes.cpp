@@ -92,7 +92,8 @@ std::optional<Error> Changes::change(Decision& decision, const ChangeJob& reques
         return why;
     Job job = std::move(report.job);
     job.seq = report.message->seq;
-    if (auto why = !cancels && report.status >= JobStatus::Dead ? whyNotRevive(batch_, decision, job) : std::nullopt)
+    if (auto why =
+            !cancels && report.status >= JobStatus::Dead ? whyNotRevive(batch_, decision, job) : std::nullopt)
         return why;
     job.at = std::max(request.at.value_or(batch_.time().stamp + request.delay.value_or(Duration::zero())),
                       batch_.time().stamp);
@@ -143,8 +144,8 @@ Result<Reply> Changes::serve(const ChangeJob& request)
     const bool revives = reopens || (!cancels && report->status == JobStatus::Dead);
     // A release forgives the failures that are applied before it, so the report must have had them all.
     const bool releases = !cancels && !report->awaited.whyHeld.empty();
-    if (decision.isTouched(seq) || (releases && batch_.isSecond()) || (revives && !decision.isUndisturbed()) ||
-        (reopens && batch_.guard().isBeingRemoved(seq)))
+    if (decision.isTouched(seq) || (releases && batch_.isSecond()) ||
+        (revives && !decision.isUndisturbed()) || (reopens && batch_.guard().isBeingRemoved(seq)))
         return Reply{When::NextBatch};
     if (auto why = change(decision, request, std::move(*report)))
         return Reply{When::Now, std::move(*why)};

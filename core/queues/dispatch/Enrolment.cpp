@@ -22,18 +22,6 @@ std::string refOf(const messaging::Properties& message)
 
 } // namespace
 
-void Joiners::bequeath(std::span<messaging::Draft> drafts) const
-{
-    for (const FlowChange::Members& members : change.members) {
-        for (messaging::Draft& draft : drafts.subspan(members.first, members.count)) {
-            if (draft.group.empty())
-                draft.group = group;
-            if (!ref.empty() && refOf(draft).empty())
-                (draft.job ? *draft.job : draft.job.emplace()).ref = ref;
-        }
-    }
-}
-
 bool mayHaveOutput(const SettleJobs& request, const JobResult& result)
 {
     return result.sends > 0 || (!request.send.empty() && !saysWhoSends(request));
@@ -44,9 +32,10 @@ std::string Enrolment::queueOf(const std::string& recipient) const
     std::vector<const QueueHead*> queues;
     batch_.ledger().forEachQueueOf(recipient, [&](const QueueHead& queue) { queues.push_back(&queue); });
     const std::string& name = queues.empty() ? recipient : queues.front()->name;
-    const bool isClear = queues.empty() ? batch_.ledger().find(recipient) == nullptr
-                                        : queues.size() == 1 || name == recipient;
-    return isClear && recipient != messaging::everybody && &traitsOf(name) == &plainTraits ? name : std::string();
+    const bool isClear =
+        queues.empty() ? batch_.ledger().find(recipient) == nullptr : queues.size() == 1 || name == recipient;
+    return isClear && recipient != messaging::everybody && &traitsOf(name) == &plainTraits ? name
+                                                                                           : std::string();
 }
 
 /// A lone message to a name without a queue is more likely an answer or an event, which no worker would ever
@@ -59,13 +48,16 @@ std::vector<FlowChange::Members> Enrolment::jobsAmong(std::size_t first, std::si
         bool getsJobs = false;
     };
     const auto drafts = std::span(request_.send).subspan(first, count);
+    const bool isOfSeveral =
+        request_.results.size() > 1 && count == request_.send.size() && !saysWhoSends(request_);
     std::map<std::string_view, Recipient> recipients;
     for (const messaging::Draft& draft : drafts) {
         const auto [place, isNew] = recipients.try_emplace(draft.recipient);
         Recipient& recipient = place->second;
         if (isNew)
             recipient.queue = queueOf(draft.recipient);
-        recipient.getsJobs = !isNew || request_.part || request_.linking->queues.contains(recipient.queue) ||
+        recipient.getsJobs = (!isNew && !isOfSeveral) || request_.part ||
+                             request_.linking->queues.contains(recipient.queue) ||
                              (recipient.queue == draft.recipient && batch_.ledger().find(draft.recipient));
     }
     std::vector<FlowChange::Members> runs;
@@ -74,7 +66,8 @@ std::vector<FlowChange::Members> Enrolment::jobsAmong(std::size_t first, std::si
         const Recipient& recipient = recipients.at(draft.recipient);
         if (recipient.queue.empty() || (!recipient.getsJobs && !draft.job))
             continue;
-        const std::string_view queue = recipient.queue != draft.recipient ? recipient.queue : std::string_view();
+        const std::string_view queue =
+            recipient.queue != draft.recipient ? recipient.queue : std::string_view();
         if (runs.empty() || runs.back().first + runs.back().count != position || runs.back().queue != queue)
             runs.push_back({position, 0, std::string(queue)});
         ++runs.back().count;
@@ -89,7 +82,8 @@ void Enrolment::follow(const messaging::StoredMessage& job, const std::string& q
     if (batch_.state().flows().member(queue, job.seq)) {
         joiners.change.job = job.seq;
     } else if (!batch_.guard().isBeingRemoved(job.seq)) {
-        joiners.change = {job.seq, queue, job.message.msgId, job.message.group, std::move(joiners.change.members)};
+        joiners.change = {job.seq, queue, job.message.msgId, job.message.group,
+                          std::move(joiners.change.members)};
         request_.linking->stored.insert(job.seq);
     }
 }
@@ -106,7 +100,8 @@ Result<void> Enrolment::addOutputs()
     }
     std::vector<Seq> seqs;
     for (std::size_t first = 0; const JobResult& result : request_.results) {
-        const std::size_t count = std::min(request_.results.size() == 1 ? SIZE_MAX : result.sends, request_.send.size() - first);
+        const std::size_t count =
+            std::min(request_.results.size() == 1 ? SIZE_MAX : result.sends, request_.send.size() - first);
         auto members = jobsAmong(std::exchange(first, first + count), count);
         if (members.empty() && !request_.part)
             continue;
@@ -129,8 +124,8 @@ Result<void> Enrolment::addOutputs()
 Result<void> Enrolment::join(const messaging::Draft& draft, Joiners joiners)
 {
     const auto refuse = [&](Error::Kind kind, const std::string& why) {
-        refusal_ = Error{kind, "the job \"" + draft.msgId + "\" cannot join the flow of \"" + draft.job->flow +
-                                   "\": " + why + ". Nothing was stored"};
+        refusal_ = Error{kind, "the job \"" + draft.msgId + "\" cannot join the flow of \"" +
+                                   draft.job->flow + "\": " + why + ". Nothing was stored"};
         return Result<void>();
     };
     const auto known = batch_.machine().findId(messaging::hashMessageId(draft.job->flow, draft.idSpace));
@@ -143,13 +138,16 @@ Result<void> Enrolment::join(const messaging::Draft& draft, Joiners joiners)
     const FlowTable& flows = batch_.state().flows();
     const auto flow = flows.find(flows.flowOf(seq));
     const auto member = flows.member(seq);
-    const std::string queue = member ? member->queue : flow ? flow->queue
-                              : read->empty() ? std::string() : queueOf(read->front().message.recipient);
+    const std::string queue = member          ? member->queue
+                              : flow          ? flow->queue
+                              : read->empty() ? std::string()
+                                              : queueOf(read->front().message.recipient);
     if (queue.empty())
         return refuse(Error::Kind::Invalid, "no kept job has that id. Send that job first");
     if (const messaging::TokenPtr& token = batch_.principal();
         token && !token->may(messaging::Act::Send, queue) && !token->may(messaging::Act::Consume, queue))
-        return refuse(Error::Kind::Forbidden, "the token needs the right send or consume for that job's queue");
+        return refuse(Error::Kind::Forbidden,
+                      "the token needs the right send or consume for that job's queue");
     if (flow && flow->stop != Flow::Stop::None)
         return refuse(Error::Kind::Refused, reasonOf(flow->stop));
     if (read->empty())
@@ -191,9 +189,11 @@ Result<std::vector<Joiners>> Enrolment::joiners()
         if (!draft.job || draft.job->flow.empty())
             continue;
         if (!request_.results.empty() || (!flow.empty() && flow != draft.job->flow))
-            refusal_ = Error{Error::Kind::Invalid,
-                             "the jobs of a graph are in one flow, and returned jobs in that of their job; leave "
-                             "the option flow out of \"" + draft.msgId + "\". Nothing was stored"};
+            refusal_ =
+                Error{Error::Kind::Invalid,
+                      "the jobs of a graph are in one flow, and returned jobs in that of their job; leave "
+                      "the option flow out of \"" +
+                          draft.msgId + "\". Nothing was stored"};
         flow = draft.job->flow;
     }
     if (refusal_ || !batch_.time().keepsFlows || &traitsOf(request_.queue) != &plainTraits)

@@ -14,9 +14,9 @@ std::optional<Error> FlowChanges::denial(const Flow& flow) const
                        !filterDenial(batch_.state(), counts.queue, token)))
             continue;
         const bool mayKnow = mayFollowJobs(batch_.state(), counts.queue, token);
-        return Error{Error::Kind::Forbidden,
-                     "to change a flow, the token \"" + token->name + "\" needs the right consume for each of its queues" +
-                         (mayKnow ? ", also for \"" + counts.queue + '"' : "")};
+        return Error{Error::Kind::Forbidden, "to change a flow, the token \"" + token->name +
+                                                 "\" needs the right consume for each of its queues" +
+                                                 (mayKnow ? ", also for \"" + counts.queue + '"' : "")};
     }
     return std::nullopt;
 }
@@ -36,7 +36,8 @@ Reply FlowChanges::cancel(const Flow& flow, ChangeFlow request)
 std::optional<FlowMember> FlowChanges::nextUnsuccessful(const Flow& flow, Seq after) const
 {
     using enum MemberState;
-    if (flow.kept == 0 && after < flow.seq && isUnsuccessful(batch_.state().memberStateIn(flow.queue, flow.seq)))
+    if (flow.kept == 0 && after < flow.seq &&
+        isUnsuccessful(batch_.state().memberStateIn(flow.queue, flow.seq)))
         return FlowMember{flow.seq, flow.queue};
     std::optional<FlowMember> first;
     for (const MemberState state : {Dead, Failed, Cancelled}) {
@@ -77,18 +78,21 @@ Result<Reply> FlowChanges::retry(const Flow& flow, ChangeFlow request)
     if (auto why = whyNotRevive(batch_, flow))
         return Reply{When::Now, std::move(*why)};
     if (!request.sweep.through && flow.state() == FlowState::Stopping)
-        return Reply{When::Now,
-                     Error{Error::Kind::Refused, "the flow has failed fast, and is still stopping its jobs; wait for "
-                                                 "its end (dsmsg flow wait), and retry it then"}};
+        return Reply{When::Now, Error{Error::Kind::Refused,
+                                      "the flow has failed fast, and is still stopping its jobs; wait for "
+                                      "its end (dsmsg flow wait), and retry it then"}};
     if (auto why = batch_.whyNoRoomForJobs())
         return Reply{When::Now, std::move(*why)};
     const std::size_t changes = batch_.used().changes;
     std::set<std::string> queues; // that this request has to itself
     auto member = nextUnsuccessful(flow, request.sweep.through);
-    for (; member && (queues.empty() || batch_.hasTime()); member = nextUnsuccessful(flow, member->seq)) {
-        if (auto why = batch_.whyNotCreate(member->queue))
-            return batch_.used().changes == changes ? Reply{When::Now, std::move(*why)}
-                                                    : Reply{When::Applied, {}, std::move(request)};
+    for (bool isFirst = true; member && (std::exchange(isFirst, false) || batch_.hasTime());
+         member = nextUnsuccessful(flow, member->seq)) {
+        ++batch_.used().work;
+        if (batch_.ledger().find(member->queue) == nullptr) { // it was removed, or has never had a worker
+            request.sweep.through = member->seq;
+            continue;
+        }
         Decision& decision = batch_.decision(member->queue);
         if (queues.insert(member->queue).second && !decision.isUndisturbed())
             break;

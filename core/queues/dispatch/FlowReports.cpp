@@ -34,8 +34,9 @@ void hideFrom(const QueueState& queues, const messaging::TokenPtr& principal, Fl
 
 Error noSuchFlow()
 {
-    return {Error::Kind::NotFound, "no job has this id or reference, or the token may not follow its queue. The job "
-                                   "may have been removed by its ttl, keep_done, retention or a full room"};
+    return {Error::Kind::NotFound,
+            "no job has this id or reference, or the token may not follow its queue. The job "
+            "may have been removed by its ttl, keep_done, retention or a full room"};
 }
 
 Result<std::optional<Flow>> QueueInspector::flowOfJob(Seq seq, const messaging::TokenPtr& principal)
@@ -61,8 +62,15 @@ Result<std::optional<Flow>> QueueInspector::flowOfJob(Seq seq, const messaging::
         &traitsOf(queue) != &plainTraits)
         return std::optional<Flow>();
     const JobOptions options = queues_.options().find(seq).value_or(JobOptions());
-    Flow alone{seq,           message.msgId,     queue,           options.name, options.ref,
-               message.group, message.receiveTs, message.receiveTs, options.failFast};
+    Flow alone{seq,
+               message.msgId,
+               queue,
+               options.name,
+               options.ref,
+               message.group,
+               message.receiveTs,
+               message.receiveTs,
+               options.failFast};
     alone.counts.push_back({queue, options.name});
     alone.counts.back().of(queues_.memberStateIn(queue, seq)) = 1;
     return std::optional(std::move(alone));
@@ -73,8 +81,9 @@ Result<std::optional<Flow>> QueueInspector::findFlow(const JobName& job, const m
 {
     constexpr std::size_t looksMax = 100;
     time_ = time;
-    const auto named = job.seq ? Result<std::optional<Seq>>(job.seq)
-                               : machine_.findId(messaging::hashMessageId(job.msgId, job.idSpace.value_or("")));
+    const auto named = job.seq
+                           ? Result<std::optional<Seq>>(job.seq)
+                           : machine_.findId(messaging::hashMessageId(job.msgId, job.idSpace.value_or("")));
     if (!named)
         return named.error();
     if (*named)
@@ -118,7 +127,8 @@ std::string QueueInspector::whyWaiting(const FlowMember& member, const Job& reco
 Holdup QueueInspector::holdupOf(FlowMember member) const
 {
     const QueueHead* head = queues_.ledger().find(member.queue);
-    const Job record = (head != nullptr ? queues_.ledger().job(*head, member.seq) : std::nullopt).value_or(Job());
+    const Job record =
+        (head != nullptr ? queues_.ledger().job(*head, member.seq) : std::nullopt).value_or(Job());
     const Successor counts = queues_.graph().successor(member.seq).value_or(Successor());
     std::string reason = record.note;
     if (member.state == MemberState::Waiting)
@@ -132,8 +142,9 @@ Holdup QueueInspector::holdupOf(FlowMember member) const
         reason = record.note.empty() ? "a worker has it" : "the worker \"" + record.note + "\" has it";
     else if (member.state == MemberState::Cancelled && reason.empty())
         reason = "it was cancelled or purged";
-    return {member.seq, std::move(member.id), std::move(member.queue), queues_.options().jobNameOf(member.seq),
-            member.state, std::move(reason)};
+    return {
+        member.seq,   std::move(member.id), std::move(member.queue), queues_.options().jobNameOf(member.seq),
+        member.state, std::move(reason)};
 }
 
 FlowReport QueueInspector::reportOn(Flow flow, const messaging::TokenPtr& principal, bool hasHoldups) const
@@ -143,10 +154,12 @@ FlowReport QueueInspector::reportOn(Flow flow, const messaging::TokenPtr& princi
     if (flow.kept == 0 && flow.count(Cancelled) > 0)
         report.state = FlowState::Cancelled;
     // A successor may be about to learn that it can run.
-    if (report.state == FlowState::Failed && flow.count(Awaiting) + flow.count(Held) > 0 && queues_.graph().hasNews())
+    if (report.state == FlowState::Failed && flow.count(Awaiting) + flow.count(Held) > 0 &&
+        queues_.graph().hasNews())
         report.state = FlowState::Running;
     for (const MemberState state : {Dead, Failed, Cancelled, Held, Leased, Waiting, Awaiting}) {
-        if (!hasHoldups || flow.count(state) == 0 || (state == Cancelled && flow.stop == Flow::Stop::Cancellation))
+        if (!hasHoldups || flow.count(state) == 0 ||
+            (state == Cancelled && flow.stop == Flow::Stop::Cancellation))
             continue;
         auto member = flow.kept == 0 ? FlowMember{flow.seq, flow.queue, flow.id, state}
                                      : queues_.flows().memberAfter(flow.seq, state, {});
@@ -185,7 +198,8 @@ Result<QueueInspector::Shown<ShowFlows>> QueueInspector::answer(const ShowFlows&
         Flow flow = flows.find(seq).value_or(Flow());
         budget_ -= std::min(budget_, flow.counts.size());
         if (!mayFollowJobs(queues_, flow.queue, request.principal) ||
-            (!request.ref.empty() && flow.ref != request.ref) || (!request.group.empty() && flow.group != request.group))
+            (!request.ref.empty() && flow.ref != request.ref) ||
+            (!request.group.empty() && flow.group != request.group))
             continue;
         FlowReport report = reportOn(std::move(flow), request.principal, false);
         if (report.state == request.state.value_or(report.state))

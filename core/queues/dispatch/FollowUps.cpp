@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "core/queues/dispatch/Enrolment.h"
+
 namespace dsmsg::queues {
 
 namespace {
@@ -29,8 +31,7 @@ Result<std::optional<Error>> FollowUps::idConflict(const SettleJobs& request,
         const auto known = batch_.machine().findId(id);
         if (!known)
             return known.error();
-        auto stored =
-            *known ? batch_.reader().bySeq(**known) : std::optional<messaging::StoredMessage>();
+        auto stored = *known ? batch_.reader().bySeq(**known) : std::optional<messaging::StoredMessage>();
         if (!stored)
             return stored.error();
         const auto inBatch = batch_.used().sent.find(id);
@@ -112,10 +113,11 @@ Result<std::optional<Reply>> FollowUps::yieldToFlow(const SettleJobs& request, S
             return std::optional(Reply{When::NextBatch});
         names.insert(name);
         std::string queue;
-        batch_.ledger().forEachQueueOf(draft.recipient,
-                                       [&](const QueueHead& head) { queue = queue.empty() ? head.name : queue; });
-        const Seq holder =
-            *known ? Seq() : batch_.state().holderOf(name, queue.empty() ? draft.recipient : queue, batch_.time().stamp);
+        batch_.ledger().forEachQueueOf(
+            draft.recipient, [&](const QueueHead& head) { queue = queue.empty() ? head.name : queue; });
+        const Seq holder = *known ? Seq()
+                                  : batch_.state().holderOf(name, queue.empty() ? draft.recipient : queue,
+                                                            batch_.time().stamp);
         if (!holder)
             continue;
         for (SentMessage& message : settled.sent)
@@ -129,7 +131,8 @@ Result<std::optional<Reply>> FollowUps::yieldToFlow(const SettleJobs& request, S
 Result<std::vector<SentMessage>> FollowUps::sentBefore(const SettleJobs& request)
 {
     const bool isDone = std::ranges::none_of(request.results, [&](const JobResult& result) {
-        return batch_.jobOf(batch_.decision(request.queue), result.lease.seq).has_value();
+        return mayHaveOutput(request, result) &&
+               batch_.jobOf(batch_.decision(request.queue), result.lease.seq);
     });
     std::vector<SentMessage> sent;
     for (const messaging::Draft& draft : request.send) {

@@ -38,7 +38,8 @@ std::optional<Reply> LargeOutputs::preempt(const SettleJobs& request) const
     const bool isKnown = output != nullptr && output->key == part.key;
     const Reply taken{When::Now, SettledJobs{{SettledJob()}, {}}};
     if (part.awaitedUntil)
-        return isKnown && batch_.time().now < *part.awaitedUntil ? Reply{When::NextBatch, {}, request} : taken;
+        return isKnown && batch_.time().now < *part.awaitedUntil ? Reply{When::NextBatch, {}, request}
+                                                                 : taken;
     if (isKnown && output->flow && part.isLast)
         return Reply{When::NextBatch, {}, awaiting(request, batch_.time().now + storingTime)};
     return isKnown && part.number < output->parts ? std::optional(taken) : std::nullopt;
@@ -105,7 +106,7 @@ Result<void> LargeOutputs::store(const StagedOutput& output, DecidedBatch& decid
     for (FlowChange::Members& members : joiners.change.members)
         members.first += decided.messages.size();
     decided.joiners.push_back(std::move(joiners));
-    for (std::size_t i = 0; messaging::Draft& draft : part_->send) {
+    for (std::size_t i = 0; messaging::Draft & draft : part_->send) {
         if (std::string& links = part_->linking->links[i++]; draft.job)
             draft.job->links = std::move(links);
         decided.messages.push_back(std::move(draft));
@@ -132,8 +133,9 @@ Result<void> LargeOutputs::advance(DecidedBatch& decided)
         else
             nextExpiry_ = std::min(nextExpiry_, output.changed + partGapMax);
     }
-    const auto begun = std::ranges::find_if(
-        committed, [&](const StagedOutput* output) { return partOf_ == std::pair(output->queue, output->job); });
+    const auto begun = std::ranges::find_if(committed, [&](const StagedOutput* output) {
+        return partOf_ == std::pair(output->queue, output->job);
+    });
     if (begun == committed.end())
         part_.reset();
     if (committed.empty())

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The leader's part in outputs that are too large for one entry (state/StagedOutputs.h): it takes their parts,
-// and stores those of a committed output as messages, one part in each batch.
+// The leader's part in outputs that are too large for one entry (state/StagedOutputs.h): it takes their
+// parts, and stores those of a committed output as messages, one part in each batch.
 #pragma once
 
 #include "core/queues/dispatch/OpenBatch.h"

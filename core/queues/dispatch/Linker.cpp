@@ -47,7 +47,8 @@ std::optional<std::size_t> Linker::positionOf(const std::string& id, const messa
 
 bool Linker::isStaged(const std::string& id) const
 {
-    return request_.part && committed_ == nullptr && !std::ranges::binary_search(request_.part->outsideIds, id);
+    return request_.part && committed_ == nullptr &&
+           !std::ranges::binary_search(request_.part->outsideIds, id);
 }
 
 std::string Linker::queueOf(const std::string& recipient, const std::string& id)
@@ -78,8 +79,8 @@ std::string Linker::followedQueueOf(const std::string& recipient, const std::str
     return queue;
 }
 
-/// A job also waits for the one before it with the same key, and a job that yields stands for the one before it
-/// with its unique name. Earlier requests cannot wait for this one, so a cycle lies within it.
+/// A job also waits for the one before it with the same key, and a job that yields stands for the one before
+/// it with its unique name. Earlier requests cannot wait for this one, so a cycle lies within it.
 void Linker::checkCycles()
 {
     const std::vector<messaging::Draft>& drafts = request_.send;
@@ -95,7 +96,8 @@ void Linker::checkCycles()
                 awaited[i].push_back(*other);
         }
         if (draft.job && !draft.job->unique.empty()) {
-            const auto name = batch_.state().options().nameOf(draft.job->unique, draft.recipient, draft.idSpace);
+            const auto name =
+                batch_.state().options().nameOf(draft.job->unique, draft.recipient, draft.idSpace);
             const auto [holder, isFirst] = holders.try_emplace(name, i);
             if (!isFirst && draft.job->replace)
                 holder->second = i;
@@ -169,7 +171,8 @@ Result<std::map<Seq, std::string>> Linker::recipientsOf(std::vector<Seq> seqs)
     return recipients;
 }
 
-void Linker::linkStored(const messaging::Draft& draft, const std::string& id, Seq seq, const std::string* recipient)
+void Linker::linkStored(const messaging::Draft& draft, const std::string& id, Seq seq,
+                        const std::string* recipient)
 {
     if (recipient != nullptr) {
         linking_.stored.insert(seq);
@@ -198,7 +201,7 @@ Result<void> Linker::linkSome(std::size_t position)
     if (!known)
         return known.error();
     std::vector<Seq> seqs;
-    for (std::size_t i = 0; std::optional<Seq>& seq : *known) {
+    for (std::size_t i = 0; std::optional<Seq> & seq : *known) {
         if (const messaging::IdHash& id = hashes[i++]; !seq && committed_ != nullptr)
             seq = batch_.state().outputs().holderOf(*committed_, id);
         if (seq.value_or(Seq()))
@@ -227,7 +230,8 @@ Result<void> Linker::linkSome(std::size_t position)
         const Seq seq = (next++)->value_or(Seq());
         const auto kept = recipients->find(seq);
         linkStored(draft, id, seq,
-                   kept != recipients->end() && !batch_.guard().isBeingRemoved(seq) ? &kept->second : nullptr);
+                   kept != recipients->end() && !batch_.guard().isBeingRemoved(seq) ? &kept->second
+                                                                                    : nullptr);
     }
     linking_.written += ids.size();
     return {};
@@ -260,7 +264,8 @@ Result<std::optional<Reply>> Linker::link()
             linking_.writer.reset();
             linking_.written = 0;
         } else if (batch_.used().work >= workEnd) {
-            return std::optional(committed_ != nullptr ? Reply{When::NextBatch} : Reply{When::NextBatch, {}, request_});
+            return std::optional(committed_ != nullptr ? Reply{When::NextBatch}
+                                                       : Reply{When::NextBatch, {}, request_});
         } else if (auto linked = linkSome(position); !linked) {
             return linked.error();
         }
@@ -271,7 +276,8 @@ Result<std::optional<Reply>> Linker::link()
     // Clients repeat a request after OverLimit, as a worker should. But a sender awaits its graph.
     if (refusal_ && refusal_->kind == Error::Kind::OverLimit && request_.results.empty())
         refusal_ = Error{Error::Kind::Forbidden, refusal_->text + ". Nothing was stored"};
-    return refusal_ && committed_ == nullptr ? std::optional(Reply{When::Now, std::move(*refusal_)}) : std::nullopt;
+    return refusal_ && committed_ == nullptr ? std::optional(Reply{When::Now, std::move(*refusal_)})
+                                             : std::nullopt;
 }
 
 } // namespace dsmsg::queues

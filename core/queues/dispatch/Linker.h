@@ -34,11 +34,13 @@ private:
     Result<void> findNew();
     /// The position of the new message with that id in the space of `successor`; none: there is none.
     std::optional<std::size_t> positionOf(const std::string& id, const messaging::Draft& successor) const;
-    /// Whether the id belongs to an earlier part of an output that is not committed, and so to no message yet.
+    /// Whether the id belongs to an earlier part of an output that is not committed, and so to no message
+    /// yet.
     bool isStaged(const std::string& id) const;
     void checkCycles();
     /// Adds the link to a message that is stored already. `recipient`: null if it is not kept.
-    void linkStored(const messaging::Draft& draft, const std::string& id, Seq seq, const std::string* recipient);
+    void linkStored(const messaging::Draft& draft, const std::string& id, Seq seq,
+                    const std::string* recipient);
     /// Links the message at `position` to some more of its predecessors.
     Result<void> linkSome(std::size_t position);
     /// The recipients of the kept messages among `seqs`.

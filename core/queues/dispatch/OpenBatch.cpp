@@ -115,7 +115,8 @@ bool OpenBatch::holdsPlace(const Decision& decision, Seq seq) const
         return !decision.traits().isPooled();
     return !job->key.empty() || rule.concurrency != 0 ||
            (!job->group.empty() &&
-            queues_.groups().find(decision.queue(), job->group).concurrency.value_or(rule.groupConcurrency) != 0);
+            queues_.groups().find(decision.queue(), job->group).concurrency.value_or(rule.groupConcurrency) !=
+                0);
 }
 
 Duration OpenBatch::leaseAllowed(const Decision& decision, Seq seq, UnixTime since) const

@@ -32,7 +32,7 @@ public:
         std::size_t work = 0;         ///< time of the apply thread, in the unit of QueueLimits::slice
         bool ranDry = false;          ///< a take has found no job
         std::map<messaging::IdHash, messaging::Fingerprint> sent; ///< the messages that its requests send
-        std::set<JobOptionTable::Name> flowNames; ///< the unique names that its graphs take
+        std::set<JobOptionTable::Name> flowNames;                 ///< the unique names that its graphs take
     };
 
     /// One object serves all batches of a leadership. All arguments outlive it.

@@ -60,7 +60,8 @@ Result<void> Retiming::advance()
     return {};
 }
 
-/// The index counts the wait of a successor from the end of its predecessors, so only its message has its delay.
+/// The index counts the wait of a successor from the end of its predecessors, so only its message has its
+/// delay.
 Result<Job> Retiming::recordOf(const Decision& decision, const IndexedJob& job)
 {
     if (job.recorded)
@@ -98,8 +99,7 @@ Result<bool> Retiming::retimeJobs(Decision& decision, Position& position)
         auto job = recordOf(decision, *indexed);
         if (!job)
             return job.error();
-        if (job->time == Duration::zero() ||
-            !isFromWrongClock(job->at - job->time, batch_.time().stamp))
+        if (job->time == Duration::zero() || !isFromWrongClock(job->at - job->time, batch_.time().stamp))
             continue;
         job->at = batch_.time().stamp + job->time;
         batch_.record(decision, std::move(*job));

@@ -10,10 +10,12 @@ std::optional<Error> whyNotRevive(OpenBatch& batch, const Flow& flow)
         return Error{Error::Kind::Refused, "the flow was cancelled, and that is final; send it again"};
     if (!state.options().find(flow.seq).value_or(JobOptions()).isUniqueForFlow())
         return std::nullopt;
-    const Seq holder = state.holderOf(state.options().nameOf(flow.seq), flow.queue, batch.time().stamp, flow.seq);
+    const Seq holder =
+        state.holderOf(state.options().nameOf(flow.seq), flow.queue, batch.time().stamp, flow.seq);
     if (!holder || state.flows().flowOf(holder) == flow.seq)
         return std::nullopt;
-    return Error{Error::Kind::Refused, "the flow's unique name now belongs to seq " + std::to_string(holder.value) +
+    return Error{Error::Kind::Refused, "the flow's unique name now belongs to seq " +
+                                           std::to_string(holder.value) +
                                            "; wait for the end of that flow, or cancel it"};
 }
 
@@ -21,9 +23,9 @@ std::optional<Error> whyNotRevive(OpenBatch& batch, const Decision& decision, co
 {
     const QueueState& state = batch.state();
     if (const auto replaced = state.asReplaced(job, batch.time().stamp))
-        return Error{Error::Kind::Refused, "this job was replaced by seq " +
-                                               std::to_string(replaced->successor().value) +
-                                               ", and would undo its work; rerun that job, or send a new one"};
+        return Error{Error::Kind::Refused,
+                     "this job was replaced by seq " + std::to_string(replaced->successor().value) +
+                         ", and would undo its work; rerun that job, or send a new one"};
     const auto member = state.flows().member(decision.queue(), job.seq);
     const auto flow = member ? state.flows().find(member->flow) : std::nullopt;
     return flow ? whyNotRevive(batch, *flow) : std::nullopt;
@@ -33,7 +35,8 @@ bool passesOver(OpenBatch& batch, Decision& decision, const Job& job)
 {
     if (!whyNotRevive(batch, decision, job))
         return false;
-    if (auto replaced = batch.state().asReplaced(job, batch.time().stamp); replaced && job.state == JobState::Dead)
+    if (auto replaced = batch.state().asReplaced(job, batch.time().stamp);
+        replaced && job.state == JobState::Dead)
         batch.record(decision, std::move(*replaced));
     return true;
 }

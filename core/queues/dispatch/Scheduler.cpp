@@ -41,8 +41,9 @@ messaging::Draft draftOf(const SetSchedule& operation, const Schedule& schedule,
 Result<Schedule> scheduleOf(const NewSchedule& given)
 {
     if (given.message.namesJobs())
-        return Error{Error::Kind::Invalid,
-                     "the job of a schedule cannot wait for others or join a flow; let its worker send the graph"};
+        return Error{
+            Error::Kind::Invalid,
+            "the job of a schedule cannot wait for others or join a flow; let its worker send the graph"};
     Schedule schedule = given.settings;
     schedule.message = messageOf(messaging::Draft(given.message), {}, {});
     schedule.message.msgId = "schedule"; // each tick gets its own

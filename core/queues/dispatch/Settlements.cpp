@@ -45,6 +45,11 @@ bool changesNothing(const Job& job, const JobResult& result)
     return job.state == JobState::Cancelled || (job.state == JobState::Dead && !isFinal(result.action));
 }
 
+bool isCancelled(const std::optional<Job>& job)
+{
+    return job && (job->stopping || (job->state == JobState::Cancelled && !job->failed));
+}
+
 /// To a worker, a failed job is done.
 SettledJob settledAs(JobState state, const Job& job)
 {
@@ -69,7 +74,8 @@ Result<std::string> Settlements::objection(const Decision& decision, const std::
         return std::string(result.action == SettleAction::Done && !sends ? "" : "the job is already done");
     }
     const bool isHolder = job->lease == result.lease.number;
-    if (job->state == JobState::Cancelled && isHolder && isFinal(result.action) && result.action != SettleAction::Done && !sends)
+    if (job->state == JobState::Cancelled && isHolder && isFinal(result.action) &&
+        result.action != SettleAction::Done && !sends)
         return std::string(); // a repeat
     if (job->state == JobState::Cancelled)
         return std::string(job->failed ? "the job has failed already"
@@ -262,7 +268,8 @@ Result<Reply> Settlements::serve(const SettleJobs& request, QueueKind& kind)
                                std::to_string(reportedBytesMax) + " bytes; settle fewer jobs at once",
                            Code::TooLarge}};
     if (request.part && request.results.size() != 1)
-        return Reply{When::Now, Error{Error::Kind::Invalid, "a large output belongs to one job; settle it by itself"}};
+        return Reply{When::Now,
+                     Error{Error::Kind::Invalid, "a large output belongs to one job; settle it by itself"}};
     if (auto early = request.part ? outputs_.preempt(request) : std::nullopt)
         return std::move(*early);
     const auto may = maySettle(request, noteBytes);
@@ -308,10 +315,12 @@ Result<Reply> Settlements::serve(const SettleJobs& request, QueueKind& kind)
         return std::move(*reply);
     if (request.part && !request.part->isLast) {
         Decision& decision = batch_.decision(request.queue);
-        decision.touched.insert(jobs.front()->seq);
-        // The worker has finished, and no longer extends the lease.
-        if (jobs.front()->state == JobState::Leased)
-            settle(kind, decision, *jobs.front(), {.lease = {}, .action = SettleAction::Extend, .after = {}, .reason = {}}, 0);
+        Job job = jobs.front().value_or(Job());
+        decision.touched.insert(job.seq);
+        // The handler has ended, so its worker no longer extends the lease, and its max_time is met.
+        job.time = std::max(job.time, decision.rule().lease);
+        if (job.state == JobState::Leased)
+            batch_.record(decision, std::move(job));
         settled.results.resize(1);
         return outputs_.add(request, std::move(joiners), std::move(settled));
     }
@@ -335,15 +344,17 @@ Result<Reply> Settlements::serve(const SettleJobs& request, QueueKind& kind)
 /// With `send` the request is atomic.
 Result<std::optional<Reply>> Settlements::admitOutput(const SettleJobs& request, QueueKind& kind,
                                                       std::span<const std::optional<Job>> jobs,
-                                                      std::vector<std::string>& objections, SettledJobs& settled,
-                                                      std::vector<Joiners>& joiners)
+                                                      const std::vector<std::string>& objections,
+                                                      SettledJobs& settled, std::vector<Joiners>& joiners)
 {
-    if (auto cancelled = refuseCancelled(request, jobs, objections))
-        return cancelled;
+    if (!request.linking)
+        request.linking = std::make_shared<Linking>();
     if (!std::ranges::all_of(objections, &std::string::empty)) {
-        auto reply = refuseOrRepeat(request, kind, objections);
+        auto reply = refuseOrRepeat(request, kind, jobs, objections);
         return reply ? Result<std::optional<Reply>>(std::move(*reply)) : reply.error();
     }
+    if (auto cancelled = refuseCancelled(request, jobs))
+        return cancelled;
     if (auto refused = request.part ? outputs_.refusal(request) : std::nullopt)
         return refused;
     auto early = request.results.empty() ? followUps_.yieldToFlow(request, settled) : std::optional<Reply>();
@@ -359,27 +370,29 @@ Result<std::optional<Reply>> Settlements::admitOutput(const SettleJobs& request,
         return std::optional(Reply{When::Now, std::move(*why)});
     joiners = std::move(*enrolled);
     if (request.part && (joiners.empty() || !joiners.front().change.job))
-        return std::optional(Reply{When::Now, Error{Error::Kind::Refused,
-                                                    "only a kept job of a plain queue can return so many messages"}});
+        return std::optional(
+            Reply{When::Now, Error{Error::Kind::Refused,
+                                   "only a kept job of a plain queue can return so many messages"}});
     return std::optional<Reply>();
 }
 
 /// Such a job is not done, or its successors would run without the jobs that it has returned.
-std::optional<Reply> Settlements::refuseCancelled(const SettleJobs& request, std::span<const std::optional<Job>> jobs,
-                                                  const std::vector<std::string>& objections)
+std::optional<Reply> Settlements::refuseCancelled(const SettleJobs& request,
+                                                  std::span<const std::optional<Job>> jobs)
 {
     SettledJobs settled;
     bool hasEnded = false;
     for (std::size_t i = 0; i < jobs.size(); ++i) {
-        SettledJob& result = settled.results.emplace_back(SettledJob{std::nullopt, objections[i], {}, {}});
+        SettledJob& result = settled.results.emplace_back();
         const std::optional<Job>& job = jobs[i];
         Decision& decision = decisionOf(request, request.results[i]);
-        if (!job || !objections[i].empty() || !mayHaveOutput(request, request.results[i]) ||
+        if (!job || !mayHaveOutput(request, request.results[i]) ||
             (!job->stopping && batch_.state().flows().stopOf(decision.queue(), job->seq) == Flow::Stop::None))
             continue;
         result = {std::nullopt, "the job was cancelled, so nothing that it returned is stored", {}, {}, true};
         if (job->state == JobState::Leased)
-            release(decision, *job, {}, {}, {.lease = {}, .action = SettleAction::Retry, .after = {}, .reason = {}});
+            release(decision, *job, {}, {},
+                    {.lease = {}, .action = SettleAction::Retry, .after = {}, .reason = {}});
         hasEnded = hasEnded || job->state == JobState::Leased;
     }
     if (std::ranges::none_of(settled.results, &SettledJob::isCancelled))
@@ -395,9 +408,7 @@ Result<void> Settlements::settleAll(const SettleJobs& request, QueueKind& kind,
     for (std::size_t i = 0; i < jobs.size(); ++i) {
         const std::optional<Job>& job = jobs[i];
         if (!job || !objections[i].empty()) {
-            const bool isCancelled =
-                job && (job->stopping || (job->state == JobState::Cancelled && !job->failed));
-            settled.results.push_back({std::nullopt, objections[i], {}, {}, isCancelled});
+            settled.results.push_back({std::nullopt, objections[i], {}, {}, isCancelled(job)});
             continue;
         }
         const JobResult& result = request.results[i];
@@ -412,6 +423,7 @@ Result<void> Settlements::settleAll(const SettleJobs& request, QueueKind& kind,
 }
 
 Result<Reply> Settlements::refuseOrRepeat(const SettleJobs& request, QueueKind& kind,
+                                          std::span<const std::optional<Job>> jobs,
                                           const std::vector<std::string>& objections)
 {
     auto sent = followUps_.sentBefore(request);
@@ -423,8 +435,8 @@ Result<Reply> Settlements::refuseOrRepeat(const SettleJobs& request, QueueKind& 
         return takeAlong(request, kind, When::Now, std::move(settled));
     }
     settled.sent.clear();
-    for (const std::string& lost : objections)
-        settled.results.push_back({std::nullopt, lost, {}, {}});
+    for (std::size_t i = 0; i < jobs.size(); ++i)
+        settled.results.push_back({std::nullopt, objections[i], {}, {}, isCancelled(jobs[i])});
     return Reply{When::Now, std::move(settled)};
 }
 

@@ -53,13 +53,13 @@ private:
     /// jobs of these flows.
     Result<std::optional<Reply>> admitOutput(const SettleJobs& request, QueueKind& kind,
                                              std::span<const std::optional<Job>> jobs,
-                                             std::vector<std::string>& objections, SettledJobs& settled,
+                                             const std::vector<std::string>& objections, SettledJobs& settled,
                                              std::vector<Joiners>& joiners);
     /// Ends the attempts that were cancelled and return something. None: there is no such attempt.
-    std::optional<Reply> refuseCancelled(const SettleJobs& request, std::span<const std::optional<Job>> jobs,
-                                         const std::vector<std::string>& objections);
+    std::optional<Reply> refuseCancelled(const SettleJobs& request, std::span<const std::optional<Job>> jobs);
     /// Answers a request with `send` that has a lost lease. It may be the repeat of a request that succeeded.
     Result<Reply> refuseOrRepeat(const SettleJobs& request, QueueKind& kind,
+                                 std::span<const std::optional<Job>> jobs,
                                  const std::vector<std::string>& objections);
     /// The reply to a settlement, with the next jobs if the request includes a take.
     Result<Reply> takeAlong(const SettleJobs& request, QueueKind& kind, When when, SettledJobs settled);

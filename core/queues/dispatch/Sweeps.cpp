@@ -23,8 +23,9 @@ Result<Reply> Sweeps::sweepDead(Request request, const Change& change)
         if (!seq)
             return decision.finished(sweep);
         sweep.through = *seq;
-        if (auto job = batch_.jobOf(decision, *seq);
-            job && job->note.contains(request.reason) && hasLabels(batch_.state(), *seq, request.labels) && change(std::move(*job)))
+        if (auto job = batch_.jobOf(decision, *seq); job && job->note.contains(request.reason) &&
+                                                     hasLabels(batch_.state(), *seq, request.labels) &&
+                                                     change(std::move(*job)))
             ++sweep.jobs;
     }
     return decision.unfinished(std::move(request));
@@ -134,8 +135,7 @@ Result<Reply> Sweeps::serve(const ReviveJobs& request)
     if (request.seqs.empty() && request.which == ReviveJobs::Which::Retrying)
         return runRetries(decision, request);
     if (request.seqs.empty())
-        return sweepDead(request,
-                         [&](Job dead) { return revive(decision, std::move(dead)); });
+        return sweepDead(request, [&](Job dead) { return revive(decision, std::move(dead)); });
     ReviveJobs rest = request;
     for (; !rest.seqs.empty() && batch_.hasRoom(); rest.seqs.pop_back())
         reviveIfSelected(decision, rest.seqs.back(), rest);

@@ -89,7 +89,8 @@ Result<Reply> Takes::serve(const TakeJobs& request, std::uint64_t parts)
         return Reply{When::Applied, std::move(taken)};
     if (batch_.used().changes != changes) // it has found only expired or outdated jobs
         return Reply{When::Applied, {}, request};
-    if (decision.head == nullptr || (allowed > 0 && (!queue.isExact() || batch_.state().graph().isRetracting())) ||
+    if (decision.head == nullptr ||
+        (allowed > 0 && (!queue.isExact() || batch_.state().graph().isRetracting())) ||
         decision.skippedLanes >= batch_.state().limits().slice)
         return Reply{When::NextBatch};
     if (queue.gates)

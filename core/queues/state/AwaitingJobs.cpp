@@ -22,7 +22,8 @@ void QueueState::link(std::span<const messaging::MessageView> messages,
     for (std::size_t place = 0; place < options.after.size(); ++place) {
         const bool isRead = readLink(links, link);
         const std::size_t other = position + static_cast<std::size_t>(link.distance);
-        if (!isRead || (!link.seq && other >= messages.size())) // it is unknown, and the job must not run unasked
+        if (!isRead ||
+            (!link.seq && other >= messages.size())) // it is unknown, and the job must not run unasked
             ++job.unsuccessful;
         else if (link.seq)
             graph_.link(job, place, link.seq, link.queue, options.after[place]);

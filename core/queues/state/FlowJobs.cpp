@@ -37,7 +37,8 @@ MemberState QueueState::memberStateIn(const std::string& queue, Seq seq) const
 {
     const QueueHead* head = ledger_.find(queue);
     if (const auto record = head != nullptr ? ledger_.job(*head, seq) : std::nullopt)
-        return record->state != JobState::Waiting ? memberStateOf(*record) : memberStateOf(graph_.successor(seq));
+        return record->state != JobState::Waiting ? memberStateOf(*record)
+                                                  : memberStateOf(graph_.successor(seq));
     const LinkState state = graph_.stateIn(queue, seq);
     if (state == LinkState::Open)
         return memberStateOf(graph_.successor(seq));
@@ -57,7 +58,8 @@ void QueueState::addMember(FlowMember member, std::string_view group)
 Seq QueueState::flowOf(const FlowChange& change) const
 {
     const auto member = flows_.member(change.job);
-    return member && !change.queue.empty() && member->queue != change.queue ? Seq() : flows_.flowOf(change.job);
+    return member && !change.queue.empty() && member->queue != change.queue ? Seq()
+                                                                            : flows_.flowOf(change.job);
 }
 
 void QueueState::beginFlows(std::span<const messaging::Order> operations)
@@ -75,14 +77,16 @@ void QueueState::joinFlows(std::span<const messaging::MessageView> messages,
                            std::span<const messaging::Order> operations)
 {
     for (const messaging::Order& operation : operations) {
-        if (const auto* step = std::get_if<OutputStep>(&operation); step && step->kind == OutputStep::Kind::Advance)
+        if (const auto* step = std::get_if<OutputStep>(&operation);
+            step && step->kind == OutputStep::Kind::Advance)
             noteHolders(*step, messages, outcomes);
         const auto* change = std::get_if<FlowChange>(&operation);
         if (change == nullptr)
             continue;
         Seq flow = flowOf(*change);
         for (const auto& [first, count, queue] : change->members) {
-            for (std::size_t position = first; position < std::min(first + count, messages.size()); ++position) {
+            for (std::size_t position = first; position < std::min(first + count, messages.size());
+                 ++position) {
                 const messaging::MessageView& message = messages[position];
                 if (outcomes[position].duplicate)
                     continue;
@@ -112,7 +116,8 @@ void QueueState::noteHolders(const OutputStep& step, std::span<const messaging::
 Seq QueueState::flowJoinedBy(std::size_t position, std::span<const messaging::Order> operations) const
 {
     for (const messaging::Order& operation : operations) {
-        if (const auto* change = std::get_if<FlowChange>(&operation); change != nullptr && change->has(position))
+        if (const auto* change = std::get_if<FlowChange>(&operation);
+            change != nullptr && change->has(position))
             return flowOf(*change);
     }
     return {};
@@ -197,7 +202,7 @@ void QueueState::stepThroughFlows(std::vector<JobChange>& cancelled)
 
     std::map<std::string, std::vector<Job>> byQueue;
     std::string reason;
-    for (Seq flow; FlowMember& member : flows_.toCancel(left)) {
+    for (Seq flow; FlowMember & member : flows_.toCancel(left)) {
         if (std::exchange(flow, member.flow) != member.flow)
             reason = reasonOf(flows_.find(flow).value_or(Flow()).stop);
         const QueueHead* head = ledger_.find(member.queue);
@@ -231,7 +236,8 @@ std::string QueueState::neededBy(Seq seq) const
     if (flowThatKeepsName(seq))
         return flows_.member(seq).value_or(FlowMember()).queue;
     const Seq flow = outputs_.all().empty() ? Seq() : flows_.flowOf(seq);
-    const auto output = flow ? std::ranges::find(outputs_.all(), flow, &StagedOutput::flow) : outputs_.all().end();
+    const auto output =
+        flow ? std::ranges::find(outputs_.all(), flow, &StagedOutput::flow) : outputs_.all().end();
     return output != outputs_.all().end() ? output->queue : graph_.neededBy(seq);
 }
 

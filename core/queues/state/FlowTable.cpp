@@ -29,9 +29,12 @@ bool isOpen(MemberState state)
 std::uint64_t placeOfCounts(Flow& flow, std::string_view queue, std::string_view name)
 {
     const auto placeOf = [&](std::string_view ofQueue, std::string_view ofName) {
-        return static_cast<std::uint64_t>(std::ranges::find_if(flow.counts, [&](const FlowCounts& counts) {
-            return counts.queue == ofQueue && counts.name == ofName;
-        }) - flow.counts.begin());
+        return static_cast<std::uint64_t>(std::ranges::find_if(flow.counts,
+                                                               [&](const FlowCounts& counts) {
+                                                                   return counts.queue == ofQueue &&
+                                                                          counts.name == ofName;
+                                                               }) -
+                                          flow.counts.begin());
     };
     const std::size_t size = flow.counts.size();
     if (placeOf(queue, name) == size && size >= namedCountsMax)
@@ -151,7 +154,8 @@ Seq FlowTable::flowOf(Seq seq) const
 {
     if (const auto found = member(seq))
         return found->flow;
-    return wasUsed_ && (changed_.contains(seq) || rows_.find(rows_.key(0, flowRows, ~seq.value))) ? seq : Seq();
+    return wasUsed_ && (changed_.contains(seq) || rows_.find(rows_.key(0, flowRows, ~seq.value))) ? seq
+                                                                                                  : Seq();
 }
 
 Flow::Stop FlowTable::stopOf(std::string_view queue, Seq seq) const
@@ -290,7 +294,8 @@ std::optional<FlowMember> FlowTable::takePurged()
         const std::string key(note->key);
         const Seq after(messaging::numberIn(note->value.substr(0, sizeof(Seq))));
         const Seq through(messaging::lastNumberIn(note->value));
-        const auto seq = rows_.seqAfter(rows_.key(0, membersByQueue) + key.substr(QueueRows::listBytes), after);
+        const auto seq =
+            rows_.seqAfter(rows_.key(0, membersByQueue) + key.substr(QueueRows::listBytes), after);
         if (seq && *seq <= through) {
             rows_.put(key, withSeq(withSeq({}, *seq), through));
             return member(*seq);
@@ -331,7 +336,7 @@ std::vector<Seq> FlowTable::write()
         const std::string key = rows_.key(0, flowRows, ~seq.value);
         stays ? rows_.put(key, rowOf(flow)) : rows_.erase(key);
         const std::string listed = rows_.key(0, unfinishedFlows, ~seq.value);
-        stays && state <= FlowState::Failed ? rows_.put(listed, {}) : rows_.erase(listed);
+        stays&& state <= FlowState::Failed ? rows_.put(listed, {}) : rows_.erase(listed);
         if (state > FlowState::Stopping)
             ended.push_back(seq);
         if (!stays)

@@ -11,7 +11,7 @@ constexpr char predecessorRows = 'K';  // seq: Predecessor
 constexpr char linksBackwards = 'L';   // successor, place: predecessor
 constexpr char linksForwards = 'M';    // predecessor, successor: what the successor has counted; see rowOf()
 constexpr char untoldList = 'N';       // predecessor: the successors up to this seq know its state
-constexpr char retractionList = '0'; // predecessor, if it is untold and was done
+constexpr char retractionList = '0';   // predecessor, if it is untold and was done
 constexpr char unsettledByQueue = 'P'; // queue, predecessor
 constexpr char purgeList = 'Q';        // queue: the seq up to which it was purged
 
@@ -207,7 +207,8 @@ void JobGraph::link(Successor& job, std::uint64_t place, Seq seq, const std::str
     ++job.open;
     auto known = predecessor(seq);
     if (!known)
-        put(seq, known.emplace(Predecessor{queue.empty() ? LinkState::Removed : stateIn(queue, seq), queue, std::string(id)}));
+        put(seq, known.emplace(Predecessor{queue.empty() ? LinkState::Removed : stateIn(queue, seq), queue,
+                                           std::string(id)}));
     // No successor has a higher seq, so a note that is there already will reach this one.
     if (const std::string note = rows_.key(0, untoldList, seq.value);
         known->state != LinkState::Open && !rows_.find(note))

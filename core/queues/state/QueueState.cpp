@@ -224,7 +224,8 @@ Result<void> QueueState::write()
         !std::exchange(hasMark12_, true))
         parts.push_back({std::string(messaging::release12Mark), "1"});
     flows_.write(); // a slice of a removal ends no command
-    if ((ledger_.purges().wasUsed() || flows_.wasUsed() || hasFlowFields_) && !std::exchange(hasMark20_, true)) {
+    if ((ledger_.purges().wasUsed() || flows_.wasUsed() || hasFlowFields_) &&
+        !std::exchange(hasMark20_, true)) {
         for (const messaging::ReleaseMark& mark : messaging::releaseMarks) {
             if (mark.release <= Release::V2_0)
                 parts.push_back({std::string(mark.key), "1"});

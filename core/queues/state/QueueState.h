@@ -80,7 +80,8 @@ public:
     /// first handed out. Returns Cancelled records for the jobs of its name that lose, perhaps `seq` itself.
     std::vector<Job> outdatedNamesakes(const QueueHead* queue, Seq seq, UnixTime now) const;
     /// The first job after `after` that holds this name, by itself or for its flow; 0: none.
-    Seq holderOf(const JobOptionTable::Name& name, const std::string& queue, UnixTime now, Seq after = {}) const;
+    Seq holderOf(const JobOptionTable::Name& name, const std::string& queue, UnixTime now,
+                 Seq after = {}) const;
     /// The record of a job that has ended, if a later job has replaced it; else none.
     std::optional<Job> asReplaced(const Job& job, UnixTime now) const;
     /// The state of a kept message as a job of the queue, by the ledger and the graph.
@@ -156,7 +157,8 @@ private:
     {
         /// The queues of the recipient. Null stands for its own queue, if that does not exist yet.
         std::vector<const QueueHead*> queues;
-        std::vector<JobOptionTable::Named> jobs; ///< that wait or run in one of them, or whose flow keeps the name
+        std::vector<JobOptionTable::Named>
+            jobs; ///< that wait or run in one of them, or whose flow keeps the name
     };
     /// The record of a job that waits or runs, a default one if the ledger has none. None: the job has ended.
     std::optional<Job> liveJob(const QueueHead* queue, Seq seq) const;

@@ -93,8 +93,8 @@ void StagedOutputs::load()
         const std::string key(row->key);
         CborReader reader(row->value);
         StagedOutput& output = outputs_.emplace_back(StagedOutput{std::string(reader.bytes()), {}});
-        for (std::uint64_t* number :
-             {&output.job.value, &output.key, &output.parts, &output.stored, &output.bytes, &output.flow.value})
+        for (std::uint64_t* number : {&output.job.value, &output.key, &output.parts, &output.stored,
+                                      &output.bytes, &output.flow.value})
             *number = reader.unsignedInteger();
         output.changed = UnixTime(messaging::readDuration(reader, messaging::timeMax));
         if (!reader.finished() || keyOf(output) != key)
@@ -152,7 +152,8 @@ void StagedOutputs::add(const OutputStep& step, Seq flow, UnixTime stamp)
         output = *known;
     const std::string part = keyOfPart(output, output.parts++);
     for (std::size_t piece = 0; piece * pieceBytes < step.drafts.size(); ++piece)
-        rows_.put(withSeq(part, Seq(piece)), std::string_view(step.drafts).substr(piece * pieceBytes, pieceBytes));
+        rows_.put(withSeq(part, Seq(piece)),
+                  std::string_view(step.drafts).substr(piece * pieceBytes, pieceBytes));
     output.bytes += step.drafts.size();
     output.flow = flow;
     output.changed = stamp;

@@ -86,10 +86,12 @@ Seq QueueState::holderOf(const JobOptionTable::Name& name, const std::string& qu
                          Seq after) const
 {
     auto named = options_.next(name, std::max(after, ledger_.removedThrough(queue)));
-    for (std::size_t left = namesakesMax; named && left > 0; --left, named = options_.next(name, named->seq)) {
+    for (std::size_t left = namesakesMax; named && left > 0;
+         --left, named = options_.next(name, named->seq)) {
         const auto job = liveJob(ledger_.find(queue), named->seq);
         if (flowThatKeepsName(named->seq) ||
-            (job && (job->state == JobState::Leased ? !job->stopping : std::max(now, job->at) < named->expires)))
+            (job &&
+             (job->state == JobState::Leased ? !job->stopping : std::max(now, job->at) < named->expires)))
             return named->seq;
     }
     return {};
@@ -117,7 +119,9 @@ Seq QueueState::holderOfName(const messaging::MessageView& message, std::size_t 
     if (!options.yields())
         return {};
     const Namesakes namesakes = namesakesOf(message, options.unique);
-    const auto isHeld = [&](const QueueHead* queue) { return bool(holderIn(queue, namesakes, position, operations)); };
+    const auto isHeld = [&](const QueueHead* queue) {
+        return bool(holderIn(queue, namesakes, position, operations));
+    };
     return std::ranges::all_of(namesakes.queues, isHeld)
                ? holderIn(namesakes.queues.front(), namesakes, position, operations)
                : Seq();

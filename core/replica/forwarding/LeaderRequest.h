@@ -19,7 +19,8 @@ struct LeaderRequest
                    PreviewRetention, RemoveMessage, ChangeToken, NoteBridge, ForceDelivery, ChangeMembers,
                    TransferLeadership, queues::ShowJob, queues::ChangeJob, queues::ShowSchedules,
                    queues::ChangeSchedule, AmendToken, ChangeHook, ExchangeSessions, ChangeUsers, SetRoom,
-                   ShowRoom, RemoveOwner, queues::ChangeJobs, SendGraph, NoteBackup, queues::ShowFlow, queues::ShowFlows, queues::ChangeFlow>
+                   ShowRoom, RemoveOwner, queues::ChangeJobs, SendGraph, NoteBackup, queues::ShowFlow,
+                   queues::ShowFlows, queues::ChangeFlow>
 {
     using variant::variant;
     LeaderRequest();
@@ -35,7 +36,8 @@ struct LeaderAnswer
                    messaging::RetentionEffect, RemoveMessage::Outcome, messaging::SetToken,
                    messaging::SetBridge, ForcedDelivery, raft::Configuration, queues::JobReport,
                    queues::Schedules, ExchangedSessions, ChangeUsers::Count, messaging::Room,
-                   messaging::RoomReport, messaging::Departure, SentGraph, messaging::BackupNote, queues::FlowReport, queues::FlowPage>
+                   messaging::RoomReport, messaging::Departure, SentGraph, messaging::BackupNote,
+                   queues::FlowReport, queues::FlowPage>
 {
     using variant::variant;
     LeaderAnswer();
@@ -95,7 +97,8 @@ inline queues::Cancellation* cancellationIn(LeaderRequest& request)
 /// Whether the leader judges the client's rights by the queues of a flow, which only it knows.
 inline bool isAboutFlows(const LeaderRequest& request)
 {
-    return std::holds_alternative<queues::ShowFlow>(request) || std::holds_alternative<queues::ShowFlows>(request) ||
+    return std::holds_alternative<queues::ShowFlow>(request) ||
+           std::holds_alternative<queues::ShowFlows>(request) ||
            std::holds_alternative<queues::ChangeFlow>(request);
 }
 

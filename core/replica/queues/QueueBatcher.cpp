@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "core/messaging/Payload.h"
-#include "core/queues/Linking.h"
 #include "core/replica/Stamping.h"
 
 namespace dsmsg::replica {
@@ -93,8 +92,6 @@ void QueueBatcher::add(queues::QueueRequest request, PendingRequest::Respond res
     if (!output)
         return respond(output.error());
     const auto [messages, bytes, predecessors, copies] = *output;
-    if (messages > 0)
-        settle->linking = std::make_shared<queues::Linking>();
     const auto needsAllJobs = [](const Draft& draft) {
         return draft.namesJobs() || (draft.job && draft.job->isUniqueForFlow());
     };
@@ -255,39 +252,18 @@ void QueueBatcher::routeReplies(const std::shared_ptr<Batch>& batch)
 
 void QueueBatcher::propose(const std::shared_ptr<Batch>& batch)
 {
+    for (std::size_t i = 0; i < batch->requests.size(); ++i) {
+        if (const auto* settle = std::get_if<queues::SettleJobs>(&batch->requests[i]);
+            settle != nullptr && batch->decided.replies[i].when == queues::When::Applied)
+            screening_.workload().note(settle->principal, settle->send.size());
+    }
     std::vector<messaging::Message> messages;
-    const auto add = [&, receiveTs = sequencing_.stamp()](Draft& draft) {
+    for (const UnixTime receiveTs = sequencing_.stamp();
+         Draft & draft : batch->decided.takeMessages(batch->requests)) {
         const messaging::Correction correction = correctionOf(draft, time_);
         screening_.charge(draft);
         messages.push_back(messageOf(std::move(draft), receiveTs, correction));
-    };
-    const auto enrol = [&](std::vector<queues::Joiners>& all, std::span<Draft> drafts) {
-        for (queues::Joiners& joiners : all) {
-            joiners.bequeath(drafts);
-            for (messaging::FlowChange::Members& members : joiners.change.members)
-                members.first += messages.size();
-            batch->decided.operations.emplace_back(std::move(joiners.change));
-        }
-    };
-    for (std::size_t i = 0; i < batch->requests.size(); ++i) {
-        auto* settle = std::get_if<queues::SettleJobs>(&batch->requests[i]);
-        if (settle == nullptr || batch->decided.replies[i].when != queues::When::Applied)
-            continue;
-        screening_.workload().note(settle->principal, settle->send.size());
-        const std::vector<queues::SentMessage>& sent =
-            std::get<queues::SettledJobs>(batch->decided.replies[i].answer).sent;
-        enrol(batch->decided.replies[i].joiners, settle->send);
-        for (std::size_t k = 0; k < sent.size(); ++k) {
-            if (sent[k].duplicate) // the request is a repeat, and only its take is new
-                continue;
-            settle->send[k].msgId = sent[k].msgId;
-            if (Boxed<messaging::JobOptions>& job = settle->send[k].job; job)
-                job->links = std::move(settle->linking->links[k]);
-            add(settle->send[k]);
-        }
     }
-    enrol(batch->decided.joiners, batch->decided.messages);
-    std::ranges::for_each(batch->decided.messages, add);
     const bool acts = !messages.empty() || !batch->decided.operations.empty();
     // The dispatcher has compared the ids with the applied state. If an unapplied message may have one of
     // them, the batch fails as Busy, and its requests are repeated.

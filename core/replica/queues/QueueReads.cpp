@@ -7,8 +7,12 @@ namespace dsmsg::replica {
 
 queues::QueueTime queueTime(const Engine& engine, const Leadership& leadership)
 {
-    return {engine.now(), leadership.stamp(), false, leadership.certainNow(),
-            isMetBy(messaging::needOfOwners, engine.core().configuration()), allKnow(Release::V2_0, engine)};
+    return {engine.now(),
+            leadership.stamp(),
+            false,
+            leadership.certainNow(),
+            isMetBy(messaging::needOfOwners, engine.core().configuration()),
+            allKnow(Release::V2_0, engine)};
 }
 
 /// If too many requests wait already, this one is answered at once, as if its time were over.
@@ -22,7 +26,8 @@ void QueueReads::await(const queues::ShowFlow& request, AnswerTo<queues::ShowFlo
 {
     const auto look = [this, request, answer = std::move(answer), end](queues::ShowFlow::Answer shown) {
         const auto* report = std::get_if<queues::FlowReport>(&shown);
-        if (report == nullptr || report->state > queues::FlowState::Stopping || !mayWait(end, request.cancelled))
+        if (report == nullptr || report->state > queues::FlowState::Stopping ||
+            !mayWait(end, request.cancelled))
             return answer(std::move(shown));
         queues::ShowFlow again = request;
         if (!report->flow.queue.empty()) // the job that it has named may be removed first
