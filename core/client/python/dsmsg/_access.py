@@ -7,6 +7,7 @@ import re
 import ssl
 from collections.abc import Callable
 from pathlib import Path
+from typing import Any
 
 from ._addresses import for_token, read_nodes
 from ._background import in_thread
@@ -30,6 +31,9 @@ class Access:
         self._cluster_id = ""  # of the cluster that answered first, or of its restore
         self._trusts: dict[int, ssl.SSLContext] = {}
         self.trust()  # a wrong file fails here, too
+
+    def __getstate__(self) -> dict[str, Any]:
+        return vars(self) | {"_trusts": {}}
 
     def trust(self) -> ssl.SSLContext:
         """One context for each process, because its lock may be held during a fork."""

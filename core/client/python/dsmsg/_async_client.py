@@ -13,6 +13,7 @@ from ._async_reader import Reader
 from ._background import Operation, in_thread
 from ._client import BaseClient, BatchHandler, Handler
 from ._endpoints import Endpoint, EndpointAttempt, EndpointStatus, list_endpoints
+from ._flows import Flow, FlowStatus, SelectedFlows, list_flows
 from ._graphs import Graph
 from ._links import Link, Links
 from ._messages import Draft, Headers, JobOptions, Message, Receipt
@@ -109,6 +110,14 @@ class AsyncClient(BaseClient):
         self, search: str = "", sort: Literal["name", "worst", "ready", "dead"] = "name"
     ) -> AsyncIterator[QueueNumbers]:
         return read_in_thread(list_queues(self._session, search, sort))
+
+    def flow(self, which: Which | FlowStatus, id_space: str | None = None) -> "AsyncFlow":
+        return AsyncFlow(Flow(self._session, which, id_space))
+
+    def flows(
+        self, state: SelectedFlows | None = None, ref: Id | None = None, group: Id | None = None
+    ) -> AsyncIterator[FlowStatus]:
+        return read_in_thread(list_flows(self._session, state, ref, group))
 
     def endpoint(self, name: str) -> "AsyncEndpoint":
         return AsyncEndpoint(Endpoint(self._session, name))
@@ -212,6 +221,21 @@ class AsyncJobQueue:
     schedule = awaited(JobQueue.schedule)
     schedules = awaited(JobQueue.schedules)
     unschedule = awaited(JobQueue.unschedule)
+
+
+@checks_arguments
+class AsyncFlow:
+    """The methods of Flow, for asyncio."""
+
+    def __init__(self, flow: Flow):
+        self._blocking = flow
+
+    async def wait(self, timeout: Seconds = 30) -> FlowStatus:
+        return await self._blocking._waiting(timeout).result()
+
+    status = awaited(Flow.status)
+    cancel = awaited(Flow.cancel)
+    retry = awaited(Flow.retry)
 
 
 @checks_arguments

@@ -9,11 +9,12 @@ from ._access import Access
 from ._arguments import checks_arguments
 from ._background import background
 from ._endpoints import Endpoint, EndpointStatus, list_endpoints
+from ._flows import Flow, FlowStatus, SelectedFlows, list_flows
 from ._graphs import Graph
 from ._json import encoder_with
 from ._messages import Draft, Headers, JobOptions, Message, Receipt
 from ._questions import DAY, answering, ask
-from ._queues import JobQueue, QueueNumbers, list_queues
+from ._queues import JobQueue, QueueNumbers, Which, list_queues
 from ._reading import Subscription
 from ._runners import work_in_threads
 from ._session import Session
@@ -42,7 +43,8 @@ class BaseClient:
 
 @checks_arguments
 class Client(BaseClient):
-    """A blocking client. Create one for the whole program; threads can share it."""
+    """A blocking client. Create one for the whole program; threads can share it. A pickled
+    copy has the same settings, and connections of its own."""
 
     def __enter__(self: Self) -> Self:
         return self
@@ -72,15 +74,16 @@ class Client(BaseClient):
         self, drafts: Iterable[Draft], ack: str = "", timeout: Seconds = 30
     ) -> list[Receipt]:
         """Stores messages in order, up to 1000 per request. `timeout` applies to each request. If
-        any draft has the job option `after`, the call behaves like send_graph()."""
+        any draft has the job option `after` or `flow`, the call behaves like send_graph()."""
         return self._session.send(drafts, ack, timeout).wait()
 
     def send_graph(
         self, graph: Graph | Iterable[Draft], ack: str = "", timeout: Seconds = 30
     ) -> list[Receipt]:
         """Stores all messages atomically, after the messages of earlier calls. A graph of more than
-        10 000 messages or 8 MiB is sent in atomic parts, in order, so list predecessors first.
-        After an error, send `error.drafts` to complete the graph. `ack` cannot be "all"."""
+        10 000 messages or 8 MiB is sent in atomic parts, in order, so list predecessors first. All
+        parts are one flow. After an error, send `error.drafts` to complete the graph. `ack` cannot
+        be "all"."""
         return self._session.send_graph(graph, ack, timeout).wait()
 
     def subscribe(
@@ -151,6 +154,17 @@ class Client(BaseClient):
     ) -> Iterator[QueueNumbers]:
         """Iterates over all queues, or the queues whose name contains `search`."""
         return list_queues(self._session, search, sort)
+
+    def flow(self, which: Which | FlowStatus, id_space: str | None = None) -> Flow:
+        """Returns an object that watches, cancels and retries the flow of a job. `id_space` is as
+        for queue()."""
+        return Flow(self._session, which, id_space)
+
+    def flows(
+        self, state: SelectedFlows | None = None, ref: Id | None = None, group: Id | None = None
+    ) -> Iterator[FlowStatus]:
+        """Iterates over the flows, the newest first. `ref` and `group` are their first job's."""
+        return list_flows(self._session, state, ref, group)
 
     def endpoint(self, name: str) -> Endpoint:
         """Returns an object that manages a webhook endpoint: its settings, secret and attempts."""

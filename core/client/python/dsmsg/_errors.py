@@ -23,7 +23,18 @@ logger = logging.getLogger("dsmsg")
 logger.addFilter(_keep_on_one_line)
 
 
-class Error(Exception):
+def restored(kind: type[BaseException], args: tuple[Any, ...]) -> BaseException:
+    return kind.__new__(kind, *args)
+
+
+class Picklable(Exception):
+    """Unpickling calls no constructor, whose parameters differ from `args`."""
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return restored, (type(self), self.args), vars(self)
+
+
+class Error(Picklable):
     def __init__(self, reason: str, status: int = 0, answer: Any = None, code: str = ""):
         super().__init__(reason)
         self.status = status  #: the HTTP status; 0 if there was no response
@@ -51,6 +62,19 @@ class JobFailed(Error):
         self.job = job
 
 
+class FlowFailed(Error):
+    """The awaited flow has failed or was cancelled. `flow` holds its status."""
+
+    def __init__(self, flow: Any):
+        end = "has failed" if flow.state == "failed" else "was cancelled"
+        why = "".join(
+            f": job {job.id} in {job.queue} is {job.state}{job.reason and ': '}{job.reason}"
+            for job in flow.holdups[:1]
+        )
+        super().__init__(f"flow {flow.id or flow.seq} {end}{why}")
+        self.flow = flow
+
+
 class Limited(Unavailable):
     """A node has answered 429, and asks for a pause."""
 
@@ -59,7 +83,7 @@ class Limited(Unavailable):
         self.seconds = float(retry_after) if retry_after.isdecimal() else 1
 
 
-class Retry(Exception):
+class Retry(Picklable):
     """Raise this in a handler to retry the job after `after` seconds, or the queue's backoff."""
 
     def __init__(self, reason: str = "", after: float | timedelta | datetime | None = None):
@@ -67,10 +91,11 @@ class Retry(Exception):
         self.after = after
 
 
-class Postpone(Exception):
+class Postpone(Picklable):
     """Raise this in a handler to run the job again after `after` seconds. The attempt does not
     count. With `group`, the job's whole group is postponed; running jobs continue."""
 
+    after: float | timedelta | datetime | None = None
     group = False
 
     def __init__(self, reason: str, after: float | timedelta | datetime, *, group: bool = False):
@@ -81,5 +106,5 @@ class Postpone(Exception):
         self.group = group
 
 
-class Dead(Exception):
+class Dead(Picklable):
     """Raise this in a handler to make the job dead (dead-letter it) without further retries."""

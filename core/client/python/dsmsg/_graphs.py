@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: MIT
 """The short form of a graph: stages of jobs, of which each waits for the stage before it."""
 
-from collections.abc import Callable, Iterable
-from dataclasses import dataclass, replace
+import os
+from collections.abc import Iterable
+from dataclasses import dataclass
 from typing import TypeAlias
 
-from ._messages import Draft, JobOptions
+from ._messages import Draft, JobOptions, changed
 from ._values import Id, plain
 
 Stage: TypeAlias = "Draft | Graph | Iterable[Draft | Graph]"
@@ -32,10 +33,10 @@ def parallel(drafts: Stage) -> Graph:
     return Graph(()).then(drafts)
 
 
-def drafts_in(graph: Graph, id_of: Callable[[int], str], *, keep_first: bool) -> list[Draft]:
-    """The drafts in their order, with ids and `after`. `id_of` gets a draft's place, from 1.
-    `keep_first` applies to the drafts that get their ids from it."""
+def drafts_in(graph: Graph) -> list[Draft]:
+    """The drafts in their order, with ids and `after`."""
     drafts: list[Draft] = []
+    stem = os.urandom(12).hex()  # short, so that 200 000 ids fit into `after`
 
     def add(part: Draft | Graph, before: list[Id]) -> list[Id]:
         """Gives the ids of the part's last jobs."""
@@ -44,13 +45,12 @@ def drafts_in(graph: Graph, id_of: Callable[[int], str], *, keep_first: bool) ->
             for stage in part.stages:
                 last = [id for one in stage for id in add(one, last or before)] or last
             return last
-        id = plain(part.msg_id) if part.has_id else id_of(len(drafts) + 1)
+        id = plain(part.msg_id) if part.has_id else f"{stem}.{len(drafts) + 1}"
         job = JobOptions()
         job.update(part.job or {})
         if before:
             job["after"] = [*before, *(job.get("after") or ())]
-        keeps = True if keep_first and not part.has_id else part.keep_first
-        drafts.append(replace(part, msg_id=id, job=job or None, keep_first=keeps))
+        drafts.append(changed(part, msg_id=id, job=job or None))
         return [id]
 
     add(graph, [])

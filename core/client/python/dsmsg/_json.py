@@ -5,6 +5,7 @@ import json
 import math
 from collections.abc import Callable
 from decimal import Decimal
+from functools import partial
 from typing import Any, TypeAlias
 
 Encoder: TypeAlias = Callable[[Any], str]
@@ -16,24 +17,23 @@ def encoder_with(hook: Callable[[Any], Any] | None) -> Encoder:
     if not hook:
         return to_json
     encode = json.JSONEncoder(ensure_ascii=False, allow_nan=False, default=hook).encode
-    replace = hook
+    return partial(encode_with, encode, hook)  # unlike a closure, it can be pickled
 
+
+def encode_with(encode: Encoder, hook: Callable[[Any], Any], value: Any) -> str:
     def finite(value: Any) -> Any:
         if isinstance(value, dict):
             return {name: finite(member) for name, member in value.items()}
         if isinstance(value, (list, tuple)):
             return [finite(element) for element in value]
-        return replace(value) if isinstance(value, float) and not math.isfinite(value) else value
+        return hook(value) if isinstance(value, float) and not math.isfinite(value) else value
 
-    def encoder(value: Any) -> str:
-        try:
-            return encode(value)
-        except ValueError as error:
-            if "Out of range float" not in str(error):
-                raise
-            return encode(finite(value))  # json does not call a hook for NaN and infinity
-
-    return encoder
+    try:
+        return encode(value)
+    except ValueError as error:
+        if "Out of range float" not in str(error):
+            raise
+        return encode(finite(value))  # json does not call a hook for NaN and infinity
 
 
 def read_answer(body: bytes) -> dict[str, Any]:

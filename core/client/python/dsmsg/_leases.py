@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: MIT
 """Watches the jobs that a worker holds: extends their leases, reports their progress, and stops
 their handlers. A coroutine is cancelled. Any other handler finds `lost` set. If a handler has not
-ended after a grace period, the worker goes on without it."""
+ended after a grace period, the worker goes on without it. Until the handler ends, the cluster is
+told that it is stopping, so that its job keeps a key or a place in a limit of concurrency."""
 
 import asyncio
 import math
@@ -36,6 +37,9 @@ class Leases:
         self, post: Callable[[str, Any, float], Awaitable[Any]], abandon: Callable[[Running], None]
     ):
         self.open: set[Job] = set()  #: taken, and without a settlement
+        #: no longer open, but still extended: their handlers were abandoned, or their large outputs
+        #: are on their way
+        self.kept: set[Job] = set()
         #: all nodes know checks, progress, results, and jobs that are taken in advance
         self.accepts_reports = False
         self.deadline = math.inf  #: of stop(); any thread may lower it
@@ -73,46 +77,55 @@ class Leases:
         while True:
             await asyncio.sleep(self._tick)
             now = monotonic()
-            held = [job for job in self.open if job.extend_at < math.inf]
+            held = [job for job in (*self.open, *self.kept) if job.extend_at < math.inf]
             due = {job: job.reported for job in held if job.extend_at <= now}
             checked: list[Job] = []
             if self.accepts_reports:
                 news = [job for job in held if job.progress != job.reported][:PROGRESS_COUNT]
                 due |= {job: job.progress for job in news}
                 if any(job.check_at <= now for job in held):
-                    checked = [job for job in held if job not in due]
+                    checked = [job for job in held if job not in due and not job.stopped]
             if due or checked:
                 await self._extend(due, checked)
 
     async def _extend(self, due: dict[Job, str], checked: list[Job]) -> None:
         """`due` has the progress of each job that is to be extended."""
         jobs = [*due, *checked][:BATCH_COUNT]
-        actions = (
-            action_json(job, {"do": "extend"}, progress=due[job] * (due[job] != job.reported))
-            if job in due else action_json(job, {"do": "check"})
-            for job in jobs
-        )
-        body = f'{{"results":[{",".join(actions)}]}}'.encode()
+        stopping = {job for job in due if job.stopped}
+
+        def action_of(job: Job) -> str:
+            if job not in due:
+                return action_json(job, {"do": "check"})
+            action: dict[str, Any] = {"do": "extend"}
+            if job in stopping:
+                action = {"do": "stopping", "after": job.length}
+            return action_json(job, action, progress=due[job] * (due[job] != job.reported))
+
+        body = f'{{"results":[{",".join(map(action_of, jobs))}]}}'.encode()
         for job in (*due, *checked):
             job.check_at = monotonic() + CHECK
         try:
             answer = await self._post("/settle", body, min(10, jobs[0].length / 3))
         except Error as error:
             for job in due:
-                if isinstance(error, Refused):
+                if isinstance(error, Refused) and job.extend_at < math.inf:
                     job.extend_at, job.reported = monotonic() + job.length / 3, due[job]
                 if job.expires_at < monotonic():
                     self._lose(job, f"it could not be extended: {error}")
             return
         for job, result in zip(jobs, answer["results"]):
+            if job.stopped and job not in stopping:
+                continue  # it was stopped while the request was in flight
+            if "expires_in" in result:
+                if job in due:
+                    job.reported = due[job]
+                    self._note(job, result["expires_in"])
+                continue
+            job.extend_at = math.inf
             if result.get("reason_code") == "job_cancelled":
                 self._stop(job, "it was cancelled")
-            elif "expires_in" not in result:
-                job.extend_at = math.inf
+            else:
                 self._lose(job, result.get("reason"))
-            elif job in due and not job.stopped:
-                job.reported = due[job]
-                self._note(job, result["expires_in"])
 
     def _note(self, job: Job, seconds: float) -> None:
         """A max_time cuts a lease short. Then the next request is made at its end."""
@@ -131,5 +144,5 @@ class Leases:
         if job in self.open and not job.stopped:
             logger.warning("job %s was stopped: %s", job.msg_id, why)
             job.stopped = settlement or Settlement({"do": "retry", "reason": why})
-            job.extend_at = math.inf
+            job.extend_at = 0 if job.knows_flows and not settlement else math.inf
             job.message.lost = True

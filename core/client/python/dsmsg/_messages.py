@@ -31,6 +31,9 @@ class JobOptions(TypedDict, total=False):
     after: Sequence["Id | Receipt | Message"]  #: the jobs that this job waits for, in any queue
     #: what happens to this job if a predecessor does not succeed; default: "hold"
     after_failure: Literal["hold", "cancel", "run"]
+    fail_fast: bool  #: the first job of this job's flow that does not succeed cancels the others
+    unique_for: Literal["job", "flow"]  #: "flow": `unique` is taken until the whole flow has ended
+    flow: "Id | Receipt | Message"  #: this job, and the rest of its call, join the flow of that job
 
 
 @dataclass(frozen=True)
@@ -67,8 +70,9 @@ class Draft:
         return self.msg_id not in (None, "")  # nodes take numbers as ids, also 0
 
     @property
-    def has_predecessors(self) -> bool:
-        return bool(self.job and self.job.get("after"))
+    def names_jobs(self) -> bool:
+        """Whether it has predecessors, or joins a flow."""
+        return bool(self.job and (self.job.get("after") or self.job.get("flow") is not None))
 
     def __post_init__(self) -> None:
         if not self.recipient:
@@ -95,6 +99,13 @@ class Draft:
                 raise ValueError('content_type must look like "image/png" (ASCII, up to 256 bytes)')
             if not isinstance(self.payload, (*BYTES, str)):
                 raise TypeError("with a content_type, the payload must be bytes or a str")
+
+
+def changed(draft: Draft, **fields: Any) -> Draft:
+    """As dataclasses.replace(), but without the checks, which would dominate a large graph."""
+    copy = object.__new__(Draft)
+    vars(copy).update(vars(draft), **fields)
+    return copy
 
 
 @dataclass(frozen=True)

@@ -176,7 +176,9 @@ class Outbox:
             answer = await self.cluster.ask_each("POST", path, body, attempts, begun)
         except Refused as refusal:
             if first.is_graph:
-                return first.fail(graph_refusal(refusal)) if first in lane.parcels else None
+                if first in lane.parcels and not first.goes_on_without_flow(refusal):
+                    first.fail(graph_refusal(refusal))
+                return
             answer = refusal.answer
             if "results" not in answer:
                 # One message can be the cause, for example by its size.

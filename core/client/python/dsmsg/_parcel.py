@@ -3,8 +3,8 @@
 
 import asyncio
 import os
+from collections import Counter
 from collections.abc import Callable, Iterable
-from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 from urllib.parse import quote
 
@@ -14,7 +14,7 @@ from ._cluster import Attempts, is_accepted, pause
 from ._direct import Direct, may_poll
 from ._errors import NO_ROOM, Error, Refused
 from ._json import Encoder, read_answer, to_json
-from ._messages import Draft, Receipt
+from ._messages import Draft, Receipt, changed
 from ._origin import is_in_job
 from ._tracing import current_trace
 from ._values import plain
@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 BATCH_COUNT = 1000
 BATCH_BYTES = 1 << 20  #: nodes take 8 MiB
 GRAPH_COUNT = 10_000
-GRAPH_BYTES = (8 << 20) - 2 * GRAPH_COUNT  #: leaves room for the commas and the brackets
+GRAPH_BYTES = (8 << 20) - 2 * GRAPH_COUNT  #: leaves room for the commas and the option `flow`
 
 _ids: list[str] = []
 if hasattr(os, "register_at_fork"):
@@ -65,11 +65,22 @@ def receipt_of(result: dict[str, Any], id: Any) -> Receipt:
     return Receipt(**(result if result.get("already_open") else result | {"msg_id": id}))
 
 
+def first_job(drafts: list[Draft]) -> int:
+    """The index of the first draft that a node takes for a job, and stores in any case."""
+    counts = Counter(draft.recipient for draft in drafts)
+    return next((
+        index for index, one in enumerate(drafts)
+        if one.recipient != "all" and (one.job or counts[one.recipient] > 1)
+        and "unique" not in (one.job or ())
+    ), 0)
+
+
 class Parcel(Operation[list[Receipt]]):
     """The messages of one call. The calling thread encodes them."""
 
     def __init__(
-        self, outbox: "Outbox", drafts: Iterable[Draft], ack: str, timeout: float, encoder: Encoder
+        self, outbox: "Outbox", drafts: Iterable[Draft], ack: str, timeout: float, encoder: Encoder,
+        *, is_graph: bool = False
     ):
         self._outbox = outbox
         self._drafts = list(drafts)
@@ -85,7 +96,12 @@ class Parcel(Operation[list[Receipt]]):
         self._timer: asyncio.Handle | None = None
         self.path = "/send/batch" + (f"?ack={quote(ack)}" if ack else "")
         #: A node of release 1.1 would ignore `after` in a batch, but does not know /send/graph.
-        self.is_graph = any(one.has_predecessors for one in self._drafts)
+        self.is_graph = is_graph or any(one.names_jobs for one in self._drafts)
+        #: By its index, the message of each part of a graph that joins the part to the flow.
+        self._joiners: dict[int, tuple[Draft, bytes]] = {}
+        self._flow_is_given = False
+        if self.is_graph and len(self._part(0)) < len(self._texts):
+            self._join_parts(encoder, trace)
         self.keys = {(one.recipient, str(one.key)) for one in self._drafts if one.key is not None}
         self.timeout = float(timeout)  #: for each request, not for all messages
         self.end = monotonic() + timeout
@@ -146,17 +162,24 @@ class Parcel(Operation[list[Receipt]]):
 
     def next_texts(self, most: int, room: int) -> list[bytes]:
         """The next messages that fit. An empty request has room for one of any size."""
-        texts: list[bytes] = []
-        for text in self._texts[len(self._receipts):len(self._receipts) + most]:
-            room -= len(text)
-            if room < 0 and (texts or most < BATCH_COUNT):
-                break
-            texts.append(text)
-        return texts
+        return self._fitting(len(self._receipts), most, room)
 
     def next_part(self) -> list[bytes]:
         """The next messages of a graph that one request can store."""
-        return self.next_texts(GRAPH_COUNT, GRAPH_BYTES)
+        start = len(self._receipts)
+        texts = self._part(start)
+        for index, (_, text) in self._joiners.items():
+            if start <= index < start + len(texts):
+                texts[index - start] = text
+        return texts
+
+    def goes_on_without_flow(self, refusal: Refused) -> bool:
+        """A cluster before release 2.0 refuses the option `flow`, and gets the parts without it."""
+        is_unknown = refusal.status == 400 or refusal.code == "needs_upgrade"
+        if not is_unknown or self._flow_is_given or not self._receipts or not self._joiners:
+            return False
+        self._joiners = {}
+        return True
 
     def take_results(self, results: list[Any]) -> None:
         before = len(self._receipts)
@@ -174,6 +197,8 @@ class Parcel(Operation[list[Receipt]]):
                     self.attempts.code = code
                 break
             self._receipts.append(receipt_of(result, self._ids[len(self._receipts)]))
+        if self._joiners and self._has_yielded(before):
+            self._receipts += [self._receipts[-1]] * self.count_left()
         if not self.count_left():
             self.cancel()
             self._reply((self._receipts, None))
@@ -187,16 +212,52 @@ class Parcel(Operation[list[Receipt]]):
     def fail(self, error: Exception) -> None:
         self.cancel()
         if isinstance(error, Error):
+            for index, (draft, _) in self._joiners.items() if self._receipts else ():
+                self._drafts[index] = draft
             left = list(zip(self._drafts, self._ids))[len(self._receipts):]
             about = "graph that begins with message" if self.is_graph else "message"
             error = type(error)(f"{about} {left[0][1]}: {error}", error.status, code=error.code)
-            error.drafts = [replace(draft, msg_id=id) for draft, id in left]
+            error.drafts = [changed(draft, msg_id=id) for draft, id in left]
         self._reply((None, error))
 
     def set_timer(self) -> None:
         if self._timer:
             self._timer.cancel()
         self._timer = asyncio.get_running_loop().call_later(self.end - monotonic(), self.give_up)
+
+    def _fitting(self, start: int, most: int, room: int) -> list[bytes]:
+        texts: list[bytes] = []
+        for text in self._texts[start:start + most]:
+            room -= len(text)
+            if room < 0 and (texts or most < BATCH_COUNT):
+                break
+            texts.append(text)
+        return texts
+
+    def _part(self, start: int) -> list[bytes]:
+        return self._fitting(start, GRAPH_COUNT, GRAPH_BYTES)
+
+    def _join_parts(self, encoder: Encoder, trace: dict[str, str] | None) -> None:
+        """All parts join the flow that a draft names, or else that of the graph's first job."""
+        named = (one.job.get("flow") for one in self._drafts if one.job)
+        flow = next((one for one in named if one is not None), None)
+        self._flow_is_given, start = flow is not None, 0
+        while count := len(self._part(start)):
+            index = start + first_job(self._drafts[start:start + count])
+            draft, id = self._drafts[index], self._ids[index]
+            if flow is None:
+                flow = id
+            else:
+                draft = changed(draft, job={**(draft.job or {}), "flow": flow})
+                text = message_json(fields_of(draft, id), encoder, trace)
+                self._joiners[index] = draft, text.encode()
+            start += count
+
+    def _has_yielded(self, start: int) -> bool:
+        """Whether the part from `start` was not stored, because a running flow has its name."""
+        jobs = (one.job or {} for one in self._drafts[start:len(self._receipts)])
+        is_unique = any(job.get("unique_for") == "flow" for job in jobs)
+        return is_unique and all(one.already_open for one in self._receipts[start:])
 
     def _send_directly(self) -> list[Receipt]:
         """Empty if the background thread has to go on. That may change the parcel at any time."""

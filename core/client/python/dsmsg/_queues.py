@@ -2,10 +2,10 @@
 """Shows and changes a queue: its numbers, settings, jobs and schedules."""
 
 import asyncio
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from datetime import timedelta, tzinfo
 from types import SimpleNamespace
-from typing import Any, Literal, TypeAlias, TypedDict
+from typing import Any, Literal, TypeAlias, TypedDict, TypeVar
 from urllib.parse import quote, urlencode
 
 from ._arguments import check_fields, checks_arguments
@@ -18,6 +18,7 @@ from ._session import Session, poll_among
 from ._values import Id, Moment, Seconds, plain, seconds_in
 from ._wire import message_json, with_member
 
+T = TypeVar("T")
 State: TypeAlias = Literal[
     "ready", "delayed", "blocked", "leased", "dead", "cancelled", "purged", "done"
 ]
@@ -102,6 +103,7 @@ class Job(Message):
     more_successors = False
     #: the group limit that keeps this ready job from running
     group_limit: Literal["paused", "put_off", "rate", "concurrency"] | None = None
+    flow: int | None = None  #: the seq of its flow
 
 
 class GroupLimits(SimpleNamespace):
@@ -198,7 +200,8 @@ class JobQueue:
 
     def job(self, msg_id: Which | None = None, *, seq: int | None = None) -> Job:
         """Returns one job. Raises Refused with the status 404 if the queue has no such job."""
-        return Job(**self._ask("GET", "/job" + query(**self._naming(msg_id, seq)))["job"])
+        name = naming(msg_id, self._id_space, seq)
+        return Job(**self._ask("GET", "/job" + query(**name))["job"])
 
     def predecessors(self, msg_id: Which) -> Links[Link]:
         """The jobs that this job waits for, in the order of its `after`, with their results."""
@@ -288,59 +291,73 @@ class JobQueue:
         """Removes a schedule, and returns whether it existed. Jobs that it has sent remain."""
         return bool(self._ask("DELETE", "/schedules" + query(name=name))["removed"])
 
-    def _naming(self, which: Which | None, seq: int | None = None) -> dict[str, Any]:
-        if isinstance(which, (Receipt, Message)):
-            return {"seq": which.seq}
-        id = None if which is None else str(which)
-        return given(id=id, seq=seq, id_space=self._id_space if seq is None else None)
-
     def _links(self, which: Which, kind: str) -> Links[Link]:
         def read(after: Any) -> Call[Any]:
-            return self._request("GET", "/job" + query(**naming, list=kind, after=after))
+            return self._request("GET", "/job" + query(**name, list=kind, after=after))
 
-        naming = self._naming(which)
+        name = naming(which, self._id_space)
         return Links({"jobs": (), "more": True, "next_after": None}, read, dict)
 
     def _change(self, which: Which, **change: Any) -> Job:
-        return Job(**self._ask("POST", "/job", self._naming(which) | given(**change))["job"])
+        body = naming(which, self._id_space) | given(**change)
+        return Job(**self._ask("POST", "/job", body)["job"])
 
     def _change_all(self, action: str, ref: Id | None, **selection: Any) -> int:
         body = given(do=action, ref=None if ref is None else str(ref), **selection)
         return int(self._ask("POST", "/jobs", body)["changed"])
 
     def _waiting(self, which: Which, timeout: Seconds) -> Call[Job]:
-        end = monotonic() + seconds_in("timeout", timeout)
-        path = f"/queue/{quote(self.name, safe='')}/job{query(**self._naming(which))}"
+        def outcome(answer: Any, is_last: bool) -> Job | None:
+            job = Job(**answer["job"])
+            if job.state == "done" and not job.failed:
+                return job
+            if job.state in ("dead", "cancelled", "purged", "done"):
+                raise JobFailed(job)
+            if is_last:
+                raise Unavailable(f"job {job.msg_id} is still {job.state}; wait again")
+            return None
 
-        async def poll(left: float) -> list[Job]:
-            asking = f"{path}&wait={min(left, POLL):.3f}"
-            answer = await self._session.state.cluster.request("GET", asking, None, left + 1)
-            return [Job(**answer["job"])]
-
-        async def wait() -> Job:
-            while True:
-                asked = monotonic()
-                polls = self._session.state.questions
-                left = max(0, end - asked)
-                found = [] if self._session.is_closed else await poll_among(polls, poll(left))
-                if not found:
-                    raise Unavailable("the client is closed")
-                job = found[0]
-                if job.state == "done" and not job.failed:
-                    return job
-                if job.state in ("dead", "cancelled", "purged", "done"):
-                    raise JobFailed(job)
-                if monotonic() >= end:
-                    raise Unavailable(f"job {job.msg_id} is still {job.state}; wait again")
-                await asyncio.sleep(asked + 0.2 - monotonic())  # a node may answer early
-
-        return Call(wait)
+        path = f"/queue/{quote(self.name, safe='')}/job{query(**naming(which, self._id_space))}"
+        return waiting(self._session, lambda: path, timeout, outcome)
 
     def _ask(self, method: str, rest: str = "", body: Any = None) -> Any:
         return self._request(method, rest, body).wait()
 
     def _request(self, method: str, rest: str, body: Any = None) -> Call[Any]:
         return self._session.request(method, "/queue/" + quote(self.name, safe="") + rest, body)
+
+
+def naming(which: Which | None, id_space: str | None, seq: int | None = None) -> dict[str, Any]:
+    """The parameters that name a job."""
+    if isinstance(which, (Receipt, Message)):
+        return {"seq": which.seq}
+    id = None if which is None else str(which)
+    return given(id=id, seq=seq, id_space=id_space if seq is None else None)
+
+
+def waiting(
+    session: Session, path: Callable[[], str], timeout: Seconds,
+    outcome: Callable[[Any, bool], T | None]
+) -> Call[T]:
+    """Polls until `outcome` gives a value or raises. It gets each answer, and whether the time is
+    up."""
+    end = monotonic() + seconds_in("timeout", timeout)
+
+    async def poll(left: float) -> list[Any]:
+        asking = f"{path()}&wait={min(left, POLL):.3f}"
+        return [await session.state.cluster.request("GET", asking, None, left + 1)]
+
+    async def wait() -> T:
+        while True:
+            asked, polls = monotonic(), session.state.questions
+            found = [] if session.is_closed else await poll_among(polls, poll(max(0, end - asked)))
+            if not found:
+                raise Unavailable("the client is closed")
+            if (value := outcome(found[0], monotonic() >= end)) is not None:
+                return value
+            await asyncio.sleep(asked + 0.2 - monotonic())  # a node may answer early
+
+    return Call(wait)
 
 
 def list_queues(session: Session, search: str, sort: str) -> Iterator[QueueNumbers]:

@@ -19,19 +19,17 @@ from . import _tracing
 from ._background import Call, in_thread, own_mailbox, value_of, waiting
 from ._children import plain_children
 from ._clock import monotonic
-from ._errors import Error, logger
+from ._errors import logger
 from ._json import Encoder
 from ._origin import is_in_work
-from ._parcel import Parcel
 from ._session import Session
-from ._settlements import (PROGRESS_BYTES, RETURN, Job, Running, Settlement, by_name,
-                           check_handler, ends_the_work, of_batch, of_raised, of_returned)
+from ._settlements import (PROGRESS_BYTES, RETURN, Job, Running, by_name, check_handler,
+                           ends_the_work, of_batch, of_raised, of_returned)
 from ._threads import new_queue
 from ._wire import value_json
 from ._worker import Plan, Worker
 
 BEGIN_TIMEOUT = 0.5  #: seconds in which an event loop that is not blocked begins a job
-EARLY_TIMEOUT = 30  #: seconds for each request with the early part of a handler's graph
 
 
 class Run(Running):
@@ -55,12 +53,10 @@ class Run(Running):
         for job in self.jobs:
             job.run, job.message._report = self, partial(report_progress, job, self._encoder)
             job.message._read = partial(read_predecessors, self._session, plan.queue, job.seq)
-        if _tracing.api():
-            messages = [job.message for job in self.jobs]
-            self._tracing = _tracing.handler_span(plan.queue, messages, bool(plan.size))
-            self._span, traces = self._tracing.__enter__()
-            for job, trace in zip(self.jobs, traces):
-                job.trace = trace
+        try:
+            self._begin_span()
+        except Exception as error:  # a propagator may stumble over the headers of one job
+            self._worker.warn_once(f"a job runs without a span: {error!r}")
         return self
 
     def __exit__(self, _: object, error: BaseException | None, __: object) -> bool:
@@ -77,6 +73,15 @@ class Run(Running):
         if self._tracing:
             self._end_span()
         return True
+
+    def _begin_span(self) -> None:
+        if _tracing.api():
+            plan, messages = self._worker.plan, [job.message for job in self.jobs]
+            tracing = _tracing.handler_span(plan.queue, messages, bool(plan.size))
+            self._span, traces = tracing.__enter__()
+            self._tracing = tracing
+            for job, trace in zip(self.jobs, traces):
+                job.trace = trace
 
     def _end_span(self) -> None:
         for settlement in self._settlements:
@@ -96,26 +101,11 @@ class Run(Running):
         finally:
             self.interrupt = None
 
-    def returned(self, value: Any) -> Call[None] | None:
-        """Gives a call if a large graph must be sent first. The leases are extended meanwhile."""
+    def returned(self, value: Any) -> None:
         if self._worker.plan.size:
-            settlements = of_batch(self.jobs, value, self._encoder)
+            self._settlements = of_batch(self.jobs, value, self._encoder)
         else:
-            settlements = [of_returned(self.jobs[0], value, self._encoder)]
-        self._settlements = [RETURN if one.early else one for one in settlements]
-        parcels = {
-            number: self._session.send_graph(one.early, "", EARLY_TIMEOUT)
-            for number, one in enumerate(settlements) if one.early
-        }
-        return Call(self._send_early, parcels, settlements) if parcels else None
-
-    async def _send_early(self, parcels: dict[int, Parcel], settlements: list[Settlement]) -> None:
-        for number, parcel in parcels.items():
-            try:
-                await parcel.result()
-                self._settlements[number] = settlements[number]
-            except Error as error:
-                self._settlements[number] = of_raised(self.jobs[number], error)
+            self._settlements = [of_returned(self.jobs[0], value, self._encoder)]
 
 
 def read_predecessors(session: Session, queue: str, seq: int, after: int) -> Call[Any]:
@@ -239,8 +229,7 @@ def work_in_threads(session: Session, plan: Plan, given: Any) -> None:
                     value = handler(run.argument())
                     if inspect.isawaitable(value):
                         value = loops.run(jobs, run.interruptibly(value))
-                    if sending := run.returned(value):
-                        sending.wait()
+                    run.returned(value)
         finally:
             slots.discard(slot)
             ends.put(None)
@@ -321,8 +310,7 @@ async def work_in_tasks(session: Session, plan: Plan, given: Any) -> None:
 
     async def run_next(jobs: list[Job], abandon: Callable[[], None]) -> None:
         with Run(worker, jobs, session, abandon) as run:
-            if sending := run.returned(await call(run)):
-                await sending.result()
+            run.returned(await call(run))
 
     async def serve() -> None:
         is_in_work.set(True)

@@ -16,7 +16,7 @@ from ._json import Encoder
 from ._messages import Draft, Message
 from ._origin import is_in_work
 from ._outbox import Outbox
-from ._parcel import Parcel, new_id
+from ._parcel import Parcel
 from ._reading import Inboxes, Subscription
 from ._threads import Runtime, runtime
 from ._values import Seconds, seconds_in
@@ -49,6 +49,9 @@ class Session:
         weakref.finalize(self, release, self._states).atexit = False
         background()  # Python starts no thread for a first call in an atexit function
 
+    def __reduce__(self) -> tuple[Any, ...]:
+        return Session, (self.access, self.encoder)
+
     @property
     def state(self) -> State:
         own = runtime()
@@ -70,11 +73,9 @@ class Session:
         return Parcel(self.open_state().outbox, drafts, ack, seconds, self.encoder)
 
     def send_graph(self, graph: Graph | Iterable[Draft], ack: str, timeout: Seconds) -> Parcel:
-        if isinstance(graph, Graph):
-            graph = drafts_in(graph, lambda _: new_id(), keep_first=False)
-        parcel = self.send(graph, ack, timeout)
-        parcel.is_graph = True
-        return parcel
+        drafts = drafts_in(graph) if isinstance(graph, Graph) else graph
+        seconds = seconds_in("timeout", timeout)
+        return Parcel(self.open_state().outbox, drafts, ack, seconds, self.encoder, is_graph=True)
 
     def next_page(self, source: Subscription | str) -> Call[list[Message]]:
         """The next page of a subscription, or of the named inbox. Empty after stop()."""

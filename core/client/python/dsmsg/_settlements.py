@@ -7,9 +7,8 @@ import signal
 import time
 from collections.abc import Callable, Coroutine, Generator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import fields, replace
+from dataclasses import fields
 from datetime import datetime, timedelta
-from hashlib import sha256
 from traceback import format_exception, walk_tb
 from typing import Any, NamedTuple
 
@@ -18,13 +17,12 @@ from ._graphs import Graph, drafts_in
 from ._json import Encoder
 from ._messages import Draft, Failure, Message, Result
 from ._outbox import NEEDS_GRAPHS
-from ._parcel import BATCH_COUNT
+from ._parcel import BATCH_BYTES, BATCH_COUNT, new_id
 from ._values import plain
 from ._wire import message_json, value_json
 
 PAUSE_MIN, PAUSE_MAX = 0.1, 365 * 86400  #: the seconds that nodes take, besides 0
 RESULT_BYTES, PROGRESS_BYTES = 65536, 4096
-SEND_BYTES = 4 << 20  #: of the graph in a settlement; the request has other parts, too
 FAILURES = (Retry, Postpone, Dead)
 DRAFT_FIELDS = [field.name for field in fields(Draft)]
 
@@ -32,7 +30,7 @@ DRAFT_FIELDS = [field.name for field in fields(Draft)]
 class Job:
     """A leased message. It has its own copy of what the handler could change."""
 
-    def __init__(self, taken: dict[str, Any], queue: str, warn_once: Callable[[str], None]):
+    def __init__(self, taken: dict[str, Any], warn_once: Callable[[str], None]):
         self.warn_once = warn_once
         self.message = Message(**taken)
         self.lease: str = taken["lease"]
@@ -40,9 +38,7 @@ class Job:
         self.seq: int = taken["seq"]
         self.attempt: int = taken["attempt"]
         self.knows_graphs = False  #: all nodes know `after`, and can put off a group
-        # Several queues with filters may have the same message, and each sends its own follow-ups.
-        place = "" if self.message.recipient == queue else f"{queue}:"
-        self.cause = place + self.message.unique_id
+        self.knows_flows = False  #: all nodes know `sends` and `stopping`
         # The times below are those of monotonic().
         self.length = 0.0  #: of its lease
         self.extend_at = self.expires_at = self.check_at = math.inf
@@ -68,7 +64,11 @@ class Settlement(NamedTuple):
     result: dict[str, Any]  #: for /settle, without the lease
     send: Sequence[bytes] = ()
     value: str = ""  #: the JSON of a Result
-    early: Sequence[Draft] = ()  #: of a graph that is too large for `send`; they are stored first
+
+    @property
+    def is_large(self) -> bool:
+        """Whether its messages need a request of their own."""
+        return len(self.send) > BATCH_COUNT or sum(map(len, self.send)) > BATCH_BYTES
 
 
 DONE = Settlement({"do": "done"})
@@ -115,26 +115,23 @@ def of_returned(job: Job, returned: Any, encoder: Encoder) -> Settlement:
         return DONE
     drafts: list[Draft] = []
     value, action = "", DONE.result
-    for number, one in enumerate(values_in(returned), 1):
+    for one in values_in(returned):
         if isinstance(one, FAILURES):
             return of_raised(job, one)
         if is_draft(one):
-            draft = one if isinstance(one, Draft) else draft_of(one)
-            drafts.append(with_id(draft, job.cause, number))
+            drafts.append(one if isinstance(one, Draft) else draft_of(one))
         elif isinstance(one, Graph):
-            drafts += drafts_in(one, ids_of(job.cause, number), keep_first=True)
+            drafts += drafts_in(one)
         elif isinstance(one, Result):
             value = value_json("result", one.value, RESULT_BYTES, encoder)
             if isinstance(one, Failure):
                 action = {"do": "fail", "reason": sendable(one.reason)}
         else:
             warn_if_dropped(job, one)
-    send = [message_json(vars(draft), encoder, job.trace).encode() for draft in drafts]
-    if any(draft.has_predecessors for draft in drafts):
-        if not job.knows_graphs:
-            raise RuntimeError(NEEDS_GRAPHS)
-        if len(send) > BATCH_COUNT or sum(map(len, send)) > SEND_BYTES:
-            return Settlement(action, send[-1:], value, drafts[:-1])
+    if not job.knows_graphs and any(draft.names_jobs for draft in drafts):
+        raise RuntimeError(NEEDS_GRAPHS)
+    named = (vars(one) if one.has_id else vars(one) | {"msg_id": new_id()} for one in drafts)
+    send = [message_json(one, encoder, job.trace).encode() for one in named]
     return Settlement(action, send, value)
 
 
@@ -248,23 +245,6 @@ def draft_of(returned: dict[str, Any]) -> Draft:
         raise TypeError("a message needs a payload")
     given: dict[str, Any] = {"recipient": "", **returned}
     return Draft(**given)
-
-
-def with_id(draft: Draft, cause: str, number: int) -> Draft:
-    """Gives a handler's draft an id that is derived from `cause`, the id of the job. Every attempt
-    and every client derives the same id, so the first draft is stored, whatever the others have."""
-    if draft.has_id:
-        return draft
-    id = f"out{number if number > 1 else ''}:{draft.recipient}:{cause}"
-    if len(id.encode()) > 256:
-        id = "out:" + sha256(id.encode()).hexdigest()
-    return replace(draft, msg_id=id, keep_first=True)
-
-
-def ids_of(cause: str, number: int) -> Callable[[int], str]:
-    """As with_id(), for the places in a graph. They are short, so that 100 000 fit into `after`."""
-    digest = sha256(cause.encode()).hexdigest()[:24]
-    return lambda place: f"out{number if number > 1 else ''}:{place}:{digest}"
 
 
 def reason_of(error: BaseException, describe: Any) -> str:

@@ -36,12 +36,10 @@ def message_json(
     }
     if fields.get("keep_first") is False:
         del fields["keep_first"]
-    for name in ("unique", "ref") if "job" in fields else ():
-        if isinstance(fields["job"].get(name), int):
-            fields["job"][name] = str(fields["job"][name])
-    if "job" in fields and (after := fields["job"].get("after")):
-        fields["job"]["after"] = [
-            str(one) if isinstance(one, int) else getattr(one, "msg_id", one) for one in after]
+    if job := fields.get("job"):
+        job |= {name: id_of(job[name]) for name in ("unique", "ref", "flow") if name in job}
+        if job.get("after"):
+            job["after"] = list(map(id_of, job["after"]))
     content_type = fields.pop("content_type", None)
     if headers := fields.pop("headers", None):
         fields["headers"] = header_pairs(headers)
@@ -53,6 +51,11 @@ def message_json(
     data = payload.encode() if isinstance(payload, str) else bytes(payload)
     stored = bytes_json(data, content_type)
     return f'{encoder(fields)[:-1]}{", " if fields else ""}"payload": {stored}}}'
+
+
+def id_of(which: Any) -> Any:
+    """The text of a number, or the id of a receipt or a message."""
+    return str(which) if isinstance(which, int) else getattr(which, "msg_id", which)
 
 
 def with_member(fields: dict[str, Any], name: str, value_json: str) -> str:

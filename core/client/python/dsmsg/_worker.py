@@ -20,7 +20,7 @@ from ._errors import Refused, logger
 from ._json import to_json
 from ._leases import TICK, Leases, action_json
 from ._parcel import BATCH_BYTES, BATCH_COUNT, new_id
-from ._settlements import DONE, FINAL, RETURN, Job, Running, Settlement, of_raised
+from ._settlements import DONE, FINAL, RETURN, Job, Running, Settlement, sendable
 from ._values import Seconds, seconds_in
 
 #: Seconds that a take waits. Stopping lets it end, because the jobs of an abandoned take would lose
@@ -29,6 +29,7 @@ WAIT = 1
 QUICK = 0.002  #: seconds; a worker whose handlers take less on average takes jobs in advance
 ADVANCE = 16  #: jobs that such a worker holds for each handler
 REPORTED_BYTES = 256 * 1024  #: of the results and the progress in one request
+OUTPUT_RATE = 2000  #: messages that a busy cluster stores in a second
 STUCK = 100  #: abandoned handlers, beyond one for each slot, at which the worker gives up
 WARNINGS = 100  #: the most different sentences that warn_once() logs
 
@@ -70,6 +71,7 @@ class Worker:
         self._leases = Leases(self._post, self._abandon)
         self._stuck: set[Job] = set()  # the first job of each handler that was abandoned
         self._settlements: deque[tuple[Job, Settlement]] = deque()  # not sent yet
+        self._large: dict[asyncio.Task[None], int] = {}  # in flight, with their numbers of messages
         self._held = 0  # jobs that are requested, or taken and not settled
         self._asked = 0  # the requested ones among `_held`
         self._ahead = 0  # the prefetches among `_asked`
@@ -113,13 +115,15 @@ class Worker:
     async def drain(self) -> None:
         """Settles what is left after the handlers have ended."""
         self._return(list(self._leases.open))
-        end = monotonic() + GRACE
+        for job in list(self._leases.kept):
+            if job.stopped:
+                self._end_abandoned(job, job.stopped)
+        end = monotonic() + GRACE + sum(self._large.values()) / OUTPUT_RATE
         while self._held and monotonic() < end and not self._tasks[1].done():
             await asyncio.sleep(0.01)
-        if self._settlements:
-            count = len(self._settlements)
+        if count := len(self._settlements) + len(self._large):
             logger.warning("%d unsettled jobs will run again when their leases expire", count)
-        for task in self._tasks:
+        for task in (*self._tasks, *self._large):
             task.cancel()
 
     async def _stop_on_error(self, duty: Coroutine[Any, Any, None]) -> None:
@@ -149,11 +153,10 @@ class Worker:
 
     def _finish(self, jobs: list[Job], settlements: list[Settlement], seconds: float) -> None:
         self._pace += (min(seconds, 100 * QUICK) - self._pace) / 16
-        if jobs[0] in self._stuck:  # a late success counts unless another worker has the job
+        if jobs[0] in self._stuck:
             self._stuck.remove(jobs[0])
-            late = [one for one in zip(jobs, settlements) if one[1].result["do"] in FINAL]
-            self._held += len(late)
-            self._settlements += late
+            for job, settlement in zip(jobs, settlements):
+                self._end_abandoned(job, settlement)
         self._conclude(jobs, settlements)
         for settlement in settlements:
             if "group" in settlement.result:
@@ -165,11 +168,35 @@ class Worker:
                 self._leases.open.remove(job)
                 if job.stopped and settlement.result["do"] not in FINAL:
                     settlement = job.stopped
-                self._settlements.append((job, settlement))
+                self._submit(job, settlement)
         self._has_settlements.set()
+
+    def _submit(self, job: Job, settlement: Settlement) -> None:
+        if not settlement.is_large:
+            self._settlements.append((job, settlement))
+            return self._has_settlements.set()
+        job.stopped = None
+        self._leases.kept.add(job)
+        task = spawn(self._stop_on_error(self._settle_large(job, settlement)))
+        self._large[task] = len(settlement.send)
+        task.add_done_callback(self._large.pop)
+
+    def _end_abandoned(self, job: Job, settlement: Settlement) -> None:
+        """A late success counts unless another worker has the job."""
+        is_final = settlement.result["do"] in FINAL
+        if is_final or job in self._leases.kept:
+            self._leases.kept.discard(job)
+            self._held += 1
+            self._submit(job, settlement if is_final else job.stopped or settlement)
 
     def _abandon(self, run: Running) -> None:
         logger.error("the handler of job %s does not stop; abandoning it", run.jobs[0].msg_id)
+        for job in run.jobs:
+            if job.extend_at < math.inf and job in self._leases.open:  # it holds a key or a limit
+                self._leases.open.remove(job)
+                self._leases.kept.add(job)
+                self._held -= 1
+                self._has_room.set()
         self._return(run.jobs)
         self._stuck.add(run.jobs[0])
         if len(self._stuck) > STUCK + self.plan.jobs:
@@ -237,8 +264,9 @@ class Worker:
             self._leases.accepts_reports = "release" in answer
             self.knows_outcomes = answer.get("release", "1.1") != "1.1"
         for fields in answer.get("messages", ()):
-            job = Job({**known, **fields, **place}, self.plan.queue, self.warn_once)
+            job = Job({**known, **fields, **place}, self.warn_once)
             job.knows_graphs = self.knows_outcomes
+            job.knows_flows = not answer.get("release", "1.").startswith("1.")
             self._leases.add(job, fields, self._lease)
             jobs.append(job)
         self._held += len(jobs)
@@ -269,6 +297,15 @@ class Worker:
                 self._settlements.popleft()
             self._has_room.set()
 
+    async def _settle_large(self, job: Job, settlement: Settlement) -> None:
+        """The request may take many seconds, so it goes beside the others."""
+        try:
+            await self._settle([(job, settlement)])
+        finally:
+            self._leases.kept.discard(job)
+            self._held -= 1
+            self._has_room.set()
+
     async def _linger(self) -> None:
         """Returns when the settlements so far are to be sent."""
 
@@ -288,6 +325,8 @@ class Worker:
         progress = job.progress if job.progress != job.reported else ""
         is_plain = settlement.result["do"] in FINAL and not self.knows_outcomes
         action = DONE.result if is_plain else settlement.result
+        if settlement.send and job.knows_flows:
+            action = action | {"sends": len(settlement.send)}
         if self._leases.accepts_reports:
             return action_json(job, action, settlement.value, progress)
         if settlement.value or progress:
@@ -297,23 +336,37 @@ class Worker:
     async def _settle(self, batch: list[tuple[Job, Settlement]], take: Any = None) -> None:
         results = ",".join(self._result_json(*one) for one in batch)
         body = f'{{"results":[{results}],"take":{to_json(take)}}}'.encode()
-        if send := b",".join(text for _, settlement in batch for text in settlement.send):
-            body = b'%b,"send":[%b]}' % (body[:-1], send)
+        if texts := [text for _, settlement in batch for text in settlement.send]:
+            body = b'%b,"send":[%b]}' % (body[:-1], b",".join(texts))
         try:
             answer = await self._post("/settle", body)
         except Refused as refusal:
             answer = refusal.answer
-            if len(batch) > 1:  # nothing is settled, and one job can be the cause
-                self._accept(answer)
-                await self._settle(batch[:len(batch) // 2])
-                return await self._settle(batch[len(batch) // 2:])
             if answer.get("status") != "lost":
-                job, settlement = batch[0]
-                if not (send or settlement.value or job.progress) or refusal.status == 401:
-                    raise
-                return await self._settle([self._instead_of_sending(job, refusal)])
+                return await self._recover(batch, refusal)
         self._accept(answer)
         self._log_losses(batch, answer)
+        if answer.get("status") == "lost":  # with messages to send, nothing else is settled
+            outcomes = zip(batch, answer["results"])
+            others = [one for one, result in outcomes if result["status"] != "lost"]
+            if 0 < len(others) < len(batch):
+                await self._settle(others)
+
+    async def _recover(self, batch: list[tuple[Job, Settlement]], refusal: Refused) -> None:
+        """Finds the job that has caused a refusal, and fails its attempt."""
+        job, settlement = batch[0]
+        is_bare = not (settlement.send or settlement.value or job.progress)
+        if refusal.status == 401 or (refusal.status == 403 and is_bare and len(batch) == 1):
+            raise refusal  # the worker itself is refused
+        if len(batch) > 1:
+            await self._settle(batch[:len(batch) // 2])
+            await self._settle(batch[len(batch) // 2:])
+        elif is_bare:
+            logger.error("job %s runs again when its lease ends: %s", job.msg_id, refusal)
+        else:
+            job.progress, reason = "", f"its output was refused: {refusal}"
+            logger.error("job %s failed in attempt %d: %s", job.msg_id, job.attempt, reason)
+            await self._settle([(job, Settlement({"do": "retry", "reason": sendable(reason)}))])
 
     def _log_losses(self, batch: list[tuple[Job, Settlement]], answer: Any) -> None:
         for (job, settlement), result in zip(batch, answer["results"]):
@@ -332,13 +385,6 @@ class Worker:
                     "job %s is done, but the message that its handler returned was not stored: "
                     "its unique name belongs to the open job with seq %d", job.msg_id, sent["seq"]
                 )
-
-    def _instead_of_sending(self, job: Job, refusal: Refused) -> tuple[Job, Settlement]:
-        job.progress = ""
-        if refusal.status != 403:
-            return job, of_raised(job, refusal)
-        self.stop(refusal)  # without the right to send, every job would fail
-        return job, RETURN
 
     async def _post(self, route: str, body: Any, timeout: float = math.inf) -> Any:
         return await self._cluster.request("POST", self._path + route, body, timeout)
