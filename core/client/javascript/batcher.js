@@ -7,6 +7,11 @@ const resultsMax = 1000; // also the limit on follow-up messages
 const charactersMax = 1 << 20;
 const reportedMax = (256 << 10) / 3; // characters of results and progress; each has up to three bytes
 
+/** Whether the messages of a settlement need a request of their own. @param {import("./settlements.js").Settlement} settlement */
+export function isLarge({ send = [] }) {
+    return send.length > resultsMax || send.reduce((sum, json) => sum + json.length, 0) > charactersMax;
+}
+
 /** @template {{settlement: import("./settlements.js").Settlement}} Entry */
 export class Batcher {
     /** @type {Promise<void> | undefined} */

@@ -20,6 +20,9 @@ const jobRules = orNull({
     max_time: seconds,
     after: listOf(predecessor, 'a list of ids, such as ["resize-1", receipt.msg_id]'),
     after_failure: oneOf("hold", "cancel", "run"),
+    fail_fast: flag,
+    unique_for: oneOf("job", "flow"),
+    flow: predecessor,
 });
 
 /** The options that the message of a schedule can have, too. */
@@ -72,9 +75,13 @@ export function normalize(draft) {
     for (const name of ["at", "delay", "ttl", "ts"]) if (typeof draft[name] === "object") draft[name] = secondsOf(draft[name]);
     if (draft.job === undefined) return;
     draft.job = withSeconds(draft.job);
-    for (const name of ["unique", "ref"]) if (name in draft.job) draft.job[name] = textOf(draft.job[name]);
+    for (const name of ["unique", "ref", "flow"]) if (name in draft.job) draft.job[name] = idOf(draft.job[name]);
     if (draft.job.after === undefined || draft.job.after === null) return;
-    draft.job.after = draft.job.after.map((one) => textOf(one?.msg_id ?? one));
+    draft.job.after = draft.job.after.map(idOf);
+}
+
+function idOf(which) {
+    return textOf(which?.msg_id ?? which);
 }
 
 export function textOf(value) {
@@ -121,7 +128,9 @@ export class Encoded {
          */
         this.msg_id = !hasId(given) ? undefined : typeof msg_id === "bigint" ? String(msg_id) : msg_id;
         this.key = draft.key;
-        this.hasPredecessors = draft.job?.after?.length > 0;
+        this.recipient = draft.recipient;
+        this.job = draft.job;
+        this.namesJobs = draft.job?.after?.length > 0 || Boolean(draft.job?.flow);
         this.#draft = draft;
         const sent = trace ? { ...draft, headers: withTrace(draft.headers, trace) } : draft;
         this.#json = messageJson(isInJob() ? { ...sent, from_job: sent.from_job ?? true } : sent, cluster.encode);

@@ -27,6 +27,16 @@ export class JobFailed extends Failure {
     }
 }
 
+export class FlowFailed extends Failure {
+    /** @param {import("./index.js").FlowStatus} flow */
+    constructor(flow) {
+        const [job] = flow.holdups;
+        const why = job ? `: job ${job.id} in ${job.queue} is ${job.state}${job.reason && `: ${job.reason}`}` : "";
+        super(`flow ${flow.id ?? flow.seq} ${flow.state === "failed" ? "has failed" : "was cancelled"}${why}`);
+        this.flow = flow;
+    }
+}
+
 export class Retry extends Error {
     /** @param {string} [reason] @param {number} [after] */
     constructor(reason, after) {
@@ -54,7 +64,7 @@ export class Result {
 }
 
 // A program that both imports and requires the package may have each class twice. instanceof accepts both.
-for (const [name, kind] of Object.entries({ Refused, Unavailable, JobFailed, Retry, Postpone, Dead, Result })) {
+for (const [name, kind] of Object.entries({ Refused, Unavailable, JobFailed, FlowFailed, Retry, Postpone, Dead, Result })) {
     const mark = Symbol.for(`dsmsg.${name}`);
     Object.defineProperty(kind.prototype, mark, { value: true });
     Object.defineProperty(kind, Symbol.hasInstance, {

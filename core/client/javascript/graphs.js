@@ -2,6 +2,7 @@
 //
 // Jobs that wait for others: the short form of a graph, and the lists of a job's predecessors and successors.
 import { checkDraft, hasId } from "./drafts.js";
+import { newId } from "./ids.js";
 
 export const needsGraphs = "jobs that wait for others need release 1.2 on every node; upgrade the cluster";
 
@@ -32,12 +33,10 @@ export function isGraph(value) {
     return value?.[stagesKey] !== undefined;
 }
 
-/**
- * The drafts in their order, with ids and `after`.
- * @param {(place: number) => {msg_id: string, keep_first?: boolean}} idOf for a draft without an id; places count from 1
- */
-export function draftsIn(graph, idOf) {
+/** The drafts in their order, with ids and `after`. */
+export function draftsIn(graph) {
     const drafts = [];
+    const stem = newId().slice(0, 24); // short, so that 200 000 ids fit into `after`
     /** Gives the ids of the part's last jobs. */
     function add(part, before) {
         if (isGraph(part)) {
@@ -48,10 +47,10 @@ export function draftsIn(graph, idOf) {
             }
             return last;
         }
-        const naming = hasId(part) ? { msg_id: part.msg_id } : idOf(drafts.length + 1);
+        const msg_id = hasId(part) ? part.msg_id : `${stem}.${drafts.length + 1}`;
         const job = before.length > 0 ? { ...part.job, after: before.concat(part.job?.after ?? []) } : part.job;
-        drafts.push({ ...part, ...naming, job });
-        return [naming.msg_id];
+        drafts.push({ ...part, msg_id, job });
+        return [msg_id];
     }
     add(graph, []);
     return drafts;

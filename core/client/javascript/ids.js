@@ -25,18 +25,6 @@ export function uniqueId({ msg_id, id_space }) {
     return id_space ? `@${id_space.replaceAll("%", "%25").replaceAll("/", "%2F")}/${msg_id}` : msg_id;
 }
 
-/** The id of a handler's message. Every attempt and every client derives the same id, so the message is stored once. */
-export async function successorId(cause, recipient, number) {
-    const id = `out${number > 1 ? number : ""}:${recipient}:${cause}`;
-    return byteLength(id) <= 256 ? id : `out:${await sha256(id)}`;
-}
-
-/** As successorId(), for the places in a graph. The ids are short, so that 100 000 fit into `after`. */
-export async function graphIds(cause, number) {
-    const digest = (await sha256(cause)).slice(0, 24);
-    return (place) => ({ msg_id: `out${number > 1 ? number : ""}:${place}:${digest}`, keep_first: true });
-}
-
 /** @param {string} text */
 export function byteLength(text) {
     return /[^ -~]/.test(text) ? new TextEncoder().encode(text).length : text.length;

@@ -27,6 +27,12 @@ export interface JobOptions {
     after?: readonly (string | number | { msg_id: string })[];
     /** What happens to this job if a predecessor does not succeed. Default: "hold". */
     after_failure?: "hold" | "cancel" | "run";
+    /** The first job of this job's flow that does not succeed cancels the others. */
+    fail_fast?: boolean;
+    /** With "flow", the name `unique` is taken until the job's whole flow has ended. Default: "job". */
+    unique_for?: "job" | "flow";
+    /** The id or receipt of a job. This job, and the rest of its call, join the flow of that job. */
+    flow?: string | number | { msg_id: string };
 }
 
 /** A graph of jobs from parallel(). Send it with sendGraph(), or return it from a handler. */
@@ -226,6 +232,74 @@ export interface Job extends Omit<Message, "cluster_id" | "attempt" | "signal"> 
     more_successors?: boolean;
     /** The group limit that keeps this ready job from running. */
     group_limit?: "paused" | "put_off" | "rate" | "concurrency";
+    /** The seq of its flow. */
+    flow?: number;
+}
+
+/** How many jobs of a flow are in each state. */
+export interface FlowCounts {
+    /** For a worker, a time or a key. */
+    waiting: number;
+    /** For predecessors. */
+    awaiting: number;
+    held: number;
+    leased: number;
+    dead: number;
+    failed: number;
+    /** Or purged, or removed while open. */
+    cancelled: number;
+    /** Another job does their work. */
+    replaced: number;
+    done: number;
+    total: number;
+}
+
+/** A flow in a list. The fields from `seq` to `group` are its first job's. Times are Unix timestamps in seconds. */
+export interface FlowSummary {
+    seq: number;
+    id: string | null;
+    /** Null if the token may not follow the first job. */
+    queue: string | null;
+    name: string | null;
+    ref: string | null;
+    group: string | null;
+    state: "running" | "stopping" | "failed" | "cancelled" | "done";
+    began: number;
+    /** When the state of one of its jobs last changed. */
+    changed: number;
+    fail_fast: boolean;
+    /** A job has returned many jobs, and they are not all counted yet. */
+    growing: boolean;
+    jobs: FlowCounts;
+}
+
+/** A job that keeps its flow from being done. */
+export interface Holdup {
+    seq: number;
+    id: string;
+    queue: string;
+    name: string | null;
+    state: "waiting" | "awaiting" | "held" | "leased" | "dead" | "failed" | "cancelled";
+    reason: string;
+}
+
+export interface FlowStatus extends FlowSummary {
+    /** The counts for each queue and job name. */
+    names: (FlowCounts & { queue: string | null; name: string | null })[];
+    /** Up to 3 jobs of each state, the gravest first. */
+    holdups: Holdup[];
+}
+
+/** The jobs of a graph and all that they return, from Client.flow(). Each call asks the cluster. */
+export interface Flow {
+    /** Throws Refused with the status 404 if the cluster has no such job. */
+    status(): Promise<FlowStatus>;
+    /** Returns when the flow is done. Throws FlowFailed if it has failed or was cancelled, and Unavailable after `timeout`. */
+    wait(options?: Pick<SendOptions, "timeout" | "signal">): Promise<FlowStatus>;
+    /** Final: afterwards no job of the flow begins, and none is added. */
+    cancel(): Promise<FlowStatus>;
+    /** Runs the dead, failed and cancelled jobs again. Throws Refused with the status 409 if the flow was cancelled. */
+    retry(): Promise<FlowStatus & { retried: number }>;
 }
 
 /** The limits of one group. Null means the queue's setting, and 0 means no limit. */
@@ -498,12 +572,12 @@ export class Client {
         recipient: string,
         options?: Omit<Draft, "payload" | "recipient"> & SendOptions,
     ): Promise<Receipt>;
-    /** Stores messages in order, up to 1000 per request. If any has `job.after`, the call behaves like sendGraph(). */
+    /** Stores messages in order, up to 1000 per request. If any has `job.after` or `job.flow`, the call behaves like sendGraph(). */
     sendMany(messages: Draft[], options?: SendOptions): Promise<Receipt[]>;
     /**
      * Stores all messages atomically, after the messages of earlier calls. A graph of more than 10 000 messages or 8 MiB is
-     * sent in atomic parts, in order, so list predecessors first. After an error, send `error.drafts` to complete the graph.
-     * `ack` cannot be "all".
+     * sent in atomic parts, in order, so list predecessors first. All parts are one flow. After an error, send `error.drafts`
+     * to complete the graph. `ack` cannot be "all".
      */
     sendGraph(graph: Graph | Draft[], options?: SendOptions): Promise<Receipt[]>;
     /**
@@ -551,6 +625,14 @@ export class Client {
         search?: string;
         sort?: "name" | "worst" | "ready" | "dead";
     }): AsyncGenerator<QueueNumbers, void, void>;
+    /** Returns an object that watches, cancels and retries the flow of a job. `id_space` is as for queue(). */
+    flow(which: WhichJob, options?: { id_space?: string }): Flow;
+    /** Iterates over the flows, the newest first. "unfinished" stands for running, stopping and failed. */
+    flows(options?: {
+        state?: FlowSummary["state"] | "unfinished";
+        ref?: string | number;
+        group?: string | number;
+    }): AsyncGenerator<FlowSummary, void, void>;
     /** Returns an object that manages a webhook endpoint: its settings, secret and attempts. */
     endpoint(name: string): Endpoint;
     /** Iterates over all endpoints, or the endpoints whose name begins with `prefix`. */
@@ -581,6 +663,11 @@ export class Unavailable extends Failure {}
 /** The awaited job is dead, failed, cancelled or purged. */
 export class JobFailed extends Failure {
     job: Job;
+}
+
+/** The awaited flow has failed or was cancelled. */
+export class FlowFailed extends Failure {
+    flow: FlowStatus;
 }
 
 /** Throw this in a handler to retry the job after `after` seconds or the queue's backoff. */

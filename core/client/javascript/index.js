@@ -5,7 +5,8 @@
 import { Cluster } from "./cluster.js";
 import { Encoded, messageRules, secondsOf } from "./drafts.js";
 import { Endpoint, listEndpoints } from "./endpoints.js";
-import { Dead, JobFailed, Postpone, Refused, Result, Retry, Unavailable } from "./errors.js";
+import { Dead, FlowFailed, JobFailed, Postpone, Refused, Result, Retry, Unavailable } from "./errors.js";
+import { Flow, listFlows } from "./flows.js";
 import { draftsIn, isGraph, parallel } from "./graphs.js";
 import { newId, uniqueId } from "./ids.js";
 import { kindOf } from "./json.js";
@@ -21,7 +22,7 @@ import { traced } from "./tracing.js";
 import { bodyOf } from "./wire.js";
 import { Worker } from "./worker.js";
 
-export { bodyOf, Dead, JobFailed, parallel, Postpone, Refused, Result, Retry, Unavailable, uniqueId };
+export { bodyOf, Dead, FlowFailed, JobFailed, parallel, Postpone, Refused, Result, Retry, Unavailable, uniqueId };
 
 const questionTtlSeconds = 86_400;
 
@@ -94,7 +95,7 @@ export class Client {
         checkOptions(options, workRules);
         const handle = async ([message], [job]) => {
             const returned = await handler(message);
-            return [returned === undefined ? { do: "done" } : await success(this.#cluster, this.#outbox, job, returned)];
+            return [returned === undefined ? { do: "done" } : await success(this.#cluster, job, returned)];
         };
         return this.#track(this.#work(queue, traced(queue, false, handle), { ...options, size: 1 }));
     }
@@ -102,7 +103,7 @@ export class Client {
     async workBatches(queue, handler, options = {}) {
         checkHandler(handler);
         checkOptions(options, { size: sizeRule, ...workRules });
-        const handle = async (messages, jobs) => batchSuccess(this.#cluster, this.#outbox, jobs, await handler(messages));
+        const handle = async (messages, jobs) => batchSuccess(this.#cluster, jobs, await handler(messages));
         return this.#track(this.#work(queue, traced(queue, true, handle), { ...options, size: options.size ?? 100 }));
     }
 
@@ -127,6 +128,15 @@ export class Client {
 
     queues(options = {}) {
         return listQueues(this.#cluster, options);
+    }
+
+    flow(which, options = {}) {
+        checkOptions(options, { id_space: text });
+        return new Flow(this.#cluster, which, options.id_space, this.#closed.signal);
+    }
+
+    flows(options = {}) {
+        return listFlows(this.#cluster, options);
     }
 
     endpoint(name) {
@@ -167,7 +177,7 @@ export class Client {
         checkOptions(options, sendRules);
         if (!isGraph(given) && !Array.isArray(given)) throw new TypeError("the messages must be a list, or a graph");
         const sending = { ack: options.ack, timeout: options.timeout, signal: options.signal, isGraph: kind.isGraph };
-        const drafts = isGraph(given) ? draftsIn(given, () => ({ msg_id: newId() })) : given;
+        const drafts = isGraph(given) ? draftsIn(given) : given;
         const messages = Array.from(drafts, (draft) => new Encoded(draft, this.#cluster));
         for (const message of messages) message.msg_id ??= newId();
         return messages.length > 0 ? this.#outbox.send(messages, sending) : [];
@@ -192,4 +202,4 @@ export class Client {
 }
 
 // stop() and close() are left out: as listeners they get what the event brings.
-limitArguments(Client, ["", "queues endpoint endpoints", "sendMany sendGraph subscribe inbox queue", "send work workBatches ask answer request"]);
+limitArguments(Client, ["", "queues flows endpoint endpoints", "sendMany sendGraph subscribe inbox queue flow", "send work workBatches ask answer request"]);

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: MIT
 //
 // Watches the jobs whose handlers run: extends their leases, reports their progress, and tells a handler to stop.
-// If it has not ended after a grace period, the worker goes on without it.
+// If it has not ended after a grace period, the worker goes on without it. Until the handler ends, the cluster is told that
+// it is stopping, so that its job keeps a key or a place in a limit of concurrency.
 import { Batcher } from "./batcher.js";
 import { Serialized } from "./cluster.js";
 import { now, startTimer, stopTimer } from "./time.js";
@@ -29,6 +30,8 @@ const signalProperty = {
 export class Leases {
     /** Whether all nodes support checks, progress, results and prefetching. */
     acceptsReports = false;
+    /** Whether all nodes know `sends` and `stopping`. */
+    knowsFlows = false;
     #cluster;
     #path;
     #seconds;
@@ -65,6 +68,12 @@ export class Leases {
         return held;
     }
 
+    /** The handler has ended, and its large output is on its way. The lease is still extended, but nothing is stopped. */
+    handOver(held) {
+        held.isHandedOver = true;
+        stopTimer(held.grace);
+    }
+
     release(held) {
         this.#held.delete(held);
         for (const timer of [held.timer, held.limit, held.progressTimer, held.grace]) stopTimer(timer);
@@ -94,9 +103,9 @@ export class Leases {
 
     /** A job is in one request at a time. */
     #ask(held, action) {
-        if (held.isOver) return;
+        if (held.isOver || (held.stopped && action === "check")) return;
         if (held.settlement) return void (held.isDue ||= action === "extend");
-        held.settlement = { do: action };
+        held.settlement = held.stopped ? { do: "stopping", after: held.seconds } : { do: action };
         if (action === "extend") {
             stopTimer(held.progressTimer);
             held.progressTimer = undefined;
@@ -142,15 +151,17 @@ export class Leases {
     }
 
     #conclude(held, settlement, outcome) {
+        if (held.stopped && settlement.do !== "stopping") return; // it was stopped while the request was in flight
         if (outcome?.reason_code === "job_cancelled") {
+            held.isOver = true;
             this.#stop(held, "it was cancelled");
         } else if (outcome?.status === "lost") {
             held.isOver = true;
             this.#abort(held, `the lease of job ${held.msg_id} has ended: ${outcome.reason}`);
-        } else if (settlement.do === "extend" && outcome?.expires_in !== undefined) {
+        } else if (settlement.do !== "check" && outcome?.expires_in !== undefined) {
             held.reported = settlement.progress ?? held.reported;
             this.#note(held, outcome.expires_in);
-        } else if (settlement.do === "extend") {
+        } else if (settlement.do !== "check") {
             // The next request follows soon, also after the lease's time: a change of leader may have made it longer.
             if (now() > held.endsAt) this.#abort(held, `the lease of job ${held.msg_id} has ended: no node extended it`);
             this.#plan(held, 1);
@@ -159,9 +170,10 @@ export class Leases {
 
     /** @param {any} held @param {string} reason @param {import("./settlements.js").Settlement} settlement */
     #stop(held, reason, settlement = { do: "retry", reason }, graceMs = stopGraceMs) {
-        if (held.stopped && graceMs === stopGraceMs) return;
+        if (held.isHandedOver || (held.stopped && graceMs === stopGraceMs)) return;
         held.stopped ??= settlement;
-        held.isOver = true;
+        held.isOver = !this.knowsFlows || graceMs !== stopGraceMs;
+        this.#ask(held, "extend");
         stopTimer(held.grace);
         held.grace = startTimer(() => {
             held.isOverdue = true;
@@ -171,7 +183,7 @@ export class Leases {
     }
 
     #abort(held, sentence) {
-        if (held.lost?.signal.aborted) return;
+        if (held.isHandedOver || held.lost?.signal.aborted) return;
         this.#cluster.report(sentence);
         (held.lost ??= new AbortController()).abort(new Error(sentence));
     }

@@ -4,6 +4,7 @@
 // come meanwhile form the next request. Each `ack` has a lane, because "all" may wait for long. A graph has requests
 // of its own, and waits for all earlier calls, because they may have its predecessors.
 import { Serialized, Trouble } from "./cluster.js";
+import { Encoded } from "./drafts.js";
 import { noRoom, Refused, Unavailable } from "./errors.js";
 import { needsGraphs } from "./graphs.js";
 import { byteLength } from "./ids.js";
@@ -12,9 +13,7 @@ import { endOfTurn, graceMs, onAbort, pause, startTimer, stopTimer } from "./tim
 const messagesMax = 1000;
 const charactersMax = 1 << 20; // nodes take 8 MiB
 const graphMessagesMax = 10_000;
-const graphBytesMax = (8 << 20) - 2 * graphMessagesMax; // leaves room for the commas and the brackets
-
-/** @typedef {import("./drafts.js").Encoded} Encoded */
+const graphBytesMax = (8 << 20) - 2 * graphMessagesMax; // leaves room for the commas and the option `flow`
 
 /** @typedef {import("./index.js").SendOptions & {isGraph?: boolean}} Sending */
 
@@ -26,12 +25,15 @@ class Call {
     isPutOff = false;
     /** For a graph: settles when the earlier calls of other lanes have ended. @type {Promise<unknown> | undefined} */
     turn;
+    /** By its index, the message of each part of a graph that joins the part to the flow. @type {Map<number, Encoded>} */
+    #joiners = new Map();
+    #flowIsGiven = false;
 
     /** @param {Encoded[]} messages @param {Sending} options */
     constructor(messages, { ack, timeout = 30, signal, isGraph }) {
         this.messages = messages;
         // A node of release 1.1 would ignore `after` in a batch, but does not know /send/graph.
-        this.isGraph = isGraph || messages.some(({ hasPredecessors }) => hasPredecessors);
+        this.isGraph = isGraph || messages.some(({ namesJobs }) => namesJobs);
         this.keys = messages.map(({ key }) => key).filter(Boolean);
         this.ack = ack;
         this.timeout = timeout;
@@ -39,26 +41,66 @@ class Call {
         this.ended = new Promise((resolve, reject) => Object.assign(this, { resolve, reject }));
     }
 
+    /** All parts join the flow that a message names, or else that of the graph's first job. */
+    joinParts(cluster) {
+        if (this.#part(0).length === this.messages.length) return;
+        let flow = this.messages.find(({ job }) => job?.flow)?.job.flow;
+        this.#flowIsGiven = flow !== undefined;
+        for (let start = 0, part; (part = this.#part(start)).length > 0; start += part.length) {
+            const first = firstJob(part);
+            const draft = first.toDraft();
+            if (flow === undefined) flow = draft.msg_id;
+            else this.#joiners.set(start + part.indexOf(first), new Encoded({ ...draft, job: { ...draft.job, flow } }, cluster));
+        }
+    }
+
     /** The next messages of a graph that one request can store, and at least one. */
     nextPart() {
-        const texts = [];
+        const start = this.receipts.length;
+        return this.#part(start).map((message, index) => (this.#joiners.get(start + index) ?? message).json);
+    }
+
+    /** A cluster before release 2.0 refuses the option `flow`, and gets the parts without it. */
+    goesOnWithoutFlow(error) {
+        const isUnknown = error instanceof Refused && (error.status === 400 || error.code === "needs_upgrade");
+        if (!isUnknown || this.#flowIsGiven || this.receipts.length === 0 || this.#joiners.size === 0) return false;
+        this.#joiners.clear();
+        return true;
+    }
+
+    /** If a running flow has the unique name of the part from `start`, the later parts get the same receipt. */
+    yieldToFlow(start) {
+        if (this.#joiners.size === 0 || !this.receipts.slice(start).every(({ already_open }) => already_open)) return;
+        if (!this.messages.slice(start, this.receipts.length).some(({ job }) => job?.unique_for === "flow")) return;
+        const receipt = this.receipts[start];
+        while (receipt && this.receipts.length < this.messages.length) this.receipts.push(receipt);
+    }
+
+    #part(start) {
+        const part = this.messages.slice(start, start + graphMessagesMax);
         let bytes = 0;
-        for (const { json } of this.messages.slice(this.receipts.length, this.receipts.length + graphMessagesMax)) {
-            bytes += byteLength(json);
-            if (texts.length > 0 && bytes > graphBytesMax) break;
-            texts.push(json);
-        }
-        return texts;
+        const end = part.findIndex(({ json }, index) => (bytes += byteLength(json)) > graphBytesMax && index > 0);
+        return end < 0 ? part : part.slice(0, end);
     }
 
     /** The error for this call, with the messages that have no receipt. */
     explain(error) {
         if (!(error instanceof Refused || error instanceof Unavailable)) return error;
-        const drafts = this.messages.slice(this.receipts.length).map((message) => message.toDraft());
+        const start = this.receipts.length;
+        const joiners = start > 0 ? this.#joiners : undefined;
+        const drafts = this.messages.slice(start).map((message, index) => (joiners?.get(start + index) ?? message).toDraft());
         const Kind = error instanceof Refused ? Refused : Unavailable;
         const reason = `${this.isGraph ? "graph that begins with " : ""}message ${drafts[0].msg_id}: ${error.message}`;
         return Object.assign(new Kind(reason, error.status, error.code), { drafts });
     }
+}
+
+/** The first message that a node takes for a job, and stores in any case. @param {Encoded[]} messages */
+function firstJob(messages) {
+    const counts = new Map();
+    for (const { recipient } of messages) counts.set(recipient, (counts.get(recipient) ?? 0) + 1);
+    const isJob = ({ recipient, job }) => recipient !== "all" && (job || counts.get(recipient) > 1) && !job?.unique;
+    return /** @type {Encoded} */ (messages.find(isJob) ?? messages[0]);
 }
 
 export class Outbox {
@@ -75,6 +117,7 @@ export class Outbox {
     /** @param {Encoded[]} messages at least one @param {Sending} options */
     send(messages, options) {
         const call = new Call(messages, options);
+        if (call.isGraph) call.joinParts(this.#cluster);
         if (!this.#lanes.has(call.ack)) this.#lanes.set(call.ack, new Lane(this.#cluster));
         // A message follows the earlier ones of its key, whatever their `ack`.
         const ahead = call.keys.length > 0 && [...this.#lanes.values()].find((lane) => lane.hasKeyOf(call));
@@ -209,6 +252,7 @@ class Lane {
             if (answer) await this.#distribute(flight.parts, answer.results);
         } catch (error) {
             this.#flight = undefined;
+            if (call.goesOnWithoutFlow(error)) return;
             const isUnknown = error instanceof Refused && (error.status === 404 || error.status === 405);
             this.#fail(call, isUnknown ? new Refused(`${needsGraphs} (HTTP ${error.status})`, error.status, error.code) : error);
         }
@@ -250,6 +294,7 @@ class Lane {
     }
 
     #record(call, results) {
+        const start = call.receipts.length;
         for (const result of results) {
             if (result.status === "bad_request" || result.reason_code === noRoom) {
                 const status = result.reason_code === noRoom ? 507 : (result.code ?? 400);
@@ -262,6 +307,7 @@ class Lane {
             if (!result.already_open) result.msg_id = call.messages[call.receipts.length].msg_id;
             call.receipts.push(result);
         }
+        call.yieldToFlow(start);
         if (call.receipts.length < call.messages.length) return this.#startTimeout(call);
         this.#remove(call);
         call.resolve(call.receipts);

@@ -129,25 +129,13 @@ export class JobQueue {
 
     /** @param {any} which @param {any} options */
     async wait(which, options = {}) {
-        checkOptions(options, waitRules);
-        const { timeout = 30, signal } = options;
         const path = `/queue/${nameInUrl(this.name)}/job?${this.#query(which)}`;
-        for (const end = now() + timeout * 1000; ;) {
-            const asked = now();
-            const left = Math.max(end - asked, 0) / 1000;
-            const seconds = Math.min(left, pollSeconds);
-            const cancel = new AbortController();
-            const forget = onAbort([this.#closed, signal], () => cancel.abort());
-            const asking = { timeout: left + 1, quietMs: seconds * 1000, signal, cancel: cancel.signal };
-            const answer = await this.#cluster.request("GET", `${path}&wait=${seconds.toFixed(3)}`, asking).finally(forget);
-            signal?.throwIfAborted();
-            if (!answer) throw new Unavailable("the client is closed");
-            const { job } = answer;
+        let job;
+        for await ({ job } of longPolls(this.#cluster, () => path, this.#closed, options)) {
             if (job.state === "done" && !job.failed) return job;
             if (["dead", "cancelled", "purged", "done"].includes(job.state)) throw new JobFailed(job);
-            if (now() >= end) throw new Unavailable(`job ${job.msg_id} is still ${job.state}; wait again`);
-            await pause(asked + 200 - now(), signal); // a node may answer early
         }
+        throw new Unavailable(`job ${job.msg_id} is still ${job.state}; wait again`);
     }
 
     async cancel(which, options = {}) {
@@ -218,17 +206,8 @@ export class JobQueue {
         return (await this.#ask("DELETE", `/schedules${query({ name })}`)).removed > 0;
     }
 
-    /** `which`: an id, or anything with a seq, such as a receipt. */
-    #naming(which) {
-        check("the job", which, whichRule);
-        if (typeof which === "object") return { seq: which.seq };
-        return { id: String(which), id_space: this.#idSpace };
-    }
-
-    /** query() would leave out the empty name of the common space. */
     #query(which) {
-        const { id_space, ...name } = this.#naming(which);
-        return query(name).slice(1) + (id_space === undefined ? "" : `&id_space=${encodeURIComponent(id_space)}`);
+        return queryOfJob(nameOfJob(which, this.#idSpace));
     }
 
     #links(which, list) {
@@ -236,7 +215,7 @@ export class JobQueue {
     }
 
     async #change(which, change) {
-        return (await this.#ask("POST", "/job", { ...change, ...this.#naming(which) })).job;
+        return (await this.#ask("POST", "/job", { ...change, ...nameOfJob(which, this.#idSpace) })).job;
     }
 
     #ask(method, rest = "", body) {
@@ -251,6 +230,43 @@ limitArguments(JobQueue, [
     "",
     "schedule",
 ]);
+
+/**
+ * @param {any} which an id, or anything with a seq, such as a receipt @param {string | undefined} idSpace
+ * @returns {{seq?: number, id?: string, id_space?: string}}
+ */
+export function nameOfJob(which, idSpace) {
+    check("the job", which, whichRule);
+    return typeof which === "object" ? { seq: which.seq } : { id: String(which), id_space: idSpace };
+}
+
+/** query() would leave out the empty name of the common space. @param {ReturnType<typeof nameOfJob>} name */
+export function queryOfJob({ id_space, ...name }) {
+    return query(name).slice(1) + (id_space === undefined ? "" : `&id_space=${encodeURIComponent(id_space)}`);
+}
+
+/**
+ * Yields the answers of long polls until the timeout, and at least one.
+ * @param {import("./cluster.js").Cluster} cluster @param {() => string} path @param {AbortSignal} closed @param {any} options
+ */
+export async function* longPolls(cluster, path, closed, options) {
+    checkOptions(options, waitRules);
+    const { timeout = 30, signal } = options;
+    for (const end = now() + timeout * 1000; ;) {
+        const asked = now();
+        const left = Math.max(end - asked, 0) / 1000;
+        const seconds = Math.min(left, pollSeconds);
+        const cancel = new AbortController();
+        const forget = onAbort([closed, signal], () => cancel.abort());
+        const asking = { timeout: left + 1, quietMs: seconds * 1000, signal, cancel: cancel.signal };
+        const answer = await cluster.request("GET", `${path()}&wait=${seconds.toFixed(3)}`, asking).finally(forget);
+        signal?.throwIfAborted();
+        if (!answer) throw new Unavailable("the client is closed");
+        yield answer;
+        if (now() >= end) return;
+        await pause(asked + 200 - now(), signal); // a node may answer early
+    }
+}
 
 export async function* listQueues(cluster, options) {
     checkOptions(options, { search: text, sort: text });

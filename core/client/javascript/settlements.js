@@ -2,22 +2,21 @@
 //
 // Turns what a handler returns or throws into the result of its job. No value makes this fail, and the nodes accept
 // every reason and pause that it gives.
-import { Encoded, hasId, isDraft, secondsOf } from "./drafts.js";
+import { Encoded, isDraft, secondsOf } from "./drafts.js";
 import { Dead, Postpone, Result, Retry } from "./errors.js";
 import { draftsIn, isGraph, needsGraphs } from "./graphs.js";
-import { byteLength, graphIds, successorId, uniqueId } from "./ids.js";
+import { newId } from "./ids.js";
 import { kindOf } from "./json.js";
+import { endOfTurn } from "./time.js";
 import { isBytes, valueJson } from "./wire.js";
 
 const pauseSecondsMin = 0.1; // nodes refuse a shorter one, except 0
 const pauseSecondsMax = 365 * 86_400;
 const resultBytesMax = 65_536;
-const sendMessagesMax = 1000;
-const sendBytesMax = 4 << 20; // of the graph in a settlement; the request has other parts, too
+const messagesPerTurn = 2000; // encoded at a time; in between, leases are extended
 
 /**
  * @typedef {import("./cluster.js").Cluster} Cluster
- * @typedef {import("./outbox.js").Outbox} Outbox
  * @typedef {{do: string, reason?: string, after?: number, group?: boolean, send?: string[], result?: string, progress?: string}}
  *     Settlement the last three are JSON texts
  */
@@ -52,34 +51,21 @@ async function valuesOf(returned) {
     return Promise.all(promises);
 }
 
-/** @param {Cluster} cluster @param {Outbox} outbox @param {any} job @param {any} returned @returns {Promise<Settlement>} */
-export async function success(cluster, outbox, job, returned) {
+/** @param {Cluster} cluster @param {any} job @param {any} returned @returns {Promise<Settlement>} */
+export async function success(cluster, job, returned) {
     try {
-        // Several queues with filters may have the same message, and each sends its own follow-up messages.
-        const cause = (job.queue === job.recipient ? "" : `${job.queue}:`) + uniqueId(job);
-        const found = [];
+        const send = [];
         let result;
-        for (const [index, value] of (await valuesOf(returned)).entries()) {
+        for (const value of await valuesOf(returned)) {
             if (value?.seq === job.seq && value.recipient === job.recipient) continue; // the job itself
             if (isSettlement(value)) return failure(cluster, job, value);
-            const add = (draft) => found.push({ index, to: draft.recipient, message: new Encoded(draft, cluster, job.trace) });
-            // Another attempt may return other content under the same derived id.
-            if (isDraft(value)) add(hasId(value) ? value : { ...value, keep_first: true });
-            else if (isGraph(value)) draftsIn(value, await graphIds(cause, index + 1)).forEach(add);
-            else if (value instanceof Result) result = valueJson("result", value.value, resultBytesMax, cluster.encode);
-            else warnIfDropped(cluster, job, value);
-        }
-        for (const { index, to, message } of found) message.msg_id ??= await successorId(cause, to, index + 1);
-        const send = found.map(({ message }) => message.json);
-        if (found.some(({ message }) => message.hasPredecessors)) {
-            if (!job.knowsGraphs) throw new Error(needsGraphs);
-            // Of a graph that is too large for a settlement, all but the last message is stored first.
-            if (send.length > 1 && (send.length > sendMessagesMax || byteLength(send.join()) > sendBytesMax)) {
-                await outbox.send(
-                    found.slice(0, -1).map(({ message }) => message),
-                    { isGraph: true },
-                );
-                return { do: "done", send: send.slice(-1), result };
+            if (value instanceof Result) result = valueJson("result", value.value, resultBytesMax, cluster.encode);
+            else if (!isDraft(value) && !isGraph(value)) warnIfDropped(cluster, job, value);
+            for (const draft of isGraph(value) ? draftsIn(value) : [value].filter(isDraft)) {
+                const message = new Encoded(draft, cluster, job.trace);
+                if (message.namesJobs && !job.knowsGraphs) throw new Error(needsGraphs);
+                message.msg_id ??= newId();
+                if (send.push(message.json) % messagesPerTurn === 0) await endOfTurn();
             }
         }
         return { do: "done", send, result };
@@ -149,10 +135,10 @@ export function failure(cluster, job, error) {
 }
 
 /** The settlements of a batch handler that has returned. @param {Cluster} cluster @param {any[]} jobs */
-export async function batchSuccess(cluster, outbox, jobs, returned) {
+export async function batchSuccess(cluster, jobs, returned) {
     if (Array.isArray(returned) && returned.length === jobs.length) {
         const settlementOf = (job, result) =>
-            isError(result) ? failure(cluster, job, result) : success(cluster, outbox, job, result);
+            isError(result) ? failure(cluster, job, result) : success(cluster, job, result);
         return Promise.all(
             jobs.map((job, index) =>
                 Promise.resolve(returned[index]).then(

@@ -49,7 +49,7 @@ export function withTrace(headers, trace) {
  * of its jobs, and their follow-up messages continue those.
  */
 export function traced(queue, isBatch, handle) {
-    return (messages, jobs) => {
+    return async (messages, jobs) => {
         const telemetry = api();
         if (!telemetry) return handle(messages, jobs);
         const root = telemetry.context.active().deleteValue(spanKey);

@@ -45,9 +45,9 @@ export function valueJson(name, value, bytesMax, encode) {
 }
 
 /** An element of `results`. `result` and `progress` are JSON already. */
-export function actionJson(lease, { do: action, reason, after, group, result, progress }) {
+export function actionJson(lease, { do: action, reason, after, group, result, progress }, sends) {
     const reported = (result ? `,"result":${result}` : "") + (progress ? `,"progress":${progress}` : "");
-    return `${JSON.stringify({ lease, do: action, reason, after, group }).slice(0, -1)}${reported}}`;
+    return `${JSON.stringify({ lease, do: action, reason, after, group, sends }).slice(0, -1)}${reported}}`;
 }
 
 /** The JSON of `fields`, and of one more member that is JSON already. */

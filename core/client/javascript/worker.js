@@ -3,13 +3,13 @@
 // A worker on a queue. It has a slot for each handler that may run, and takes jobs for its free slots.
 // The request that settles jobs also takes the next ones for their slots; other free slots share one long poll.
 import { Advance } from "./advance.js";
-import { Batcher } from "./batcher.js";
+import { Batcher, isLarge } from "./batcher.js";
 import { Serialized } from "./cluster.js";
-import { nameInUrl, Refused } from "./errors.js";
+import { nameInUrl, Refused, Retry } from "./errors.js";
 import { addPredecessors } from "./graphs.js";
 import { newId } from "./ids.js";
 import { Leases } from "./leases.js";
-import { now, onAbort, startTimer, stopTimer, withGrace } from "./time.js";
+import { graceMs, now, onAbort, startTimer, stopTimer, withGrace } from "./time.js";
 import { failure } from "./settlements.js";
 import { actionJson } from "./wire.js";
 
@@ -17,6 +17,7 @@ import { actionJson } from "./wire.js";
 const waitSeconds = 1;
 const takeGraceMs = 2000;
 const takenMax = 1000;
+const outputPerMs = 2; // messages that a busy cluster stores
 
 /**
  * @typedef {import("./settlements.js").Settlement} Settlement
@@ -33,6 +34,8 @@ export class Worker {
     /** @type {Batcher<Result>} */
     #results = new Batcher((batch) => this.#settleAndTake(batch));
     #advance = new Advance((job) => this.#giveBack(job));
+    /** The jobs of abandoned handlers that hold a key or a limit, each with what Leases.keep() has given. */
+    #abandoned = new Map();
     #stop = new AbortController();
     #free;
     /** How many slots run a handler. */
@@ -71,6 +74,8 @@ export class Worker {
         const keepAlive = startTimer(() => {}, Infinity);
         while (!this.#stop.signal.aborted) await (this.#free > 0 ? this.#take() : this.#change());
         while (this.#running > 0 || this.#results.running) await (this.#results.running ?? this.#change());
+        for (const [job, held] of this.#abandoned) this.#addLate(job, held.stopped);
+        await this.#results.running;
         this.#leases.end();
         stopTimer(keepAlive);
         forget();
@@ -120,6 +125,7 @@ export class Worker {
         if (messages.length === 0) return messages;
         this.#leases.acceptsReports = "release" in answer;
         this.#knowsGraphs = (answer.release ?? "1.1") !== "1.1";
+        this.#leases.knowsFlows = parseInt(answer.release) >= 2;
         return messages;
     }
 
@@ -163,21 +169,22 @@ export class Worker {
             const next = this.#advance.next();
             messages = next ? [next] : [];
             for (const result of results) this.#results.add({ ...result, slots: !next && result === results.at(-1) ? 1 : 0 });
+            if (!next && results.length === 0) ++this.#free;
         }
         --this.#running;
         this.#wake();
     }
 
+    /** Gives the results that are still to be settled. */
     async #work(messages) {
         for (const message of messages) {
             message.cluster_id ??= this.#clusterId.text;
             addPredecessors(this.#cluster, this.#path, message);
         }
-        const jobs = messages.map(({ lease, seq, msg_id, id_space, recipient, attempt }) => ({
+        const jobs = messages.map(({ lease, seq, msg_id, recipient, attempt }) => ({
             lease,
             seq,
             msg_id,
-            id_space,
             recipient,
             attempt,
             queue: decodeURIComponent(this.#name),
@@ -190,14 +197,31 @@ export class Worker {
                 if (isAbandoned || !helds.every((held) => held.isOverdue)) return;
                 isAbandoned = true;
                 this.#cluster.report(`the handler of job ${jobs[0].msg_id} does not stop; abandoning it`);
+                for (const [index, held] of helds.entries()) {
+                    held.isKept = !held.isOver;
+                    if (held.isKept) this.#abandoned.set(jobs[index], held);
+                }
                 resolve(helds.map((held) => held.stopped));
             };
             helds = messages.map((message) => this.#leases.keep(message, abandon));
             this.#handle(messages, jobs)
                 .catch((error) => jobs.map((job, index) => helds[index].stopped ?? failure(this.#cluster, job, error)))
-                .then((ended) => (isAbandoned ? this.#addLate(jobs, ended) : resolve(ended)));
+                .then((ended) => (isAbandoned ? jobs.forEach((job, index) => this.#addLate(job, ended[index])) : resolve(ended)));
         });
-        return jobs.map((job, index) => this.#resultOf(job, helds[index], settlements[index]));
+        const results = [];
+        for (const [index, job] of jobs.entries()) {
+            if (isLarge(settlements[index])) await this.#settleLarge(job, helds[index], settlements[index]);
+            else if (!helds[index].isKept) results.push(this.#resultOf(job, helds[index], settlements[index]));
+        }
+        return results;
+    }
+
+    /** The request may take many seconds, so it goes beside the others. */
+    async #settleLarge(job, held, settlement) {
+        this.#leases.handOver(held);
+        await this.#settle([{ job, settlement: { ...settlement, progress: held.progress } }]);
+        this.#leases.release(held);
+        ++this.#settled;
     }
 
     #resultOf(job, held, ended) {
@@ -212,11 +236,10 @@ export class Worker {
     }
 
     /** The success of a handler that was abandoned counts, unless another worker has the job. */
-    #addLate(jobs, settlements) {
-        for (const [index, job] of jobs.entries()) {
-            if (settlements[index].do === "done" && !this.#stop.signal.aborted)
-                this.#results.add({ job, settlement: settlements[index], slots: 0 });
-        }
+    #addLate(job, settlement) {
+        const held = this.#abandoned.get(job);
+        if (this.#abandoned.delete(job)) this.#results.add({ ...this.#resultOf(job, held, settlement), slots: 0 });
+        else if (settlement.do === "done" && !this.#stop.signal.aborted) this.#results.add({ job, settlement, slots: 0 });
     }
 
     /** @param {Result[]} batch */
@@ -232,10 +255,9 @@ export class Worker {
     async #settle(batch, take) {
         let answer;
         try {
-            answer = await withGrace(this.#stop.signal, (cancel) => {
-                const asking = { body: settleBody(batch, take), timeout: Infinity, cancel, wantsResults: true };
-                return this.#cluster.request("POST", `${this.#path}/settle`, asking);
-            });
+            const asking = { body: settleBody(batch, take, this.#leases.knowsFlows), timeout: Infinity, wantsResults: true };
+            const ask = (cancel) => this.#cluster.request("POST", `${this.#path}/settle`, { ...asking, cancel });
+            answer = await withGrace(this.#stop.signal, ask, graceMs + (batch[0].settlement.send?.length ?? 0) / outputPerMs);
         } catch (error) {
             await this.#recover(batch, error);
             return [];
@@ -270,28 +292,28 @@ export class Worker {
         }
     }
 
-    /** Finds the job that caused the refusal of a request. */
+    /** Finds the job that caused the refusal of a request, and fails its attempt. A RangeError: the body is too long a string. */
     async #recover(batch, error) {
         const [{ job, settlement }] = batch;
-        if (!(error instanceof Refused) || error.status === 401) return this.#end(error);
+        const isBare = !settlement.send?.length && !settlement.result && !settlement.progress;
+        const isForWorker = error.status === 401 || (error.status === 403 && isBare && batch.length === 1);
+        if (isForWorker || !(error instanceof Refused || error instanceof RangeError)) return this.#end(error);
         if (batch.length > 1) {
             const half = Math.ceil(batch.length / 2);
             await this.#settle(batch.slice(0, half));
             await this.#settle(batch.slice(half));
-        } else if (!settlement.send?.length && !settlement.result && !settlement.progress) {
-            this.#end(error);
-        } else if (error.status === 403) {
-            // Without the right to send, every job would fail.
-            this.#end(error);
-            await this.#settle([{ job, settlement: { do: "return" } }]);
+        } else if (isBare) {
+            this.#cluster.report(`job ${job.msg_id} runs again when its lease ends: ${error.message}`);
         } else {
-            await this.#settle([{ job, settlement: failure(this.#cluster, job, error) }]);
+            const refusal = new Retry(`its output was refused: ${error.message}`);
+            await this.#settle([{ job, settlement: failure(this.#cluster, job, refusal) }]);
         }
     }
 }
 
-function settleBody(batch, take) {
-    const results = batch.map(({ job, settlement }) => actionJson(job.lease, settlement));
+function settleBody(batch, take, knowsFlows) {
+    const sendsOf = ({ send }) => (knowsFlows && send?.length) || undefined;
+    const results = batch.map(({ job, settlement }) => actionJson(job.lease, settlement, sendsOf(settlement)));
     const send = batch.flatMap(({ settlement }) => settlement.send ?? []);
     const rest = (take ? `,"take":${JSON.stringify(take)}` : "") + (send.length > 0 ? `,"send":[${send}]` : "");
     return new Serialized(`{"results":[${results}]${rest}}`);
