@@ -63,9 +63,9 @@ struct QueueResult
     Do what = Do::Done;
     QString reason{};                    ///< of Retry and Dead; beyond 4 KiB, its middle is left out
     std::optional<Milliseconds> after{}; ///< Return and Retry: the delay; none: the queue's setting
-    /// Follow-up messages. They are stored atomically with the result. A message without an id gets one that
-    /// is the same for each attempt, and Draft::keepFirst. The attempt fails if a message's own id belongs to
-    /// a different message. They may be a graph of up to 1000 jobs; see parallelThen().
+    /// Follow-up messages: up to 250 000, and 48 MiB. They are stored with the result, whole or not at all. A
+    /// refusal fails the attempt. They may be a graph; above 10 000, list predecessors first, as
+    /// parallelThen() does.
     QList<Draft> send{};
     QByteArray result{}; ///< Done: one JSON value of up to 64 KiB, which the job keeps; empty: none
     /// The webhook receiver's answer. Unless all nodes run release 1.1, only `retryAfter` counts, as `after`.

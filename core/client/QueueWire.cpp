@@ -4,10 +4,10 @@
 #include <algorithm>
 
 #include <QCoreApplication>
-#include <QCryptographicHash>
 #include <QDebug>
 #include <QSysInfo>
 
+#include "core/base/NewUuid.h"
 #include "core/client/DraftBody.h"
 #include "core/client/MessageJson.h"
 
@@ -15,7 +15,6 @@ namespace dsmsg::client {
 
 namespace {
 
-constexpr qsizetype idBytesMax = 256;
 constexpr qsizetype reasonBytesMax = 4096;  ///< what a node keeps
 constexpr qsizetype reasonHeadBytes = 1024; ///< kept of a longer reason's start; its end fills the rest
 constexpr qsizetype workerHostMax = 48;     ///< characters; the cluster keeps 64 of a worker's name
@@ -69,6 +68,8 @@ bool readTaken(const JsonObject& object, JobsAnswer::Taken& taken)
     taken.job.lease = textOf(object["lease"]);
     taken.job.attempt = quint32(attempt.value_or(0));
     taken.expiresIn = expiryOf(object);
+    if (const auto left = numberOf(object["time_left"]))
+        taken.timeLeft = Milliseconds(qint64(*left * 1000));
     if (const JsonValue predecessors = object["predecessors"]; !predecessors.missing()) {
         taken.job.predecessors = relatedJobsOf(predecessors);
         taken.job.morePredecessors = isTrue(object["more_predecessors"]);
@@ -147,6 +148,7 @@ Result<JobsAnswer> readJobsAnswer(const QByteArray& body)
     answer.takenIds.removeAll(QString());
     answer.acceptsReports = !others["release"].missing();
     answer.acceptsGraphs = answer.acceptsReports && others["release"].raw != "\"1.1\"";
+    answer.acceptsFlows = answer.acceptsReports && !others["release"].raw.starts_with("\"1.");
     return answer;
 }
 
@@ -166,7 +168,8 @@ QueueQuery withWorkerName(QueueQuery query)
     return query;
 }
 
-QByteArray resultBody(const QString& lease, const QueueResult& result, const QByteArray& progress)
+QByteArray resultBody(const QString& lease, const QueueResult& result, const QByteArray& progress,
+                      bool saysSends)
 {
     QByteArray body = "{\"lease\":" + jsonString(lease) + ",\"do\":\"" + wordOf(result.what) + '"';
     if (result.after)
@@ -178,14 +181,19 @@ QByteArray resultBody(const QString& lease, const QueueResult& result, const QBy
         body += ",\"reason\":" + jsonString(keptOf(result.reason));
     if (!result.result.isEmpty())
         body += ",\"result\":" + result.result;
+    if (saysSends && !result.send.isEmpty())
+        body += ",\"sends\":" + QByteArray::number(result.send.size());
     if (result.answer)
         body += answerMember(*result.answer);
     return body + progressMember(progress) + '}';
 }
 
-QByteArray extensionBody(const QString& lease, const QByteArray& progress)
+QByteArray extensionBody(const QString& lease, const QByteArray& progress,
+                         std::optional<Milliseconds> stoppingFor)
 {
-    return "{\"lease\":" + jsonString(lease) + ",\"do\":\"extend\"" + progressMember(progress) + '}';
+    const QByteArray action =
+        stoppingFor ? R"("stopping","after":)" + waitSeconds(*stoppingFor) : QByteArray(R"("extend")");
+    return "{\"lease\":" + jsonString(lease) + ",\"do\":" + action + progressMember(progress) + '}';
 }
 
 QByteArray checkBody(const QString& lease)
@@ -204,21 +212,12 @@ QString flawOfValue(const char* name, const QByteArray& json, qsizetype bytesMax
                              : QStringLiteral("the %1 is not one JSON value").arg(QLatin1String(name));
 }
 
-QList<Draft> named(QList<Draft> drafts, const QString& cause)
+QList<Draft> asOutput(QList<Draft> drafts)
 {
-    int number = 0;
     for (Draft& draft : drafts) {
         draft = inJson(std::move(draft));
-        ++number;
-        if (!draft.msgId.isEmpty())
-            continue;
-        draft.keepFirst = true; // another attempt may have other output
-        const QString which = number == 1 ? QString() : QString::number(number);
-        draft.msgId = QStringLiteral("out%1:%2:%3").arg(which, draft.recipient, cause);
-        if (const QByteArray whole = draft.msgId.toUtf8(); whole.size() > idBytesMax)
-            draft.msgId =
-                QStringLiteral("out:") +
-                QString::fromLatin1(QCryptographicHash::hash(whole, QCryptographicHash::Sha256).toHex());
+        if (draft.msgId.isEmpty())
+            draft.msgId = QString::fromStdString(newUuid());
     }
     return drafts;
 }

@@ -24,6 +24,7 @@ struct JobsAnswer
     {
         QueueJob job;
         Milliseconds expiresIn{0};
+        std::optional<Milliseconds> timeLeft; ///< until its max_time
     };
     struct Counted
     {
@@ -38,6 +39,7 @@ struct JobsAnswer
     QStringList takenIds;         ///< of follow-up messages that were not stored
     bool acceptsReports = false;  ///< with `taken`: all nodes support checks, progress and results
     bool acceptsGraphs = false;   ///< with `taken`: all nodes support JobOptions::after, and put groups off
+    bool acceptsFlows = false;    ///< with `taken`: all nodes support `sends` and `stopping`
 };
 
 /// Reads the body of a 200 of either route, or of a 409 of /settle. Corrupt: the body is malformed.
@@ -47,16 +49,19 @@ Result<JobsAnswer> readJobsAnswer(const QByteArray& body);
 QueueQuery withWorkerName(QueueQuery query);
 /// The JSON members of a take request.
 QByteArray takeMembers(const QueueQuery& query, int max, const QString& takeId);
-/// An element of `results`. `progress`: one JSON value; empty: none.
-QByteArray resultBody(const QString& lease, const QueueResult& result, const QByteArray& progress = {});
-QByteArray extensionBody(const QString& lease, const QByteArray& progress = {});
+/// An element of `results`. `progress`: one JSON value; empty: none. `saysSends`: see
+/// JobsAnswer::acceptsFlows.
+QByteArray resultBody(const QString& lease, const QueueResult& result, const QByteArray& progress = {},
+                      bool saysSends = false);
+/// With `stoppingFor`, it says that the handler was told to stop, and still runs.
+QByteArray extensionBody(const QString& lease, const QByteArray& progress = {},
+                         std::optional<Milliseconds> stoppingFor = {});
 QByteArray checkBody(const QString& lease);
 /// Why a node would refuse `json` as the result or the progress of a job; empty: it is valid.
 QString flawOfValue(const char* name, const QByteArray& json, qsizetype bytesMax);
 
-/// Prepares the follow-up messages of the message with the id `cause`. Each gets the form that /settle takes
-/// and, if it has no id, one that is the same for each attempt.
-QList<Draft> named(QList<Draft> drafts, const QString& cause);
+/// Gives each follow-up message an id, and the form that /settle takes.
+QList<Draft> asOutput(QList<Draft> drafts);
 
 /// Logs an event for which the program has no receiver.
 void logJob(const QString& msgId, const char* what, const QString& reason);

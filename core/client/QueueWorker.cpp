@@ -22,6 +22,16 @@ constexpr Milliseconds overtime{120000};          ///< of a round that moves the
 constexpr Milliseconds stopTimeout{2000};         ///< `timeout` after stop(), with no result pending
 constexpr Milliseconds lastTimeout{4000};         ///< after stop(), for the last results
 constexpr Milliseconds pause{200};                ///< before a request is repeated
+constexpr qsizetype outputPerMs = 2;              ///< messages that a busy cluster stores
+
+/// Whether the messages of a result need a request of their own.
+bool isLarge(const QueueResult& result)
+{
+    qsizetype bytes = 0;
+    return result.send.size() > takenMax || std::ranges::any_of(result.send, [&bytes](const Draft& draft) {
+               return (bytes += draft.payload.size()) > (1 << 20);
+           });
+}
 
 Milliseconds pauseAfter(const HttpReply& reply)
 {
@@ -59,6 +69,9 @@ QueueWorker::QueueWorker(Settings settings, QueueQuery query, Receiver receiver,
         timer->setSingleShot(true);
         connect(timer, &QTimer::timeout, this, &QueueWorker::next);
     }
+    deadline_.setSingleShot(true);
+    deadline_.setTimerType(Qt::PreciseTimer);
+    connect(&deadline_, &QTimer::timeout, this, &QueueWorker::watchDeadlines);
     turn_.start(0);
 }
 
@@ -81,9 +94,9 @@ void QueueWorker::settle(const QString& lease, QueueResult result, Told told)
         QTimer::singleShot(0, this, [told, reason] { told({QueueOutcome::State::Lost, reason}); });
         return;
     }
-    known->second.settled = true;
-    --held_;
     Lease& held = known->second;
+    held.settled = true;
+    held_ -= held.abandoned ? 0 : 1;
     if (result.what != QueueResult::Do::Done && !result.result.isEmpty()) {
         logJob(held.msgId, "keeps no result", QStringLiteral("only Do::Done has one"));
         result.result.clear();
@@ -114,7 +127,8 @@ void QueueWorker::settle(const QString& lease, QueueResult result, Told told)
     if (held.ending && result.what != QueueResult::Do::Done &&
         held.ending->first.what == QueueResult::Do::Return)
         result = held.ending->first;
-    result.send = named(std::move(result.send), held.msgId);
+    result.send = asOutput(std::move(result.send));
+    held.isSending = isLarge(result);
     results_.push_back({lease, std::move(result), std::move(told), flaw, held.progress});
     turn_.start(0);
 }
@@ -122,6 +136,7 @@ void QueueWorker::settle(const QString& lease, QueueResult result, Told told)
 void QueueWorker::stop()
 {
     stopping_ = true;
+    watchIn(Milliseconds(0));
     if (taking_) {
         delete take_;
         taking_ = false;
@@ -138,18 +153,25 @@ void QueueWorker::setAtOnce(int atOnce)
 
 int QueueWorker::room() const
 {
-    return stopping_ || barred_ ? 0 : std::clamp(query_.atOnce - held_, 0, takenMax);
+    const auto large = int(std::ranges::count(settling_, true, &Settling::isLarge));
+    return stopping_ || barred_ ? 0 : std::clamp(query_.atOnce - held_ - large, 0, takenMax);
+}
+
+const QueueWorker::Settling* QueueWorker::shared() const
+{
+    const auto found = std::ranges::find(settling_, false, &Settling::isLarge);
+    return found != settling_.end() ? &*found : nullptr;
 }
 
 void QueueWorker::next()
 {
-    if (!settling_)
+    if (!shared())
         gather();
-    const bool takesAlong = settling_ && settling_->takes;
+    const bool takesAlong = shared() && shared()->takes;
     if (!taking_ && !takesAlong && (room() > 0 || (stopping_ && unsure_)))
         take();
     extendSoon();
-    if (stopping_ && !stopped_ && leases_.empty() && !taking_ && !settling_) {
+    if (stopping_ && !stopped_ && leases_.empty() && !taking_ && settling_.empty()) {
         stopped_ = true;
         inform({QueueWorkerState::Kind::Stopped, {}, {}});
     }
@@ -160,33 +182,39 @@ void QueueWorker::gather()
 {
     Settling request;
     QByteArray results;
-    QByteArray messages;
-    const auto add = [](QByteArray& list, const QByteArray& element) {
-        list += (list.isEmpty() ? "" : ",") + element;
-    };
     const std::size_t most = alone_ > 0 ? 1 : resultsPerRequest;
     while (!results_.empty() && request.results.size() < most &&
-           results.size() + messages.size() < bytesPerRequest) {
-        request.results.splice(request.results.end(), results_, results_.begin());
-        const Untold& result = request.results.back();
-        add(results, resultBody(result.lease, result.what, result.progress));
+           results.size() + request.body.size() < bytesPerRequest) {
+        const Untold& result = results_.front();
+        const QByteArray verdict = resultBody(result.lease, result.what, result.progress, acceptsFlows_);
+        Settling alone{.isLarge = isLarge(result.what)};
+        Settling& own = alone.isLarge ? alone : request;
+        own.results.splice(own.results.end(), results_, results_.begin());
         for (const Draft& draft : result.what.send)
-            add(messages, draftBody(draft, SystemClock().wall(), draft.clock));
+            own.body += (own.body.isEmpty() ? "\"send\":[" : ",") +
+                        draftBody(draft, SystemClock().wall(), draft.clock);
+        if (alone.isLarge)
+            post(std::move(alone), verdict);
+        else
+            results += (results.isEmpty() ? "" : ",") + verdict;
     }
     if (alone_ == 0)
         addQuestions(request, results);
     alone_ -= std::min<std::size_t>(alone_, 1);
-    if (results.isEmpty())
-        return;
-    request.body = "{\"results\":[" + results + ']';
-    if (!messages.isEmpty())
-        request.body += ",\"send\":[" + messages + ']';
-    request.takes = !taking_ && room() > 0;
+    if (!results.isEmpty())
+        post(std::move(request), results);
+}
+
+/// Completes the body, which so far has the beginning of `send`, and sends the request.
+void QueueWorker::post(Settling request, const QByteArray& results)
+{
+    request.body.prepend('{');
+    request.body += (request.body.size() > 1 ? "],\"results\":[" : "\"results\":[") + results + ']';
+    request.takes = !request.isLarge && !taking_ && room() > 0;
     if (request.takes)
         request.body += ",\"take\":{" + takeMembers(query_, room(), takeId_) + '}';
     request.body += '}';
-    settling_ = std::move(request);
-    tell();
+    tell(settling_.insert(settling_.end(), std::move(request)));
 }
 
 /// One round of a request: Call retries it for a while, and a failure then goes to the observer.
@@ -195,7 +223,8 @@ Call* QueueWorker::ask(const char* route, const QByteArray& body, Milliseconds w
 {
     Call::Limits limits = settings_.limits;
     limits.total =
-        std::min(limits.total, stopping_ && results_.empty() && !settling_ ? stopTimeout : timeout) + wait;
+        std::min(limits.total, stopping_ && results_.empty() && settling_.empty() ? stopTimeout : timeout) +
+        wait;
     limits.attempt += wait;
     limits.overtime = overtime;
     auto* call = new Call(http_, nodes_, Route::named(QLatin1String(route)).request(query_.queue, {}, body),
@@ -214,49 +243,56 @@ Call* QueueWorker::ask(const char* route, const QByteArray& body, Milliseconds w
     return call;
 }
 
-void QueueWorker::tell()
+void QueueWorker::tell(Request request)
 {
-    settling_->begun = clock_.elapsed();
-    ask("settleJobs", settling_->body, Milliseconds(0),
-        [this](const Call::Outcome& outcome) { told(outcome); });
+    request->begun = clock_.elapsed();
+    const qsizetype messages = request->isLarge ? request->results.front().what.send.size() : 0;
+    ask("settleJobs", request->body, Milliseconds(messages / outputPerMs),
+        [this, request](const Call::Outcome& outcome) { told(request, outcome); });
 }
 
-void QueueWorker::told(const Call::Outcome& outcome)
+QueueWorker::Settling QueueWorker::conclude(Request request)
+{
+    Settling concluded = std::move(*request);
+    settling_.erase(request);
+    if (concluded.isLarge)
+        leases_.at(concluded.results.front().lease).isSending = false;
+    turn_.start(0);
+    return concluded;
+}
+
+void QueueWorker::told(Request inFlight, const Call::Outcome& outcome)
 {
     const HttpReply& reply = outcome.last;
     // 409 with results: some leases are lost. The request had follow-up messages, so none of it took effect.
     const bool isRead = outcome.settled && (isAnswer(reply.status) || reply.status == 409);
     const auto answer = isRead ? readJobsAnswer(reply.body) : Result<JobsAnswer>(failureOf(reply));
-    const std::size_t asked = settling_->results.size() + std::size_t(settling_->extended.size());
+    const std::size_t asked = inFlight->results.size() + std::size_t(inFlight->extended.size());
     const bool isWhole = answer && answer->results.size() == asked;
     if (outcome.settled && reply.status >= 400 && !isWhole)
-        return refused(inWords(reply), reply.status == 401 || reply.status == 403);
+        return refused(conclude(inFlight), inWords(reply));
     if (!isWhole) {
         const QPointer<QueueWorker> alive(this);
         const QString reason = answer ? inWords(reply) : QString::fromStdString(answer.error().text);
         away(reason);
         if (!alive)
             return;
-        const bool waited = std::exchange(settling_->isRepeated, true) || outcome.elapsed >= lastTimeout;
+        const bool waited = std::exchange(inFlight->isRepeated, true) || outcome.elapsed >= lastTimeout;
         if (!stopping_ || held_ > 0 || !waited || reply.status == 429)
-            return QTimer::singleShot(pauseAfter(reply), this, &QueueWorker::tell);
+            return QTimer::singleShot(pauseAfter(reply), this, [this, inFlight] { tell(inFlight); });
         // A stopped worker does not wait for the end of an outage.
-        std::list<Untold> untold = std::move(settling_->results);
+        std::list<Untold> untold = conclude(inFlight).results;
         untold.splice(untold.end(), results_);
-        settling_.reset();
         unsure_ = false;
-        turn_.start(0);
         const QString why = QStringLiteral("the worker has stopped, and no node answers: ") + reason;
         for (auto result = untold.cbegin(); result != untold.cend() && alive; ++result)
             finish(*result, {QueueOutcome::State::Lost, why});
         return;
     }
-    Settling request = std::move(*settling_);
-    settling_.reset();
+    Settling request = conclude(inFlight);
     // The answer to a repeated settle has the stored results, but not the messages that it took.
     const bool isRepeated = request.isRepeated || outcome.attempts > 1;
     unsure_ = unsure_ || (request.takes && isRepeated && answer->taken.empty());
-    turn_.start(0);
     const QPointer<QueueWorker> alive(this);
     live();
     if (alive)
@@ -279,8 +315,14 @@ void QueueWorker::count(Settling& request, const JobsAnswer& answer, bool happen
         if (known == leases_.end())
             continue;
         if (counted.lost) {
+            known->second.isSending = false;
+            if (request.stopping.contains(counted.lease)) {
+                known->second.saysStopping = false;
+                watchIn(Milliseconds(0));
+            }
             (counted.isCancelled ? cancelled : lost).append(counted.lease);
-        } else if (happened && !request.checked.contains(counted.lease)) {
+        } else if (happened && !request.checked.contains(counted.lease) &&
+                   known->second.saysStopping == request.stopping.contains(counted.lease)) {
             known->second.since = request.begun;
             known->second.length = counted.expiresIn.count();
         }
@@ -321,15 +363,17 @@ void QueueWorker::finish(const Untold& result, QueueOutcome outcome)
         logJob(lease.mapped().msgId, "has lost its result", outcome.reason);
 }
 
-/// The node refused a part of the request. Sending the results one by one shows which. `forbidden`: every
-/// follow-up message would fail alike, which is not the fault of the jobs.
-void QueueWorker::refused(const QString& reason, bool forbidden)
+/// The node refused a part of the request. Sending the results one by one shows which. That attempt fails.
+void QueueWorker::refused(Settling request, const QString& reason)
 {
-    Settling request = std::move(*settling_);
-    settling_.reset();
-    turn_.start(0);
-    if (request.results.empty())
+    if (request.results.empty()) {
+        for (const QString& name : std::as_const(request.extended)) {
+            if (const auto lease = leases_.find(name); lease != leases_.end())
+                lease->second.saysStopping = lease->second.isSending = false;
+        }
+        watchIn(Milliseconds(0));
         return loseLeases(request.extended, reason);
+    }
     if (request.results.size() > 1 || !request.extended.isEmpty()) {
         alone_ = request.results.size();
         results_.splice(results_.begin(), request.results);
@@ -339,11 +383,9 @@ void QueueWorker::refused(const QString& reason, bool forbidden)
     result.progress.clear();
     if (result.what.send.isEmpty() && result.what.result.isEmpty())
         return finish(result, {QueueOutcome::State::Lost, reason});
-    result.refused = QStringLiteral("its output cannot be sent: ") + reason;
-    result.what = {forbidden ? QueueResult::Do::Return : QueueResult::Do::Retry, result.refused, {}, {}};
+    result.refused = QStringLiteral("its output was refused: ") + reason;
+    result.what = {QueueResult::Do::Retry, result.refused, {}, {}};
     results_.splice(results_.begin(), request.results);
-    if (forbidden && !std::exchange(barred_, true))
-        inform({QueueWorkerState::Kind::Refused, reason, {}});
 }
 
 void QueueWorker::take()
@@ -386,17 +428,19 @@ void QueueWorker::handOut(const JobsAnswer& answer)
     newTake();
     acceptsReports_ = answer.acceptsReports;
     acceptsGraphs_ = answer.acceptsGraphs;
+    acceptsFlows_ = answer.acceptsFlows;
     const QPointer<QueueWorker> alive(this);
     std::vector<const QueueJob*> fresh;
     for (const JobsAnswer::Taken& taken : answer.taken) {
         const auto [entry, isNew] = leases_.try_emplace(taken.job.lease);
         if (!isNew)
             continue;
-        // Several queues with filters may have the same message, and each sends its own follow-up messages.
-        const Message& message = taken.job.message;
-        const QString place = message.recipient == query_.queue ? QString() : query_.queue + u':';
-        entry->second = {place + message.uniqueId(), clock_.elapsed(), taken.expiresIn.count(),
+        entry->second = {taken.job.message.uniqueId(), clock_.elapsed(), taken.expiresIn.count(),
                          taken.expiresIn.count()};
+        if (taken.timeLeft) {
+            entry->second.overAt = clock_.elapsed() + taken.timeLeft->count();
+            watchIn(*taken.timeLeft);
+        }
         entry->second.asked = clock_.elapsed();
         ++held_;
         fresh.push_back(&taken.job);

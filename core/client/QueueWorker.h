@@ -6,7 +6,8 @@
 //
 // At most one settle and one take are in flight. Each is repeated unchanged until it is answered: the node
 // recognises a repeat by the leases and by the id of the take. A settle also takes the next messages, so that
-// a busy worker needs one request a message.
+// a busy worker needs one request a message. A large output may take many seconds, so its settle goes beside
+// the others.
 #pragma once
 
 #include <functional>
@@ -34,7 +35,7 @@ struct QueueWorkerState
         Away,      ///< the cluster does not answer; the worker keeps retrying
         Idle,      ///< no message was ready during QueueQuery::wait, and the program holds none
         LeaseLost, ///< another worker may have the message of `lease`; the program may give up on it
-        Refused,   ///< the worker gets no more messages: it may not use the queue, or send follow-ups
+        Refused,   ///< the worker gets no more messages: it may not use the queue
         Stopped,   ///< after stop(): the program holds no message, and every result has its outcome
     };
     Kind kind = Kind::Live;
@@ -69,7 +70,8 @@ public:
     ~QueueWorker() override;
 
     /// Reports the result of a message; a second result is ignored. `told` may be empty. If the receiver
-    /// throws before this call, the result is Retry.
+    /// throws before this call, the result is Retry. A job that is told to stop keeps its key and its place
+    /// in a limit of concurrency until this call.
     void settle(const QString& lease, QueueResult result, Told told = {});
     /// Sets the job's progress: one JSON value of up to 4 KiB. Any other value is logged and ignored.
     void reportProgress(const QString& lease, const QByteArray& json);
@@ -91,13 +93,19 @@ private:
         QString msgId;
         qint64 since = 0;     ///< ms of clock_: the lease is known to last for `length` from this time
         qint64 length = 0;    ///< ms
-        qint64 granted = 0;   ///< ms: its first length. The queue's max_time cuts the last extensions short
+        qint64 granted = 0;   ///< ms: its first length
         bool settled = false; ///< the program is done with it
         bool lost = false;
         qint64 asked = 0;      ///< ms of clock_: when the cluster was last asked about it
         QByteArray progress{}; ///< not yet reported to the cluster
         /// Set once the work must stop: the result to report unless the job succeeds, and the deadline.
         std::optional<std::pair<QueueResult, qint64>> ending{};
+        std::optional<qint64> overAt{}; ///< ms of clock_: the end of its max_time
+        bool saysStopping = false;      ///< it is `lost`, but is extended for the sake of its key or a limit
+        bool abandoned = false;         ///< its slot is free, although the program has not settled it
+        bool isSending = false; ///< it is `settled`, and is extended while its large output is on its way
+
+        bool isExtended() const { return settled ? isSending : !lost || saysStopping; }
     };
     struct Untold
     {
@@ -110,14 +118,17 @@ private:
     /// A settle request, kept until it is answered.
     struct Settling
     {
-        std::list<Untold> results;
-        QStringList extended; ///< leases; in the request they follow the results
-        QStringList checked;  ///< those of them that are only checked
-        QByteArray body;
+        std::list<Untold> results{};
+        QStringList extended{}; ///< leases; in the request they follow the results
+        QStringList checked{};  ///< those of them that are only checked
+        QStringList stopping{}; ///< those of them that are said to be stopping
+        QByteArray body{};
         bool takes = false;
         bool isRepeated = false;
+        bool isLarge = false;
         qint64 begun = 0; ///< ms of clock_
     };
+    using Request = std::list<Settling>::iterator;
 
     // --- the jobs that the program holds (QueueWorkerLeases.cpp) ---
     /// The time of the next check or extension of a lease, in ms of clock_. An extension is due after
@@ -127,18 +138,24 @@ private:
     void addQuestions(Settling& request, QByteArray& results);
     void loseLeases(const QStringList& leases, const QString& reason, bool cancelled = false);
     void endWork(const QString& lease, QueueResult unlessDone, Milliseconds grace);
-    void settleOverdue();
+    /// Calls watchDeadlines() after this time at the latest.
+    void watchIn(Milliseconds time);
+    void watchDeadlines();
     void extendSoon();
 
     void next();
     void gather();
     Call* ask(const char* route, const QByteArray& body, Milliseconds wait,
               std::function<void(const Call::Outcome&)> answered);
-    void tell();
-    void told(const Call::Outcome& outcome);
+    void post(Settling request, const QByteArray& results);
+    void tell(Request request);
+    void told(Request inFlight, const Call::Outcome& outcome);
+    Settling conclude(Request request);
+    /// The settle in flight that is not large, if any.
+    const Settling* shared() const;
     void count(Settling& request, const JobsAnswer& answer, bool happened);
     void finish(const Untold& result, QueueOutcome outcome);
-    void refused(const QString& reason, bool forbidden);
+    void refused(Settling request, const QString& reason);
     void take();
     void taken(const Call::Outcome& outcome);
     void handOut(const JobsAnswer& answer);
@@ -159,7 +176,7 @@ private:
     std::map<QString, Lease> leases_;
     int held_ = 0;
     std::list<Untold> results_;        ///< not yet sent to the cluster
-    std::optional<Settling> settling_; ///< the request in flight
+    std::list<Settling> settling_;     ///< the requests in flight
     std::size_t alone_ = 0;            ///< results to send one by one, because a request was refused
     QString takeId_;                   ///< reused until a take with it returns messages
     QPointer<Call> take_;
@@ -172,8 +189,10 @@ private:
     bool live_ = false;
     bool acceptsReports_ = false; ///< see JobsAnswer
     bool acceptsGraphs_ = false;  ///< see JobsAnswer
+    bool acceptsFlows_ = false;   ///< see JobsAnswer
     QTimer turn_;      ///< starts the next request after the program's callbacks have run
     QTimer extension_; ///< fires when a lease needs attention
+    QTimer deadline_;  ///< fires when a max_time or a grace period ends
     QObject calls_;    ///< parent of the calls in flight; the last member, so that they are destroyed first
 };
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: MIT
 //
 // Looks after the jobs that a QueueWorker has handed out: extends their leases, reports their progress, and
-// ends those that are cancelled or overdue.
+// ends those that are cancelled or overdue. Until the program settles such a job, the cluster is told that it
+// is stopping, so that it keeps a key or a place in a limit of concurrency.
 #include <algorithm>
 #include <utility>
 
@@ -17,6 +18,7 @@ constexpr qint64 progressMs = 100; ///< between two reports of a job's progress
 constexpr qsizetype progressBytesMax = 4096;
 constexpr Milliseconds stopGrace{10'000};   ///< after a job is cancelled or over its max_time
 constexpr Milliseconds deadlineGrace{1000}; ///< after the timeout of stop()
+constexpr qint64 overSlackMs = 1000;        ///< the cluster may see the end of a max_time so much earlier
 
 } // namespace
 
@@ -47,7 +49,7 @@ void QueueWorker::stop(Milliseconds timeout)
 qint64 QueueWorker::nextQuestion(const Lease& lease, int share) const
 {
     const qint64 extension = lease.since + lease.length / share;
-    if (!acceptsReports_)
+    if (!acceptsReports_ || lease.lost)
         return extension;
     return std::min(extension, lease.asked + (lease.progress.isEmpty() ? checkMs : progressMs));
 }
@@ -55,15 +57,15 @@ qint64 QueueWorker::nextQuestion(const Lease& lease, int share) const
 void QueueWorker::addQuestions(Settling& request, QByteArray& results)
 {
     const qint64 now = clock_.elapsed();
-    const auto isHeld = [](const Lease& lease) { return !lease.settled && !lease.lost; };
     // When one check is due, all jobs are checked, so that they share one request.
-    const bool checks = acceptsReports_ && std::ranges::any_of(leases_, [&](const auto& named) {
-                            return isHeld(named.second) && now >= named.second.asked + checkMs;
-                        });
+    const bool checks =
+        acceptsReports_ && std::ranges::any_of(leases_, [&](const auto& named) {
+            return named.second.isExtended() && !named.second.lost && now >= named.second.asked + checkMs;
+        });
     // One request may have no room for all, so those that were asked about longest ago come first.
     std::multimap<qint64, QString> due;
     for (const auto& [name, lease] : leases_) {
-        if (isHeld(lease) && (checks || now >= nextQuestion(lease, 3)))
+        if (lease.isExtended() && ((checks && !lease.lost) || now >= nextQuestion(lease, 3)))
             due.emplace(lease.asked, name);
     }
     for (const auto& [asked, name] : due) {
@@ -73,7 +75,13 @@ void QueueWorker::addQuestions(Settling& request, QByteArray& results)
         Lease& lease = leases_.at(name);
         const bool extends = !lease.progress.isEmpty() || now - lease.since >= lease.length / 3;
         results += results.isEmpty() ? "" : ",";
-        results += extends ? extensionBody(name, std::exchange(lease.progress, {})) : checkBody(name);
+        const auto stoppingFor = lease.saysStopping
+                                     ? std::optional(query_.lease.value_or(Milliseconds(lease.granted)))
+                                     : std::nullopt;
+        results +=
+            extends ? extensionBody(name, std::exchange(lease.progress, {}), stoppingFor) : checkBody(name);
+        if (stoppingFor)
+            request.stopping.append(name);
         request.extended.append(name);
         if (!extends)
             request.checked.append(name);
@@ -87,10 +95,10 @@ void QueueWorker::extendSoon()
     std::optional<qint64> first;
     for (const auto& [name, lease] : leases_) {
         const qint64 due = nextQuestion(lease, 2);
-        if (!lease.settled && !lease.lost)
+        if (lease.isExtended())
             first = std::min(first.value_or(due), due);
     }
-    if (first && !settling_)
+    if (first && !shared())
         extension_.start(Milliseconds(std::max<qint64>(*first - clock_.elapsed(), 10)));
 }
 
@@ -102,13 +110,14 @@ void QueueWorker::loseLeases(const QStringList& leases, const QString& reason, b
         const auto lease = leases_.find(name);
         if (lease == leases_.end() || lease->second.settled || std::exchange(lease->second.lost, true))
             continue;
-        const bool overTime = !cancelled && lease->second.length < lease->second.granted * 3 / 4;
+        const bool overTime =
+            !cancelled && lease->second.overAt && *lease->second.overAt < clock_.elapsed() + overSlackMs;
         const QString why =
             overTime ? QStringLiteral("the attempt has lasted as long as the queue allows") : reason;
         if (overTime || cancelled)
             endWork(name, {QueueResult::Do::Retry, why}, stopGrace);
         if (!observer_)
-            logJob(lease->second.msgId, "has lost its lease", reason);
+            logJob(lease->second.msgId, "has lost its lease", why);
         inform({QueueWorkerState::Kind::LeaseLost, why, name, overTime, cancelled});
         if (!alive)
             return;
@@ -117,23 +126,52 @@ void QueueWorker::loseLeases(const QStringList& leases, const QString& reason, b
 
 void QueueWorker::endWork(const QString& lease, QueueResult unlessDone, Milliseconds grace)
 {
-    auto& ending = leases_.at(lease).ending;
+    Lease& held = leases_.at(lease);
     const qint64 end = clock_.elapsed() + grace.count();
-    if (!ending)
-        ending.emplace(std::move(unlessDone), end);
-    ending->second = std::min(ending->second, end);
-    QTimer::singleShot(grace + Milliseconds(1), Qt::PreciseTimer, this, &QueueWorker::settleOverdue);
+    if (!held.ending) {
+        held.saysStopping = acceptsFlows_ && unlessDone.what != QueueResult::Do::Return;
+        held.ending.emplace(std::move(unlessDone), end);
+        held.length = 0; // the cluster is told at once
+        turn_.start(0);
+    }
+    held.ending->second = std::min(held.ending->second, end);
+    watchIn(grace);
 }
 
-/// Settles the jobs that have outlasted their grace period, which frees their slots.
-void QueueWorker::settleOverdue()
+void QueueWorker::watchIn(Milliseconds time)
 {
-    for (const auto& [name, lease] : leases_) {
-        if (lease.settled || !lease.ending || lease.ending->second > clock_.elapsed())
+    time = std::clamp<Milliseconds>(time, Milliseconds(0), std::chrono::hours(1));
+    if (!deadline_.isActive() || time < deadline_.remainingTimeAsDuration())
+        deadline_.start(time);
+}
+
+/// Stops the jobs that have reached their max_time, and frees the slots of those that have outlasted their
+/// grace period.
+void QueueWorker::watchDeadlines()
+{
+    QStringList over;
+    for (auto& [name, lease] : leases_) {
+        const std::optional<qint64> due = lease.ending ? lease.ending->second : lease.overAt;
+        if (lease.settled || !due)
             continue;
-        logJob(lease.msgId, "is abandoned", QStringLiteral("its handler does not stop"));
-        settle(name, lease.ending->first, [](const QueueOutcome&) {});
+        if (const qint64 left = *due - clock_.elapsed(); left > 0) {
+            watchIn(Milliseconds(left));
+            continue;
+        }
+        if (!lease.ending) {
+            lease.lost = false; // the program learns of this, even after it has learned of a lost lease
+            over.append(name);
+            continue;
+        }
+        if (!std::exchange(lease.abandoned, true)) {
+            logJob(lease.msgId, "is abandoned", QStringLiteral("its handler does not stop"));
+            --held_;
+            turn_.start(0);
+        }
+        if (!lease.saysStopping || stopping_)
+            settle(name, lease.ending->first, [](const QueueOutcome&) {});
     }
+    loseLeases(over, {});
 }
 
 } // namespace dsmsg::client

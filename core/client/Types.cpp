@@ -76,7 +76,10 @@ bool isJsonValue(const QByteArray& text)
 
 QList<Draft> parallelThen(QList<Draft> parallel, Draft then)
 {
-    const QString stem = (then.msgId.isEmpty() ? QString::fromStdString(newUuid()) : then.msgId) + u'/';
+    constexpr qsizetype digits = 26; // few, so that 200 000 ids fit into `after`
+    const QString stem =
+        (then.msgId.isEmpty() ? QString::fromStdString(newUuid()).remove(u'-').left(digits) : then.msgId) +
+        u'/';
     int number = 0;
     for (Draft& draft : parallel) {
         ++number;

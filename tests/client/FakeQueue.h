@@ -28,6 +28,7 @@ struct FakeQueue
     FakeNode node{[this](const FakeRequest& request) { return serve(request); }};
     int count = 0;
     double lease = 30;
+    QJsonValue timeLeft = QJsonValue::Undefined; ///< of each job that is handed out
     int last = 0; ///< handed out
     std::map<QString, QJsonArray> takes;
     QStringList told; ///< "1 done", without extensions
@@ -51,15 +52,17 @@ struct FakeQueue
         const int max = wish.value(QLatin1String("max")).toInt();
         while (messages.isEmpty() ? last < count : messages.size() < max && last < count) {
             ++last;
-            messages.append(QJsonObject{{"seq"_L1, last},
-                                        {"msg_id"_L1, QStringLiteral("m%1").arg(last)},
-                                        {"sender"_L1, "s"_L1},
-                                        {"recipient"_L1, "q"_L1},
-                                        {"corrected_ts"_L1, 1.5},
-                                        {"payload"_L1, last},
-                                        {"lease"_L1, QString::number(last)},
-                                        {"attempt"_L1, 1},
-                                        {"expires_in"_L1, lease}});
+            QJsonObject job{{"seq"_L1, last},
+                            {"msg_id"_L1, QStringLiteral("m%1").arg(last)},
+                            {"sender"_L1, "s"_L1},
+                            {"recipient"_L1, "q"_L1},
+                            {"corrected_ts"_L1, 1.5},
+                            {"payload"_L1, last},
+                            {"lease"_L1, QString::number(last)},
+                            {"attempt"_L1, 1},
+                            {"expires_in"_L1, lease}};
+            job.insert("time_left"_L1, timeLeft);
+            messages.append(job);
         }
         return messages;
     }

@@ -237,7 +237,7 @@ private Q_SLOTS:
 
     void aCommandIsEndedAtTheLongestTime()
     {
-        OneJobQueue queue{.job = jobWith("'lease':'l','attempt':1,'expires_in':0.1")};
+        OneJobQueue queue{.job = jobWith("'lease':'l','attempt':1,'expires_in':0.1,'time_left':0.1")};
         QCOMPARE(queue.work(u"sleep 600"_s), 0);
         QCOMPARE(queue.result("do"), u"retry"_s);
         QCOMPARE(queue.result("reason"), u"the command ran longer than the queue allows"_s);

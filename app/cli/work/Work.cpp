@@ -41,8 +41,7 @@ CommandLine commandLine()
         "- The state of a result is done, waiting (it is tried again), dead, returned, cancelled, or lost (it came too\n"
         "  late, or no node confirmed it).\n"
         "- --send-output passes on key, priority, group and headers. The sender is QUEUE, so a token needs as:QUEUE and\n"
-        "  send:NAME. Without these rights dsmsg gives the job back and ends with exit code 1. An output that is too\n"
-        "  large fails the job.\n"
+        "  send:NAME. An output that the cluster refuses, for a missing right or its size, fails the attempt.\n"
         "- If the shell cannot run the first program of COMMAND, dsmsg gives the job back and ends with exit code 1.\n"
         "- Commands keep running while no node answers. After a signal dsmsg then waits a few seconds and ends with exit\n"
         "  code 3. Jobs whose results are not confirmed may run again.",

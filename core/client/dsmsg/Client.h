@@ -43,6 +43,7 @@ using client::FlowHoldup;
 using client::FlowPage;
 using client::FlowsQuery;
 using client::FlowState;
+using client::flowStateNames;
 using client::FlowStatus;
 using client::GroupPage;
 using client::GroupSettings;
