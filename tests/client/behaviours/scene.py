@@ -8,8 +8,8 @@ of its client on stderr. On SIGTERM it stops or closes its client, and logs "wai
                              the file `go` exists, or prints "lost" when it is to stop. "hang" waits
                              only for the file. "report" holds, with a progress and a result. The
                              payloads of the sender "echo" go on to QUEUE.next. STOP is the timeout
-                             for stopping. A LEASE or STOP of 0 is left out.
-  call QUEUE WHAT SEQ        makes one call about jobs (jobs.py), and prints what it gives.
+                             for stopping. A LEASE or STOP of 0 is left out. flows.py has more.
+  call QUEUE WHAT SEQ        makes one call (jobs.py, flows.py), and prints what it gives.
   send NAME TIMEOUT ROUND... sends the words of a round together, with one key, and prints
                              "OUTCOME SECONDS" for each. Some words stand for special payloads.
   read NAME                  prints "read SEQ" for each message of an inbox.
@@ -54,6 +54,7 @@ class Scene(unittest.TestCase):
             (self._folder / file).touch()
         self.relay = self.new_relay()
         self.nodes = [self.relay.url]
+        self.token = ""  #: of the driver that start() starts
 
     def new_relay(self) -> Relay:
         port = int(self._leader.rpartition(":")[2])
@@ -68,7 +69,7 @@ class Scene(unittest.TestCase):
 
     def start(self, mode: str, *arguments: Any) -> None:
         command = [*PROGRAM_OF[self.kind], mode, self.name, *map(str, arguments)]
-        environment = {**os.environ, "DSMSG_NODES": ",".join(self.nodes)}
+        environment = {**os.environ, "DSMSG_NODES": ",".join(self.nodes), "DSMSG_TOKEN": self.token}
         with open(self._folder / "events", "ab") as out, open(self._folder / "log", "ab") as log:
             self.driver = subprocess.Popen(
                 command, cwd=self._folder, env=environment, stdout=out, stderr=log
@@ -113,6 +114,9 @@ class Scene(unittest.TestCase):
     def release(self) -> None:
         """Ends the handlers that hold a job."""
         (self._folder / "go").touch()
+
+    def set_rows(self, count: object) -> None:
+        (self._folder / "rows").write_text(str(count))
 
     def events(self, start: str = "") -> list[str]:
         lines = (self._folder / "events").read_text().splitlines()

@@ -11,6 +11,7 @@ from collections.abc import Callable, Collection
 from concurrent.futures import ThreadPoolExecutor
 from unittest import TestLoader, TestSuite
 
+import flows
 import jobs
 import sending
 import working
@@ -27,12 +28,16 @@ NO_CALLS = {COMMAND: "the driver only works on queues"}
 TYPED = {CPP: "the compiler refuses it"}
 JSON_TEXT = {CPP: "a payload is JSON text already"}
 NO_PAUSE = {COMMAND: "a command cannot ask for a pause"}
+ONE_OUTPUT = {COMMAND: "the output of a command is one message"}
 IN_PROCESS = dict.fromkeys((CPP, THREADS, ASYNCIO, JAVASCRIPT), "handlers run in the worker itself")
 
 #: The name of a row, its check, and the clients that it cannot apply to.
 TABLE: list[tuple[str, Check, dict[str, str]]] = [
     # Stopping. These rows wait longest, so they begin first.
     ("hung_handler_blocks_nothing", jobs.hung_handler_blocks_nothing, {}),
+    ("stopped_handler_keeps_its_key", flows.stopped_handler_keeps_its_place({}, key="a"), {}),
+    ("stopped_handler_keeps_its_concurrency",
+     flows.stopped_handler_keeps_its_place({"group_concurrency": 1}, group="a"), {}),
     ("stop_while_nodes_hang", stops_during("hang"), {}),
     ("stop_while_nodes_are_down", stops_during("go_down"), {}),
     ("reader_stops_in_an_outage", sending.reader_stops_in_an_outage,
@@ -56,6 +61,14 @@ TABLE: list[tuple[str, Check, dict[str, str]]] = [
     ("done_job_is_listed_and_run_again", jobs.is_listed_and_run_again, {}),
     ("job_is_postponed", jobs.is_postponed, {}),
     ("schedule_has_an_interval", jobs.schedules_an_interval, {}),
+    # Flows.
+    ("flow_fan_out_is_whole", flows.fan_out_is_whole(1200), ONE_OUTPUT),
+    ("flow_fan_out_beyond_one_entry_is_whole", flows.fan_out_is_whole(10_200), ONE_OUTPUT),
+    ("flow_gets_nothing_from_a_cancelled_job", flows.cancelled_job_returns_nothing, {}),
+    ("flow_joins_the_new_results_of_a_rerun", flows.rerun_joins_new_results, {}),
+    ("flow_is_forgiven_only_what_was_seen", flows.run_forgives_only_what_it_saw, {}),
+    ("flow_is_awaited_and_retried", flows.is_awaited_and_retried, NO_CALLS),
+    ("flow_is_listed_and_cancelled", flows.is_listed_and_cancelled, NO_CALLS),
     # Timeouts and leases.
     ("hung_node_costs_once", sending.hung_node_costs_once, NO_CALLS),
     ("waiting_sends_end_on_time", sending.end_on_time, NO_CALLS),
@@ -86,6 +99,7 @@ TABLE: list[tuple[str, Check, dict[str, str]]] = [
     ("postponing_needs_a_pause", fails_alone("whenever", "Postpone"), NO_PAUSE | TYPED),
     ("reason_is_cut_in_a_character", fails_alone("cut", "cut "), {}),
     ("follow_up_is_too_large", fails_alone("large", "large|bytes|MiB"), {}),
+    ("follow_up_is_forbidden", flows.forbidden_output_fails_alone, {}),
     ("result_is_too_large", fails_alone("huge", "result"), {}),
     ("follow_up_is_no_json", fails_alone("nan", "JSON"),
      {COMMAND: "any output can be sent, as bytes if need be"}),

@@ -80,13 +80,6 @@ class TestWork(Rows):
         self.assertCountEqual(reasons, returned)
         self.assertEqual([one["payload"] for one in self.stored("out")], ["first", 2])
 
-    def row_the_output_of_an_earlier_attempt_stays(self):
-        self.client.send("earlier", "out", msg_id="out:out:job")
-        self.client.send(1, "jobs", msg_id="job")
-        self.work_on(1, lambda job: Draft("later", "out"))
-        self.assertEqual(self.client.queue("jobs").job("job").state, "done")
-        self.assertEqual([one["payload"] for one in self.stored("out")], ["earlier"])
-
     def row_lease_is_extended_while_the_handler_runs(self):
         def handler(job):  # another worker gets nothing meanwhile
             taken.append(self.messages("POST", "/queue/jobs/take", body={"wait": 3}))

@@ -3,7 +3,6 @@
 // Jobs that wait for others, and the limits of groups.
 import assert from "node:assert/strict";
 import { Buffer } from "node:buffer";
-import { createHash } from "node:crypto";
 import { createServer } from "node:http";
 import { after, test } from "node:test";
 import { Client, Dead, parallel, Postpone, Refused, Result } from "../../../core/client/javascript/index.js";
@@ -166,12 +165,11 @@ test("a graph of many bytes goes in parts, and an error has the rest", async (t)
     assert.equal((await client.queue("bytes.joins").job(join)).awaits.open, 10);
 });
 
-test("a handler returns a graph with ids that every client derives", async () => {
-    const job = await client.send(0, "plans", { msg_id: "plan-1" });
+test("a handler returns a graph beside its result", async () => {
+    const job = await client.send(0, "plans");
     await client.work("plans", async () => [new Result("planned"), fan("plans", 2)], drain);
     assert.equal((await client.queue("plans").job(job)).result, "planned");
-    const id = (place) => `out2:${place}:${createHash("sha256").update("plan-1").digest("hex").slice(0, 24)}`;
-    assert.deepEqual((await client.queue("plans.joins").job(id(3))).job.after, [id(1), id(2)]);
+    assert.equal((await client.flow(job).status()).jobs.total, 4);
     assert.deepEqual(await joined("plans"), [[0, 2]]);
 });
 

@@ -4,7 +4,6 @@
 import asyncio
 import json
 from concurrent.futures import ThreadPoolExecutor
-from hashlib import sha256
 
 from cluster import await_that
 from dsmsg import AsyncClient, Client, Dead, Draft, Postpone, Refused, Result, parallel
@@ -196,12 +195,11 @@ class TestGraphs(SharedNodeTest):
         join = self.client.send_graph(raised.exception.drafts)[-1]
         self.assertEqual(self.client.queue(self.joins).job(join).awaits["open"], 10)
 
-    def test_a_handler_returns_a_graph_with_ids_that_every_client_derives(self):
-        job = self.client.send(0, self.name, msg_id="plan-1")
+    def test_a_handler_returns_a_graph_beside_its_result(self):
+        job = self.client.send(0, self.name)
         self.client.work(self.name, lambda _: [Result("planned"), self.fan(2)], drain=True)
         self.assertEqual(self.queue.job(job).result, "planned")
-        ids = [f"out2:{place}:{sha256(b'plan-1').hexdigest()[:24]}" for place in (1, 2, 3)]
-        self.assertEqual(self.client.queue(self.joins).job(ids[2]).job["after"], ids[:2])
+        self.assertEqual(self.client.flow(job).status().jobs.total, 4)
         self.assertEqual(self.joined(), [[0, 2]])
 
     def test_the_join_of_a_rerun_waits_for_the_new_parts(self):

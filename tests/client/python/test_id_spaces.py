@@ -6,10 +6,7 @@ from typing import Any
 
 from closed import ClosedTest
 
-from dsmsg import Draft, Message
-
 SPACES = [None, "eu/%", "us"]
-FOLLOWERS = ["out:parcels:1", "out:parcels:@eu%2F%25/1", "out:parcels:@us/1"]
 
 
 class TestIdSpaces(ClosedTest):
@@ -36,20 +33,7 @@ class TestIdSpaces(ClosedTest):
         work = "work orders --send-output parcels --drain --exec"
         self.dsmsg(work, 'echo "in $DSMSG_ID_SPACE"')
         parcels = self.stored("parcels")
-        self.assertEqual([one["msg_id"] for one in parcels], FOLLOWERS)
         self.assertEqual([one["payload"] for one in parcels], ["in ", "in eu/%", "in us"])
-
-    def test_python_derives_the_same_ids(self) -> None:
-        self.root.send("end", "orders")
-
-        def pack(message: Message) -> Draft:
-            if message.payload == "end":
-                raise KeyboardInterrupt
-            return Draft("a parcel", "parcels")
-
-        with self.assertRaises(KeyboardInterrupt):
-            self.root.work("orders", pack)
-        self.assertEqual([one["msg_id"] for one in self.stored("parcels")], FOLLOWERS)
 
     def test_a_copy_keeps_the_spaces(self) -> None:
         def copied(id: str) -> str:

@@ -48,9 +48,7 @@ class TestWork(ClusterTest):
         self.assertIn("set is not JSON serializable", reasons["broken"])
         out = self.stored("out")
         self.assertEqual([m["payload"] for m in out], ["a", "b", "c"])
-        later = self.stored("jobs")[0]["msg_id"]
-        ids = [f"out:out:{later}", f"out2:out:{later}", "mine"]
-        self.assertEqual([m["msg_id"] for m in out], ids)
+        self.assertEqual(out[-1]["msg_id"], "mine")
 
     def test_reason_has_both_ends_of_the_traceback(self):
         def handler(job):

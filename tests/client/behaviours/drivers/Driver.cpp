@@ -38,8 +38,25 @@ Draft draftOf(const QByteArray& word, const QString& recipient)
     return draft;
 }
 
-QueueResult resultOf(const Message& message)
+int rows()
 {
+    QFile file(QStringLiteral("rows"));
+    return std::stoi(file.open(QFile::ReadOnly) ? file.readAll().toStdString() : "");
+}
+
+QueueResult fanOut(const QString& queue)
+{
+    QList<Draft> parts(rows());
+    for (int row = 0; Draft & part : parts) {
+        part.recipient = queue + QLatin1String(".next");
+        part.payload = QByteArray::number(row++);
+    }
+    return {.send = parallelThen(parts, draftOf("join", queue + QLatin1String(".join")))};
+}
+
+QueueResult resultOf(const QueueJob& job)
+{
+    const Message& message = job.message;
     const QByteArray word = message.payloadText().toUtf8();
     const QString next = message.recipient + QLatin1String(".next");
     if (word == "strange")
@@ -52,7 +69,15 @@ QueueResult resultOf(const Message& message)
         return {Do::Return, QStringLiteral("not now"), 1h};
     if (word == "report" || word == "huge")
         return {Do::Done, {}, {}, {}, word == "huge" ? '"' + QByteArray(70'000, 'x') + '"' : R"({"rows":2})"};
-    if (word == "large" || word == "nan")
+    if (word == "fan")
+        return fanOut(message.recipient);
+    if (word == "count" || word == "sum") {
+        int sum = word == "count" ? rows() : 0;
+        for (const RelatedJob& predecessor : job.predecessors)
+            sum += predecessor.result.toInt();
+        return {.result = QByteArray::number(sum)};
+    }
+    if (word == "large" || word == "nan" || word == "defy")
         return {Do::Done, {}, {}, {draftOf(word, next)}};
     if (message.sender != QLatin1String("echo"))
         return {};
@@ -88,9 +113,11 @@ private:
         if (word == u"report")
             worker_->reportProgress(job.lease, R"({"part":1})");
         if (word == u"hold" || word == u"report")
-            held_.insert(job.lease, resultOf(job.message));
-        else if (word != u"hang")
-            settle(job.lease, resultOf(job.message));
+            held_.insert(job.lease, resultOf(job));
+        else if (word == u"hang" || word == u"fan" || word == u"defy")
+            deaf_.insert(job.lease, resultOf(job));
+        else
+            settle(job.lease, resultOf(job));
     }
     void settle(const QString& lease, const QueueResult& result)
     {
@@ -116,15 +143,18 @@ private:
             stopTimeout_ == 0s ? worker_->stop() : worker_->stop(stopTimeout_);
             std::cerr << "waiting for the end\n";
         }
-        while (!held_.isEmpty() && QFile::exists(QStringLiteral("go"))) {
-            const QString lease = held_.firstKey();
-            settle(lease, held_.take(lease));
+        for (QMap<QString, QueueResult>* jobs : {&held_, &deaf_}) {
+            while (!jobs->isEmpty() && QFile::exists(QStringLiteral("go"))) {
+                const QString lease = jobs->firstKey();
+                settle(lease, jobs->take(lease));
+            }
         }
     }
 
     const std::chrono::seconds stopTimeout_;
     std::unique_ptr<QueueWorker> worker_;
     QMap<QString, QueueResult> held_; ///< by lease
+    QMap<QString, QueueResult> deaf_; ///< the same for those that do not stop when they are told to
     QTimer poll_;
 };
 
@@ -203,12 +233,41 @@ void sendJob(Client& client, const QString& name, const QString& what)
     });
 }
 
+void callFlow(Client& client, const QString& name, const QString& what, quint64 seq)
+{
+    const FlowAdmin flow(client, seq);
+    const auto show = [](const Result<FlowStatus>& status) {
+        const QString holdup =
+            status.value().state == FlowState::Failed ? status->holdups.at(0).id : QString();
+        finish(QByteArray(flowStateNames.at(std::size_t(status->state))) + ' ' +
+               QByteArray::number(status->jobs.total) + ' ' + holdup.toUtf8());
+    };
+    if (what == u"flow")
+        return flow.status(show);
+    if (what == u"flow-wait")
+        return flow.wait(30s, show);
+    if (what == u"flow-cancel")
+        return flow.cancel(show);
+    if (what == u"flow-retry")
+        return flow.retry(
+            [](const Result<FlowStatus>& status) { finish(QByteArray::number(status.value().retried)); });
+    FlowAdmin::list(client, {.ref = name}, [](const Result<FlowPage>& page) {
+        for (const FlowStatus& listed : page.value().flows)
+            say(QByteArray::number(listed.seq));
+        QCoreApplication::quit();
+    });
+}
+
 void call(Client& client, const QString& name, const QString& what, quint64 seq)
 {
     const QueueAdmin queue(client, name);
     const auto end = [](const auto& answer) { QCoreApplication::exit(answer ? 0 : 1); };
     if (what == u"stop")
         return queue.cancelRunning(seq, end);
+    if (what.startsWith(u"flow"))
+        return callFlow(client, name, what, seq);
+    if (what == u"run")
+        return queue.runNow(seq, end);
     if (what == u"rerun")
         return queue.rerun(seq, end);
     if (what == u"every")
@@ -239,6 +298,7 @@ int main(int argc, char** argv)
     Client::Options options;
     options.endpoints = *parseEndpoints(qEnvironmentVariable("DSMSG_NODES"));
     options.seed = systemSeed();
+    options.access.token = qgetenv("DSMSG_TOKEN");
     if (mode == QLatin1String("send"))
         options.limits.total = 1s * arguments.value(3).toInt();
     Client client(options);

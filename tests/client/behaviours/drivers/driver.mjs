@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The driver of the JavaScript client for the table of behaviours. ../scene.py describes what a driver does.
-import {existsSync} from "node:fs";
+import {existsSync, readFileSync} from "node:fs";
 import {setTimeout as pause} from "node:timers/promises";
 
 import {
     bodyOf,
     Client,
+    FlowFailed,
     JobFailed,
+    parallel,
     Postpone,
     Refused,
     Result,
@@ -45,6 +47,8 @@ const jobOptions = new Map(Object.entries({
     own : {attempts : 1, backoff : [ 2 ], max_time : 3},
 }));
 
+const rows = () => JSON.parse(readFileSync("rows", "utf8"));
+
 async function handle(job)
 {
     const {payload : word, signal} = job;
@@ -52,14 +56,21 @@ async function handle(job)
     console.log(`begun ${job.seq}`);
     if (word === "report")
         job.reportProgress({part : 1});
-    const holds = () => word === "hang" || ((word === "hold" || word === "report") && !signal.aborted);
+    const holds = () => [ "hang", "fan", "defy" ].includes(word) || ((word === "hold" || word === "report") && !signal.aborted);
     while (holds() && !existsSync("go"))
         await pause(50, undefined, {ref : false});
+    if (word === "defy")
+        return {payload : word, recipient};
     if (signal.aborted)
         console.log("lost");
     signal.throwIfAborted();
     if (word === "sends")
         await pause(1).then(() => client.send("sent", recipient));
+    if (word === "fan")
+        return parallel(Array.from({length : rows()}, (_, payload) => ({payload, recipient})))
+            .andThen({payload : 0, recipient : `${name}.join`});
+    if (word === "count" || word === "sum")
+        return new Result(word === "count" ? rows() : (await job.results()).reduce((sum, one) => sum + one));
     if (results.has(word))
         return new Result(results.get(word));
     if (job.sender === "echo") {
@@ -111,6 +122,15 @@ async function read()
         console.log(`read ${seq}`);
 }
 
+async function callFlow(flow, what)
+{
+    if (what === "flow-retry")
+        return (await flow.retry()).retried;
+    const {state, jobs, holdups} = await flow[what.slice("flow-".length) || "status"]().catch(
+        (error) => (error instanceof FlowFailed ? error.flow : Promise.reject(error)));
+    return `${state} ${jobs.total} ${state === "failed" ? holdups[0].id : ""}`;
+}
+
 async function call([ what, number ])
 {
     const queue = client.queue(name);
@@ -121,6 +141,13 @@ async function call([ what, number ])
     } else if (what === "done") {
         for await (const {seq} of queue.jobs("done"))
             console.log(seq);
+    } else if (what === "flows") {
+        for await (const {seq} of client.flows({ref : name}))
+            console.log(seq);
+    } else if (what.startsWith("flow")) {
+        console.log(await callFlow(client.flow(job), what));
+    } else if (what === "run") {
+        await queue.runNow(job);
     } else if (what === "every") {
         await queue.schedule("tick", 3600, "", {overlap : "skip"});
     } else if (what === "wait") {

@@ -43,6 +43,16 @@ async def send(recipient: str, timeout: str, *rounds: str) -> None:
         await send_together(recipient, timeout, each.split())
 
 
+async def call_flow(flow: dsmsg.AsyncFlow, what: str) -> str:
+    if what == "flow-retry":
+        return str((await flow.retry()).retried)
+    calls = {"flow": flow.status, "flow-wait": flow.wait, "flow-cancel": flow.cancel}
+    try:
+        return words.flow_text(await calls[what]())
+    except dsmsg.FlowFailed as error:
+        return words.flow_text(error.flow)
+
+
 async def call(name: str, what: str, seq: str) -> None:
     queue = client.queue(name)
     if what in words.JOBS:
@@ -50,10 +60,16 @@ async def call(name: str, what: str, seq: str) -> None:
         return words.say(words.receipt_text(receipt))
     if what == "done":
         return words.say(" ".join([str(job.seq) async for job in queue.jobs("done")]))
+    if what == "flows":
+        return words.say(" ".join([str(flow.seq) async for flow in client.flows(ref=name)]))
+    if what.startswith("flow"):
+        return words.say(await call_flow(client.flow(await queue.job(seq=int(seq))), what))
     if what == "every":
         await queue.schedule("tick", timedelta(hours=1), overlap="skip")
     elif what == "stop":
         await queue.cancel(await queue.job(seq=int(seq)), running=True)
+    elif what == "run":
+        await queue.run_now(await queue.job(seq=int(seq)))
     elif what == "rerun":
         await queue.rerun(await queue.job(seq=int(seq)))
     else:

@@ -44,16 +44,32 @@ def send(recipient: str, timeout: str, *rounds: str) -> None:
         send_together(recipient, timeout, each.split())
 
 
+def call_flow(flow: dsmsg.Flow, what: str) -> str:
+    if what == "flow-retry":
+        return str(flow.retry().retried)
+    calls = {"flow": flow.status, "flow-wait": flow.wait, "flow-cancel": flow.cancel}
+    try:
+        return words.flow_text(calls[what]())
+    except dsmsg.FlowFailed as error:
+        return words.flow_text(error.flow)
+
+
 def call(name: str, what: str, seq: str) -> None:
     queue = client.queue(name)
     if what in words.JOBS:
         return words.say(words.receipt_text(client.send("done", name, job=words.JOBS[what])))
     if what == "done":
         return words.say(" ".join([str(job.seq) for job in queue.jobs("done")]))
+    if what == "flows":
+        return words.say(" ".join([str(flow.seq) for flow in client.flows(ref=name)]))
+    if what.startswith("flow"):
+        return words.say(call_flow(client.flow(queue.job(seq=int(seq))), what))
     if what == "every":
         queue.schedule("tick", timedelta(hours=1), overlap="skip")
     elif what == "stop":
         queue.cancel(queue.job(seq=int(seq)), running=True)
+    elif what == "run":
+        queue.run_now(queue.job(seq=int(seq)))
     elif what == "rerun":
         queue.rerun(queue.job(seq=int(seq)))
     else:

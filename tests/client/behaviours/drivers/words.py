@@ -10,10 +10,11 @@ import sys
 import time
 from collections.abc import Iterator
 from decimal import Decimal
+from pathlib import Path
 from typing import Any
 
 from dsmsg import Draft, Job, JobOptions, Message, Postpone, Receipt, Refused, Result, Retry
-from dsmsg import Client, Unavailable
+from dsmsg import Client, FlowStatus, Unavailable, parallel
 
 PAYLOADS = {
     "large": "x" * 2_000_000,
@@ -71,7 +72,8 @@ def begin(job: Message) -> None:
 
 
 def holds(job: Message) -> bool:
-    waits = job.payload == "hang" or job.payload in ("hold", "report") and not job.lost
+    waits = job.payload in ("hang", "fan", "defy") or (
+        job.payload in ("hold", "report") and not job.lost)
     return waits and not os.path.exists("go")
 
 
@@ -88,8 +90,19 @@ def end_text(job: Job) -> str:
     return " ".join([job.state, result, *(attempt["outcome"] for attempt in job.history)])
 
 
+def flow_text(flow: FlowStatus) -> str:
+    holdups = flow.holdups[:1] if flow.state == "failed" else ()
+    return " ".join([flow.state, str(flow.jobs.total), *(job.id for job in holdups)])
+
+
+def rows() -> int:
+    return int(Path("rows").read_text())
+
+
 def result_of(job: Message) -> Any:
     word, recipient = job.payload, job.recipient + ".next"
+    if word == "defy":
+        return Draft(word, recipient)
     if job.lost:
         say("lost")
         raise RuntimeError("it has stopped")
@@ -100,6 +113,11 @@ def result_of(job: Message) -> Any:
         return None
     if word == "sends":
         Client().send(b"\xff", recipient)
+    if word == "fan":
+        parts = (Draft(row, recipient) for row in range(rows()))
+        return parallel(parts).then(Draft(0, job.recipient + ".join"))
+    if word in ("count", "sum"):
+        return Result(rows() if word == "count" else sum(job.results()))
     if word in FAILURES:
         raise FAILURES[word]()
     if word in RESULTS:

@@ -26,6 +26,7 @@ case $2:$4 in
         ;;
     call:stop) "$dsmsg" job "$queue" --seq "$5" --cancel --running ;;
     call:rerun) "$dsmsg" job "$queue" --seq "$5" --rerun ;;
+    call:run) "$dsmsg" job run "$queue" --seq "$5" ;;
     call:done) "$dsmsg" job "$queue" --state "done" --json | show 'j["seq"],' ;;
     call:every) "$dsmsg" schedule set "$queue" tick --every 1h --overlap skip ;;
 esac
@@ -39,6 +40,9 @@ case $(cat) in
     hold) until [ -e go ]; do sleep 0.1; done ;;
     hang) trap '' TERM && until [ -e go ]; do sleep 0.1; done ;;
     report) echo 'progress: {"part":1}' >&2 && until [ -e go ]; do sleep 0.1; done && echo '{"rows":2}' ;;
+    defy) trap '' TERM && until [ -e go ]; do sleep 0.1; done && echo defy ;;
+    count) cat rows ;;
+    sum) tr -d '\n' <"$DSMSG_PREDECESSORS" | show 'sum(one["result"] for one in j),' ;;
     huge) head -c 70000 /dev/zero | tr '\0' x ;;
     sends) "$DRIVEN" send sent --to "$DSMSG_RECIPIENT.next" >&2 ;;
     later) exit 75 ;;
