@@ -208,6 +208,27 @@ def graphs(s: Session) -> None:
     s.ask("POST /queue/join/take", {"lease": HOUR, "wait": 10})
 
 
+def flows(s: Session) -> None:
+    options = {"ref": "r", "unique": "u", "unique_for": "flow", "fail_fast": True}
+    s.ask("POST /send", {"recipient": "plans", "msg_id": "plan", "key": "k", "job": options})
+    lease = s.ask("POST /queue/plans/take", {"wait": 10})["messages"][0]["lease"]
+    s.ask("POST /queue/plans/settle", {"results": [{"lease": lease, "do": "stopping"}]})
+    done = {"results": [{"lease": lease, "do": "done", "sends": 2}]}
+    s.ask("POST /queue/plans/settle", done, 400)
+    s.ask("POST /queue/plans/settle",
+          done | {"send": [{"recipient": "steps", "msg_id": f"step-{n}"} for n in (1, 2)]})
+    s.ask("POST /send", {"recipient": "steps", "msg_id": "step-3", "job": {"flow": "plan"}})
+    s.ask("GET /queue/plans/job?id=plan")
+    s.ask("GET /flow?id=step-1&wait=0.01")
+    s.ask("GET /flow?id=none", None, 404)
+    page = s.ask("GET /flows?limit=1")
+    s.ask(f"GET /flows?state=unfinished&ref=r&group=g&after={page['next_after']}")
+    s.ask("GET /flows?state=ready", None, 400)
+    for action, status in ("retry", 200), ("cancel", 200), ("retry", 409), ("pause", 400):
+        s.ask("POST /flow", {"id": "plan", "do": action}, status)
+    s.ask("POST /flow", {"seq": 10**9, "do": "cancel"}, 404)
+
+
 def groups(s: Session) -> None:
     s.ask("PUT /queue/tenants", {"group_concurrency": 1, "group_rate": 9, "group_rate_period": 2})
     for name in ("big", "bigger"):
@@ -564,7 +585,7 @@ def alone(s: Session) -> None:
 
 PARTS = (
     sending, reading, streams, inboxes, queues, queue_settings, single_jobs, named_jobs,
-    graphs, groups, schedules, bridges,
+    graphs, flows, groups, schedules, bridges,
     hooks, endpoints, retention, the_node, members, broken_bodies, tokens, narrow_rights,
     missing_rights, handover,
 )

@@ -176,7 +176,9 @@ private Q_SLOTS:
         change(office, "parts", "a", ChangeJob::Action::Rerun);
         finish(office, "parts");
         finish(office, "join");
-        change(office, "join", "b", ChangeJob::Action::Rerun); // it stays done for its successor
+        change(office, "join", "b", ChangeJob::Action::Rerun);
+        QCOMPARE(seqs(office.take("last")), Seqs());
+        finish(office, "join");
         QCOMPARE(seqs(office.take("last")), Seqs{3});
     }
 
@@ -365,11 +367,11 @@ private Q_SLOTS:
         office.set("parts", {.keepDone = 0s});
         office.send("parts");
         finish(office, "parts");
-        std::optional request = graph({job("join", "b", {"m1"})});
-        QVERIFY(office.state().dispatcher().serve({*request}, office.time()).ok());
+        std::vector<QueueRequest> requests{graph({job("join", "b", {"m1"})})};
+        QVERIFY(office.state().dispatcher().serve(requests, office.time()).ok());
         QVERIFY(office.state().dispatcher().isBeingLinked(Seq(1)));
         QCOMPARE(removeWhatMayGo(office), Seqs());
-        request.reset();
+        requests.clear();
         QCOMPARE(removeWhatMayGo(office), Seqs{1});
     }
 

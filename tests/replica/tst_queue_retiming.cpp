@@ -56,13 +56,30 @@ private Q_SLOTS:
         successor.job = messaging::JobOptions{.after = {"first"}};
         const Draft first{{}, "first", "s", "before", "1", {}};
         QVERIFY(office.ask<SettledJobs>(
-            SettleJobs{{}, {}, {first, successor}, {}, {}, std::make_shared<Linking>()}));
+            SettleJobs{{}, {}, {first, successor}}));
         office.setClocks(-error);
         if (elects)
             office.anotherLeads();
         office.wait(5s);
         office.done("before", office.take("before"));
         office.wait(54s);
+        QVERIFY(office.take("q").empty());
+        office.wait(2s);
+        QCOMPARE(office.take("q").size(), std::size_t(1));
+    }
+
+    void theDelayOfAJobThatWasFreedByTheWrongClockBeginsAgain()
+    {
+        Office office;
+        office.setClocks(error);
+        Draft successor{{}, "second", "s", "q", "1", {}};
+        successor.delay = 1min;
+        successor.job = messaging::JobOptions{.after = {"first"}};
+        QVERIFY(office.ask<SettledJobs>(SettleJobs{{}, {}, {{{}, "first", "s", "before", "1", {}}, successor}}));
+        office.pass(1234567us);
+        office.done("before", office.take("before"));
+        office.setClocks(-error);
+        office.wait(59s);
         QVERIFY(office.take("q").empty());
         office.wait(2s);
         QCOMPARE(office.take("q").size(), std::size_t(1));

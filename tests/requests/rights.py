@@ -87,7 +87,7 @@ _OBSERVING = (
 )
 _READING = (
     "GET /messages", "GET /messages/{seq}/body", "GET /events", "POST /sync", "GET /retained",
-    "GET /find",
+    "GET /find", "GET /flows", "GET /flow", "POST /flow",
 )
 _SENDING = (
     "POST /send", "POST /send/batch", "POST /send/graph", "POST /replicate", "POST /in/{recipient}",

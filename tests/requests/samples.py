@@ -178,6 +178,8 @@ class Samples:
             "GET /queue/{name}/job": lambda: {
                 "query": self._waiting(name, "id" if rich else "seq")},
             "POST /queue/{name}/job": lambda: {"body": self._job_change(name, rich)},
+            "GET /flow": lambda: {"query": self._waiting("scratch", "id" if rich else "seq")},
+            "POST /flow": lambda: {"body": {**self._waiting("scratch", "seq"), "do": "cancel"}},
             "PUT /queue/{name}/schedules": lambda: {"body": self._schedule(rich)},
             "DELETE /queue/{name}/schedules": lambda: {"query": self._scheduled(name)},
             "POST /endpoints": lambda: {"body": endpoint},

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The stored samples of what releases 1.1 and 1.2 add to queues: the options of a job, its history, its
-// flags, endpoints, graphs, and the limits of groups.
+// The stored samples of what releases 1.1 to 2.0 add to queues: the options of a job, its history, its
+// flags, endpoints, graphs, the limits of groups, and flows.
 #include "core/state/snapshots/Snapshot.h"
 #include "core/state/snapshots/SnapshotSource.h"
 #include "tests/storage/Samples.h"
@@ -83,6 +83,25 @@ class TestJobSamples : public QObject
         QVERIFY(acme.putOffFor == std::chrono::minutes(1) && !acme.starts.empty());
     }
 
+    /// Job 1 has returned five jobs in three parts, of which one is stored. The flow of job 2 is cancelled.
+    static void verifyFlows(StateFixture& fixture)
+    {
+        fixture.reopen();
+        StateMachine machine(fixture.store());
+        QVERIFY(machine.load().ok());
+        const queues::FlowTable& flows = machine.queues().flows();
+        const queues::Flow growing = flows.find(Seq(1)).value();
+        QCOMPARE(growing.group, "acme");
+        QCOMPARE(growing.count(queues::MemberState::Done), 1U);
+        QCOMPARE(growing.count(queues::MemberState::Waiting), 2U);
+        QCOMPARE(flows.flowOf(Seq(6)), Seq(1));
+        QCOMPARE(flows.find(Seq(2)).value().count(queues::MemberState::Cancelled), 3U);
+        QVERIFY(flows.stopOf("rows", Seq(3)) == queues::Flow::Stop::Cancellation);
+        const queues::StagedOutput output = machine.queues().outputs().all().at(0);
+        QCOMPARE(std::tuple(output.flow, output.parts, output.stored), std::tuple(Seq(1), 3UL, 1UL));
+        QCOMPARE(machine.queues().outputs().nextPart(output).at(1).msgId, "row-3");
+    }
+
     static void applyCommands(const char* file, void (*verify)(StateFixture&))
     {
         StateFixture fixture;
@@ -111,6 +130,7 @@ private Q_SLOTS:
         applyCommands("endpoints-commands.hex", verifyEndpoint);
         applyCommands("rounds-commands.hex", verifyRounds);
         applyCommands("graphs-commands.hex", verifyGraph);
+        applyCommands("flows-commands.hex", verifyFlows);
     }
 
     void aStoredSnapshotIsInstalled()
@@ -118,6 +138,7 @@ private Q_SLOTS:
         installSnapshot("jobs-snapshot.hex", verifySample);
         installSnapshot("endpoints-snapshot.hex", verifyEndpoint);
         installSnapshot("graphs-snapshot.hex", verifyGraph);
+        installSnapshot("flows-snapshot.hex", verifyFlows);
     }
 };
 

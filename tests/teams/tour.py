@@ -90,6 +90,8 @@ def _samples(to: Target) -> dict[str, list[Any]]:
         "POST /queue/{name}/job": [{"seq": to.seq, "do": "run"},
                                    {"id": to.msg_id, "id_space": to.id_space, "do": "cancel",
                                     "running": True}],
+        "GET /flow": [by_id, by_seq],
+        "POST /flow": [{"seq": to.seq, "do": "retry"}, {"seq": to.seq, "do": "cancel"}],
         "PUT /queue/{name}/schedules": [{"name": "yearly", "cron": "0 0 29 2 *"}],
         "DELETE /queue/{name}/schedules": ["name=yearly"],
         "POST /endpoints": [{"name": to.name, "url": "https://a.example", "filters": [to.name]}],
