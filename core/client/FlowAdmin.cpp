@@ -31,7 +31,7 @@ void FlowAdmin::status(Receiver<FlowStatus> receiver) const
 
 void FlowAdmin::wait(Milliseconds timeout, Receiver<FlowStatus> receiver) const
 {
-    // A reference may come to name a newer flow, and the job that was named may be removed.
+    // The named job may be removed before its flow.
     const auto again = [self = *this, receiver](const FlowStatus& flow, Milliseconds left) {
         (flow.queue.isEmpty() ? self : FlowAdmin(*self.client_, flow.seq)).wait(left, receiver);
     };

@@ -17,7 +17,7 @@ public:
     using Receiver = std::function<void(Result<Value>)>;
 
     /// `client` outlives this object. Calls in flight belong to the client, and may outlive this object.
-    /// `job`: the id, the reference or the seq of any job of the flow. `idSpace` is as for QueueAdmin.
+    /// `job`: the id or the seq of any job of the flow. `idSpace` is as for QueueAdmin.
     FlowAdmin(Client& client, JobId job, std::optional<QString> idSpace = std::nullopt);
 
     static void list(Client& client, const FlowsQuery& query, Receiver<FlowPage> receiver);

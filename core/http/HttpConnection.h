@@ -130,6 +130,7 @@ private:
         front::FairAdmission::Party party{};
         bool isDispensable = false; ///< it only reads, or waits for an event
         std::function<void()> endWait{};
+        std::optional<front::BufferBudget::Share> bodyShare{}; ///< bounds the large requests that idle
     };
     enum class State : std::uint8_t
     {

@@ -52,6 +52,7 @@ void HttpConnection::idles(std::uint64_t number)
         return;
     Exchange& exchange = exchanges_[number - firstNumber_];
     exchange.isDispensable = true;
+    exchange.bodyShare.emplace(std::move(bodyShare_));
     owner_.admission().drop(exchange.party, std::exchange(exchange.cost, 0));
 }
 

@@ -60,6 +60,7 @@ struct FlowCounts
     std::array<std::uint64_t, memberStateNames.size()> jobs{}; ///< by MemberState
 
     std::uint64_t& of(MemberState state) { return jobs[std::to_underlying(state)]; }
+    std::uint64_t of(MemberState state) const { return jobs[std::to_underlying(state)]; }
 };
 
 struct Flow
@@ -92,7 +93,7 @@ struct Flow
     {
         std::uint64_t sum = 0;
         for (const FlowCounts& some : counts)
-            sum += some.jobs[std::to_underlying(state)];
+            sum += some.of(state);
         return sum;
     }
 

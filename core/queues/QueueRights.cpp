@@ -64,4 +64,19 @@ std::optional<Error> filterDenial(const QueueState& queues, const std::string& q
     return why.empty() ? std::nullopt : std::optional(Error{Error::Kind::Forbidden, std::move(why)});
 }
 
+std::optional<Error> flowDenial(const QueueState& queues, const Flow& flow,
+                                const messaging::TokenPtr& principal)
+{
+    for (const FlowCounts& counts : flow.counts) {
+        if (!principal || (principal->may(messaging::Act::Consume, counts.queue) &&
+                           !filterDenial(queues, counts.queue, principal)))
+            continue;
+        const bool mayKnow = mayFollowJobs(queues, counts.queue, principal);
+        return Error{Error::Kind::Forbidden, "to change a flow, the token \"" + principal->name +
+                                                 "\" needs the right consume for each of its queues" +
+                                                 (mayKnow ? ", also for \"" + counts.queue + '"' : "")};
+    }
+    return std::nullopt;
+}
+
 } // namespace dsmsg::queues

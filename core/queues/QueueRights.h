@@ -21,5 +21,8 @@ Error noSuchEndpoint(std::string_view queue);
 /// Why the principal may not use this queue: whyNotReadJobs() or noSuchEndpoint().
 std::optional<Error> filterDenial(const QueueState& queues, const std::string& queue,
                                   const messaging::TokenPtr& principal);
+/// Why the principal may not cancel or retry the flow.
+std::optional<Error> flowDenial(const QueueState& queues, const Flow& flow,
+                                const messaging::TokenPtr& principal);
 
 } // namespace dsmsg::queues

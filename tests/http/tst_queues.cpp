@@ -120,7 +120,7 @@ private Q_SLOTS:
         row("GET", "/find?id=a&seqs=1", "", "either id= or seqs=");
         row("GET", "/find?id=", "", "id must be 1 to");
         row("GET", "/find?seqs=1,,2", "", "seqs must be the numbers of 1 to 100");
-        row("GET", "/queue/q/job?id=a&seq=1", "", "but not by both");
+        row("GET", "/queue/q/job?id=a&seq=1", "", "either by id");
         row("POST", "/queue/q/job", R"({"id":"a","do":"reschedule"})", "needs either delay");
         row("POST", "/queue/q/job", R"({"id":"a","do":"run","delay":1})", "delay and at need");
         row("DELETE", "/queue/q?reason=x", "", "add only=dead");

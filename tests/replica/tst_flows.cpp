@@ -88,7 +88,8 @@ class TestFlows : public QObject
         OutputParts parts = cutOutput(returning(lease, std::move(output)), 2).value();
         for (; parts.size() > 1; parts.pop_front())
             QVERIFY(office.ask<SettledJobs>(parts.front()));
-        office.commit({}, office.state().dispatcher().serve({parts.front()}, office.time()).value().operations);
+        office.commit({},
+                      office.state().dispatcher().serve({parts.front()}, office.time()).value().operations);
     }
     static Seq lastSeq(Office& office) { return office.state().machine().applied().lastSeq; }
 
@@ -102,7 +103,7 @@ private Q_SLOTS:
         output[1].group = "own";
         output.push_back(job("events", "event"));
         QVERIFY(office.ask<SettledJobs>(returning(lease, output)));
-        for (const char* id : {"plan", "row-1", "row-sum", "import-12"}) {
+        for (const char* id : {"plan", "row-1", "row-sum"}) {
             QCOMPARE(summary(office, id), "running: 2 waiting, 1 awaiting, 1 done");
             office.restore();
         }
@@ -123,6 +124,56 @@ private Q_SLOTS:
         QCOMPARE(summary(office), "done: 5 done");
         office.commit({}, {messaging::Removal{{{Seq(6), 1}}}});
         QVERIFY(std::get<FlowPage>(office.show(ShowFlows())).flows.empty());
+    }
+
+    void aStoppedJobFreesItsNameAlsoBeforeItsQueueHasAWorker()
+    {
+        Office office;
+        send(office, {job("plans", "plan", {.unique = "u", .uniqueFor = "flow"})});
+        QVERIFY(office.ask<FlowReport>(cancel()));
+        QCOMPARE(office.job("plans", 1).status, JobStatus::Cancelled);
+        send(office, {job("plans", "next", {.unique = "u", .failFast = true, .uniqueFor = "flow"})});
+        QVERIFY(office.ask<SettledJobs>(returning(office.take("plans").at(0).lease,
+                                                  {job("plans", "a"), job("new", "b"), job("new", "c")})));
+        end(office, "plans", SettleAction::Dead);
+        QCOMPARE(office.job("new", 4).status, JobStatus::Cancelled);
+        QCOMPARE(office.ask<FlowReport>(retry("next")).value().retried, 3U);
+    }
+
+    void aFailureThatFailsFastTakesNoJobOfItsFlowAlong()
+    {
+        Office office;
+        QVERIFY(office.ask<SettledJobs>(returning(plan(office, {.failFast = true}), fanOut(2))));
+        SettleJobs request{"rows", {{office.take("rows").at(0).lease, SettleAction::Dead, {}, {}}}, {}};
+        request.take.emplace().queue = "rows";
+        QVERIFY(office.ask<SettledJobs>(request).value().taken.messages.empty());
+        QCOMPARE(summary(office), "failed: 1 dead, 2 cancelled, 1 done");
+    }
+
+    void anEndedFlowStaysSoWhileAnotherHasItsName()
+    {
+        Office office;
+        const JobOptions unique{.unique = "u", .attempts = 1, .uniqueFor = "flow"};
+        const Lease late = plan(office, unique);
+        office.wait(11s);
+        send(office, {job("plans", "second", unique)});
+        QVERIFY(!office.ask<SettledJobs>(returning(late, fanOut(1))).value().results.at(0).lost.empty());
+        QVERIFY(office.ask<SettledJobs>(returning(office.take("plans").at(0).lease, fanOut(1))));
+        end(office, "rows", SettleAction::Dead);
+        send(office, {job("plans", "third", unique)});
+        for (const QueueRequest& request :
+             {QueueRequest(ChangeJob{"sums", {{}, "row-sum"}, ChangeJob::Action::Reschedule}),
+              QueueRequest(retry()),
+              QueueRequest(SettleJobs{{}, {}, {job("rows", "more", {.flow = "second"})}})})
+            QVERIFY(refusal(office, request).contains("unique name now belongs to seq 5"));
+    }
+
+    void messagesToAnInboxAreNoJobs()
+    {
+        Office office;
+        office.commit({}, {messaging::SetCursor{"events", Seq()}});
+        QVERIFY(office.ask<SettledJobs>(returning(plan(office), {job("events", "a"), job("events", "b")})));
+        QCOMPARE(summary(office), "done: 1 done");
     }
 
     void aJobOutsideAnyFlowLeavesNoRow()
@@ -148,7 +199,8 @@ private Q_SLOTS:
         send(office, {job("rows", "late", {.flow = "row-1"}), job("rows", "apart", {})});
         send(office, {job("sums", "outside", {.after = {"row-0"}})});
         QCOMPARE(summary(office, "late"), "running: 4 waiting, 1 awaiting");
-        QVERIFY(refusal(office, SettleJobs{{}, {}, {job("rows", "lost", {.flow = "typo"})}}).contains("no kept job"));
+        QVERIFY(refusal(office, SettleJobs{{}, {}, {job("rows", "lost", {.flow = "typo"})}})
+                    .contains("no kept job"));
     }
 
     void aCancelledJobReturnsNothing_data()
@@ -163,7 +215,8 @@ private Q_SLOTS:
         Office office;
         const Lease lease = plan(office);
         QVERIFY(isOfFlow ? office.ask<FlowReport>(cancel()).has_value()
-                         : office.ask<JobReport>(ChangeJob{"plans", {lease.seq}, ChangeJob::Action::Stop}).has_value());
+                         : office.ask<JobReport>(ChangeJob{"plans", {lease.seq}, ChangeJob::Action::Stop})
+                               .has_value());
         QVERIFY(office.settle("plans", lease, SettleAction::Check).results.at(0).isCancelled);
         for (int repeat = 0; repeat < 2; ++repeat)
             QVERIFY(office.ask<SettledJobs>(returning(lease, fanOut(2)))->results.at(0).isCancelled);
@@ -191,7 +244,8 @@ private Q_SLOTS:
         QCOMPARE(office.job("rows", 9).job.note, "its flow was cancelled");
         QVERIFY(refusal(office, retry()).contains("final"));
         QVERIFY(refusal(office, ChangeJob{"plans", {Seq(1)}, ChangeJob::Action::Rerun}).contains("final"));
-        QVERIFY(refusal(office, SettleJobs{{}, {}, {job("rows", "late", {.flow = "plan"})}}).contains("cancelled"));
+        QVERIFY(refusal(office, SettleJobs{{}, {}, {job("rows", "late", {.flow = "plan"})}})
+                    .contains("cancelled"));
     }
 
     void aFlowFailsFastAndIsRetried()
@@ -291,7 +345,8 @@ private Q_SLOTS:
         office.sendJob(sync);
         end(office, "q");
         for (const std::uint64_t seq : {1U, 2U})
-            QVERIFY(refusal(office, ChangeJob{"q", {Seq(seq)}, ChangeJob::Action::Rerun}).contains("was replaced"));
+            QVERIFY(refusal(office, ChangeJob{"q", {Seq(seq)}, ChangeJob::Action::Rerun})
+                        .contains("was replaced"));
         QCOMPARE(office.ask<JobCount>(ReviveJobs{"q", {}})->jobs, 0U);
         QCOMPARE(office.numbers("q"), (Seqs{0, 0, 0, 0, 0}));
         QVERIFY(office.ask<JobReport>(ChangeJob{"q", {Seq(3)}, ChangeJob::Action::Rerun}));
@@ -300,8 +355,8 @@ private Q_SLOTS:
     void aCycleThroughAUniqueNameIsRefused()
     {
         Office office;
-        Drafts graph{job("q", "first", {.unique = "u", .after = {"middle"}}), job("q", "alias", {.unique = "u"}),
-                     job("q", "middle", {.after = {"alias"}})};
+        Drafts graph{job("q", "first", {.unique = "u", .after = {"middle"}}),
+                     job("q", "alias", {.unique = "u"}), job("q", "middle", {.after = {"alias"}})};
         graph[1].key = "another";
         QVERIFY(refusal(office, SettleJobs{{}, {}, graph}).contains("cycle"));
     }
@@ -410,7 +465,8 @@ private Q_SLOTS:
         Office office;
         Drafts output;
         for (int number = 0; number < 500; ++number)
-            output.push_back(job("q" + std::to_string(number / 2), std::to_string(number), {.name = std::to_string(number)}));
+            output.push_back(job("q" + std::to_string(number / 2), std::to_string(number),
+                                 {.name = std::to_string(number)}));
         QVERIFY(office.ask<SettledJobs>(returning(plan(office), output)));
         QCOMPARE(flow(office).flow.counts.size(), 201U);
         QCOMPARE(summary(office), "running: 500 waiting, 1 done");

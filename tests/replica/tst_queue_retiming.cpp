@@ -55,8 +55,7 @@ private Q_SLOTS:
         successor.delay = 1min;
         successor.job = messaging::JobOptions{.after = {"first"}};
         const Draft first{{}, "first", "s", "before", "1", {}};
-        QVERIFY(office.ask<SettledJobs>(
-            SettleJobs{{}, {}, {first, successor}}));
+        QVERIFY(office.ask<SettledJobs>(SettleJobs{{}, {}, {first, successor}}));
         office.setClocks(-error);
         if (elects)
             office.anotherLeads();
@@ -75,7 +74,8 @@ private Q_SLOTS:
         Draft successor{{}, "second", "s", "q", "1", {}};
         successor.delay = 1min;
         successor.job = messaging::JobOptions{.after = {"first"}};
-        QVERIFY(office.ask<SettledJobs>(SettleJobs{{}, {}, {{{}, "first", "s", "before", "1", {}}, successor}}));
+        QVERIFY(
+            office.ask<SettledJobs>(SettleJobs{{}, {}, {{{}, "first", "s", "before", "1", {}}, successor}}));
         office.pass(1234567us);
         office.done("before", office.take("before"));
         office.setClocks(-error);

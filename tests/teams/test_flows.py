@@ -43,7 +43,12 @@ class FlowsTest(TeamsTest):
         self.assertEqual(token.ok("GET", "/flows")["flows"], [])
         joiner = {"recipient": "stranger.jobs", "job": {"flow": "a", "fail_fast": True}}
         self.assertEqual(token.ask("POST", "/send", joiner).status, 403)
-        self.assertEqual(team.at_follower.ok("POST", "/flow", {"id": "a", "do": "retry"})["retried"], 1)
+        self.assertEqual(sender.ask("POST", "/send", joiner | {"recipient": "a.plans"}).status, 403)
+        retried = team.at_follower.ok("POST", "/flow", {"id": "a", "do": "retry"})
+        self.assertEqual(retried["retried"], 1)
+        sender.ok("POST", "/send", {"recipient": "a.plans", "msg_id": "own"})
+        sender.ok("POST", "/send", {"recipient": "a.plans", "job": {"flow": "own"}})
+        self.assertEqual(sender.ok("GET", "/flow?id=own")["flow"]["jobs"]["total"], 2)
 
     def test_a_large_output_is_whole_through_a_follower_and_an_election(self):
         worker = self.cluster.team("b").at_follower
@@ -80,7 +85,7 @@ class FlowsTest(TeamsTest):
         self.assertRegex(root.dsmsg("flow", "show", "e-1", code=0).stdout, r"e-sum .*2 of its 2")
         root.dsmsg("flow", "wait", "e", "--for", "0.1", code=3)
         with ThreadPoolExecutor() as pool:
-            waiting = pool.submit(root.dsmsg, "flow", "wait", "of e", code=1)
+            waiting = pool.submit(root.dsmsg, "flow", "wait", "e", code=1)
             root.settle("e.rows", root.take("e.rows"), "dead", reason="no \x1b[2Jpaper")
             self.assertRegex(waiting.result().stdout, r"(?s)failed.*e-0 .*dead .*no [^\x1b]*paper")
         listed = root.dsmsg("flow", "list", "--state", "failed", "--ref", "of e", "--json", code=0)

@@ -37,8 +37,8 @@ CommandLine commandLine()
         "  wait ID      wait until it has ended, and show it\n"
         "  cancel ID    cancel it for good: no job of it begins, and none is added\n"
         "  retry ID     run its dead, failed and cancelled jobs again\n\n"
-        "A flow is the jobs of a graph, and all the jobs that they return, in any queues. ID is the id of any of them,\n"
-        "or the reference of the newest flow that has it.\n\n"
+        "A flow is the jobs of a graph, and all the jobs that they return, in any queues. ID is the id of any of them.\n"
+        "A single job is listed once it has returned one.\n\n"
         "The exit code of wait is 0 if the flow is done, 1 if it has failed or was cancelled, and 3 if it has not ended.",
         "  dsmsg flow list --state unfinished\n"
         "  dsmsg flow show import-12\n"
@@ -90,9 +90,7 @@ int list(const CommandLine& line, client::Client& client)
     return QCoreApplication::exec();
 }
 
-/// `named`: becomes the flow that the person has agreed to cancel, because a reference may come to mean
-/// another.
-Result<Impact> impactOfCancelling(client::Client& client, client::FlowAdmin& named)
+Result<Impact> impactOfCancelling(const client::FlowAdmin& named)
 {
     Result<Impact> impact = Impact{{}, Impact::Consent::None};
     named.status([&](const Result<client::FlowStatus>& flow) {
@@ -102,8 +100,6 @@ Result<Impact> impactOfCancelling(client::Client& client, client::FlowAdmin& nam
             return;
         }
         const quint64 jobs = unfinishedJobsOf(*flow);
-        if (!flow->queue.isEmpty())
-            named = client::FlowAdmin(client, client::JobId(flow->seq));
         if (flow->state < client::FlowState::Cancelled)
             impact = Impact{filled("cancels the flow %1 for good, with %2 unfinished %3",
                                    flow->id.isEmpty() ? QString::number(flow->seq) : printable(flow->id),
@@ -119,7 +115,7 @@ void show(const CommandLine& line, const client::FlowStatus& flow)
     line.isSet("json") ? print(jsonLine(flow.json)) : printShortened(flowInWords(flow).join(u'\n'));
 }
 
-int change(const CommandLine& line, client::Client& client, client::FlowAdmin flow)
+int change(const CommandLine& line, const client::FlowAdmin& flow)
 {
     if (line.positional().first() == "retry"_L1) {
         flow.retry(showAndExit([&line](const client::FlowStatus& retried) {
@@ -130,7 +126,7 @@ int change(const CommandLine& line, client::Client& client, client::FlowAdmin fl
         }));
         return QCoreApplication::exec();
     }
-    if (const auto ended = withoutConsent(line, [&] { return impactOfCancelling(client, flow); }))
+    if (const auto ended = withoutConsent(line, [&] { return impactOfCancelling(flow); }))
         return *ended;
     flow.cancel(showAndExit([&line](const client::FlowStatus& cancelled) { show(line, cancelled); }));
     return QCoreApplication::exec();
@@ -159,7 +155,7 @@ int run(const CommandLine& line)
                                  line.isSet("id-space") ? std::optional(line.text("id-space"))
                                                         : std::nullopt);
     if (action == "cancel"_L1 || action == "retry"_L1)
-        return change(line, client, flow);
+        return change(line, flow);
     if (action == "show"_L1) {
         flow.status(showAndExit([&line](const client::FlowStatus& status) { show(line, status); }));
         return QCoreApplication::exec();

@@ -134,12 +134,8 @@ void JobModel::stopFlows(LogIndex index)
                 stopped.push_back(seq);
         }
     }
-    for (const Seq seq : stopped) {
-        if (at(message(seq).recipient, index).exists)
-            cancel(seq, index, index.next(), false);
-        else
-            flows_.follow(seq, MemberState::Cancelled, index);
-    }
+    for (const Seq seq : stopped)
+        cancel(seq, index, index.next(), false);
 }
 
 } // namespace dsmsg::sim

@@ -13,7 +13,7 @@ std::optional<Refusal> unlessNamedOnce(bool hasId, bool hasSeq, const queues::Jo
 {
     if (hasId != hasSeq && (hasId || name.seq))
         return std::nullopt;
-    return Refusal{400, "name the job by id, which is its msg_id, or by seq, but not by both"};
+    return Refusal{400, "name the job either by id, which is its msg_id, or by seq"};
 }
 
 } // namespace

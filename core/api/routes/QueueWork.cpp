@@ -378,6 +378,9 @@ void settleJobs(const Request& request, const Caller& caller)
     const auto show = [caller, shown, minimal = request.prefersMinimal()](const queues::SettledJobs& jobs) {
         return settled(caller, shown, jobs, minimal);
     };
+    // A large output goes in parts for seconds, one at a time. Meanwhile its worker must extend other leases.
+    if (call.send.size() > messaging::entryMessagesMax)
+        caller.services.sink.idles(caller.to);
     caller.client.settle(std::move(call), caller.answerWith(show, request.rawPath, request.query));
 }
 

@@ -34,7 +34,7 @@ export class Flow {
         for await ({ flow } of longPolls(this.#cluster, () => `/flow?${queryOfJob(name)}`, this.#closed, options)) {
             if (flow.state === "done") return flow;
             if (flow.state === "failed" || flow.state === "cancelled") throw new FlowFailed(flow);
-            // A reference may come to name a newer flow, and the named job may be removed.
+            // The named job may be removed before its flow.
             if (flow.queue !== null) name = { seq: flow.seq };
         }
         throw new Unavailable(`flow ${flow.id ?? flow.seq} is still ${flow.state}; wait again`);

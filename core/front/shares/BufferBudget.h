@@ -25,6 +25,12 @@ public:
             : budget_(budget)
         {
         }
+        Share(Share&& other) noexcept
+            : budget_(other.budget_)
+            , account_(other.account_)
+            , bytes_(std::exchange(other.bytes_, 0))
+        {
+        }
         ~Share() { release(); }
         Share(const Share&) = delete;
         Share& operator=(const Share&) = delete;

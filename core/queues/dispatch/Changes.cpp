@@ -106,6 +106,8 @@ std::optional<Error> Changes::change(Decision& decision, const ChangeJob& reques
             Error::Kind::Refused,
             "the ttl of this job ends before that time, so no worker would get it; choose an earlier time, or send it again"};
     job.regardless = !report.awaited.whyHeld.empty() && !cancels && !request.at && !request.delay;
+    if (auto why = job.regardless ? whyNotGoOn(batch_, decision.queue(), job.seq) : std::nullopt)
+        return why;
     job.lease = 0; // a late result from its last worker does not undo this
     if (reopens) {
         batch_.reopen(decision, *report.message, job.at);

@@ -5,6 +5,7 @@
 
 #include "core/base/Sort.h"
 #include "core/queues/QueueRights.h"
+#include "core/queues/dispatch/Revivals.h"
 
 namespace dsmsg::queues {
 
@@ -18,6 +19,11 @@ bool saysWhoSends(const SettleJobs& request)
 std::string refOf(const messaging::Properties& message)
 {
     return message.job ? message.job->ref : std::string();
+}
+
+bool failsFast(const messaging::Draft& draft)
+{
+    return draft.job && draft.job->failFast;
 }
 
 } // namespace
@@ -39,13 +45,14 @@ std::string Enrolment::queueOf(const std::string& recipient) const
 }
 
 /// A lone message to a name without a queue is more likely an answer or an event, which no worker would ever
-/// end.
-std::vector<FlowChange::Members> Enrolment::jobsAmong(std::size_t first, std::size_t count) const
+/// end. So are messages to an inbox.
+Result<std::vector<FlowChange::Members>> Enrolment::jobsAmong(std::size_t first, std::size_t count) const
 {
     struct Recipient
     {
         std::string queue;
         bool getsJobs = false;
+        bool areSeveral = false;
     };
     const auto drafts = std::span(request_.send).subspan(first, count);
     const bool isOfSeveral =
@@ -56,9 +63,17 @@ std::vector<FlowChange::Members> Enrolment::jobsAmong(std::size_t first, std::si
         Recipient& recipient = place->second;
         if (isNew)
             recipient.queue = queueOf(draft.recipient);
-        recipient.getsJobs = (!isNew && !isOfSeveral) || request_.part ||
-                             request_.linking->queues.contains(recipient.queue) ||
-                             (recipient.queue == draft.recipient && batch_.ledger().find(draft.recipient));
+        recipient.areSeveral = (!isNew && !isOfSeveral) || request_.part;
+    }
+    for (auto& [name, recipient] : recipients) {
+        recipient.getsJobs = request_.linking->queues.contains(recipient.queue) ||
+                             (recipient.queue == name && batch_.ledger().find(name) != nullptr);
+        if (recipient.getsJobs || !recipient.areSeveral)
+            continue;
+        const auto inbox = batch_.reader().cursor(std::string(name));
+        if (!inbox)
+            return inbox.error();
+        recipient.getsJobs = !*inbox;
     }
     std::vector<FlowChange::Members> runs;
     for (std::size_t position = first; position < first + count; ++position) {
@@ -94,18 +109,24 @@ Result<void> Enrolment::addOutputs()
     if (request_.results.size() > 1 && !saysWhoSends(request_)) {
         const Seq flow = flows.flowOf(request_.results.front().lease.seq);
         const auto isInFlow = [&](const JobResult& result) { return flows.flowOf(result.lease.seq) == flow; };
-        if (flow && std::ranges::all_of(request_.results, isInFlow))
-            joiners_.push_back({{.job = flow, .members = jobsAmong(0, request_.send.size())}});
-        return joiners_.empty() && !request_.linking->queues.empty() ? addGraph() : Result<void>();
+        if (!flow || !std::ranges::all_of(request_.results, isInFlow))
+            return request_.linking->queues.empty() ? Result<void>() : addGraph();
+        auto members = jobsAmong(0, request_.send.size());
+        if (!members)
+            return members.error();
+        joiners_.push_back({{.job = flow, .members = std::move(*members)}});
+        return {};
     }
     std::vector<Seq> seqs;
     for (std::size_t first = 0; const JobResult& result : request_.results) {
         const std::size_t count =
             std::min(request_.results.size() == 1 ? SIZE_MAX : result.sends, request_.send.size() - first);
         auto members = jobsAmong(std::exchange(first, first + count), count);
-        if (members.empty() && !request_.part)
+        if (!members)
+            return members.error();
+        if (members->empty() && !request_.part)
             continue;
-        joiners_.push_back({{.job = result.lease.seq, .members = std::move(members)}});
+        joiners_.push_back({{.job = result.lease.seq, .members = std::move(*members)}});
         seqs.push_back(result.lease.seq);
     }
     sortAscending(seqs);
@@ -142,16 +163,26 @@ Result<void> Enrolment::join(const messaging::Draft& draft, Joiners joiners)
                               : flow          ? flow->queue
                               : read->empty() ? std::string()
                                               : queueOf(read->front().message.recipient);
-    if (queue.empty())
+    const Flow joined = flow.value_or(Flow{.seq = seq, .queue = queue, .counts = {{queue, {}}}});
+    // A member can hold its flow up, or make it fail.
+    const bool mayChange = !flowDenial(batch_.state(), joined, batch_.principal());
+    if (queue.empty() || (!mayChange && read->empty()))
         return refuse(Error::Kind::Invalid, "no kept job has that id. Send that job first");
-    if (const messaging::TokenPtr& token = batch_.principal();
-        token && !token->may(messaging::Act::Send, queue) && !token->may(messaging::Act::Consume, queue))
-        return refuse(Error::Kind::Forbidden,
-                      "the token needs the right send or consume for that job's queue");
-    if (flow && flow->stop != Flow::Stop::None)
-        return refuse(Error::Kind::Refused, reasonOf(flow->stop));
+    if (!mayChange) {
+        const messaging::Message& job = read->front().message;
+        if (!batch_.principal()->whyNotSend(job.sender, job.recipient, job.idSpace).empty())
+            return refuse(Error::Kind::Forbidden, "the token needs the rights to send that job, or the right "
+                                                  "consume for each queue of the flow");
+        if (!joined.failsFast && std::ranges::any_of(request_.send, failsFast))
+            return refuse(Error::Kind::Forbidden,
+                          "to make it fail fast, the token needs the right consume for each of its queues");
+    }
+    if (joined.stop != Flow::Stop::None)
+        return refuse(Error::Kind::Refused, reasonOf(joined.stop));
+    if (const auto why = whyNotRevive(batch_, joined))
+        return refuse(why->kind, why->text);
     if (read->empty())
-        joiners = {{.job = seq, .members = std::move(joiners.change.members)}, flow->group, flow->ref};
+        joiners = {{.job = seq, .members = std::move(joiners.change.members)}, joined.group, joined.ref};
     else
         follow(read->front(), queue, joiners);
     joiners_.push_back(std::move(joiners));
@@ -162,7 +193,10 @@ Result<void> Enrolment::join(const messaging::Draft& draft, Joiners joiners)
 /// tenants do.
 Result<void> Enrolment::addGraph()
 {
-    Joiners joiners{{.members = jobsAmong(0, request_.send.size())}};
+    auto jobs = jobsAmong(0, request_.send.size());
+    if (!jobs)
+        return jobs.error();
+    Joiners joiners{{.members = std::move(*jobs)}};
     const std::vector<FlowChange::Members>& members = joiners.change.members;
     const auto joiner = std::ranges::find_if(
         request_.send, [](const messaging::Draft& draft) { return draft.job && !draft.job->flow.empty(); });

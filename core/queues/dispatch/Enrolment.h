@@ -23,7 +23,7 @@ public:
     /// Why the request cannot join its flow; none: it can.
     std::optional<Error>& refusal() { return refusal_; }
     /// The jobs among these messages of the request.
-    std::vector<FlowChange::Members> jobsAmong(std::size_t first, std::size_t count) const;
+    Result<std::vector<FlowChange::Members>> jobsAmong(std::size_t first, std::size_t count) const;
 
 private:
     /// The queue in which the messages to a recipient count, if they are jobs; empty: there is none.

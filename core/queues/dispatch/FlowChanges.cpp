@@ -6,24 +6,13 @@
 
 namespace dsmsg::queues {
 
-std::optional<Error> FlowChanges::denial(const Flow& flow) const
-{
-    const messaging::TokenPtr& token = batch_.principal();
-    for (const FlowCounts& counts : flow.counts) {
-        if (!token || (token->may(messaging::Act::Consume, counts.queue) &&
-                       !filterDenial(batch_.state(), counts.queue, token)))
-            continue;
-        const bool mayKnow = mayFollowJobs(batch_.state(), counts.queue, token);
-        return Error{Error::Kind::Forbidden, "to change a flow, the token \"" + token->name +
-                                                 "\" needs the right consume for each of its queues" +
-                                                 (mayKnow ? ", also for \"" + counts.queue + '"' : "")};
-    }
-    return std::nullopt;
-}
-
 /// No later batch may hand out a job of the flow, so none begins until this one is applied.
 Reply FlowChanges::cancel(const Flow& flow, ChangeFlow request)
 {
+    for (const FlowCounts& counts : flow.counts) {
+        if (!counts.queue.empty() && counts.of(MemberState::Waiting) > 0) // a cancelled job needs a queue
+            (void)batch_.create(counts.queue);
+    }
     FlowChange change{.job = flow.seq, .cancels = true};
     if (flow.kept == 0) // it is one job
         change = {flow.seq, flow.queue, flow.id, flow.group, {}, true};
@@ -83,13 +72,20 @@ Result<Reply> FlowChanges::retry(const Flow& flow, ChangeFlow request)
                                       "its end (dsmsg flow wait), and retry it then"}};
     if (auto why = batch_.whyNoRoomForJobs())
         return Reply{When::Now, std::move(*why)};
+    for (const FlowCounts& counts : flow.counts) {
+        if (!counts.queue.empty() && counts.of(MemberState::Failed) + counts.of(MemberState::Cancelled) > 0 &&
+            batch_.ledger().find(counts.queue) == nullptr)
+            return Reply{When::Now, Error{Error::Kind::Refused,
+                                          "some jobs of the flow were in the queue \"" + counts.queue +
+                                              "\", which is gone; create it, and retry the flow then"}};
+    }
     const std::size_t changes = batch_.used().changes;
     std::set<std::string> queues; // that this request has to itself
     auto member = nextUnsuccessful(flow, request.sweep.through);
     for (bool isFirst = true; member && (std::exchange(isFirst, false) || batch_.hasTime());
          member = nextUnsuccessful(flow, member->seq)) {
         ++batch_.used().work;
-        if (batch_.ledger().find(member->queue) == nullptr) { // it was removed, or has never had a worker
+        if (batch_.ledger().find(member->queue) == nullptr) { // it has no counts of its own
             request.sweep.through = member->seq;
             continue;
         }
@@ -114,7 +110,7 @@ Result<Reply> FlowChanges::serve(ChangeFlow request)
     if (!*found)
         return Reply{When::Now, noSuchFlow()};
     const Flow& flow = **found;
-    if (auto why = request.applied ? std::nullopt : denial(flow))
+    if (auto why = request.applied ? std::nullopt : flowDenial(batch_.state(), flow, batch_.principal()))
         return Reply{When::Now, std::move(*why)};
     const bool hasNothingToCancel = flow.stop == Flow::Stop::Cancellation || flow.state() == FlowState::Done;
     if (request.applied || (request.cancels && hasNothingToCancel)) {

@@ -21,7 +21,6 @@ public:
     Result<Reply> serve(ChangeFlow request);
 
 private:
-    std::optional<Error> denial(const Flow& flow) const;
     Reply cancel(const Flow& flow, ChangeFlow request);
     Result<Reply> retry(const Flow& flow, ChangeFlow request);
     /// The next job of the flow that has not succeeded.

@@ -35,8 +35,8 @@ void hideFrom(const QueueState& queues, const messaging::TokenPtr& principal, Fl
 Error noSuchFlow()
 {
     return {Error::Kind::NotFound,
-            "no job has this id or reference, or the token may not follow its queue. The job "
-            "may have been removed by its ttl, keep_done, retention or a full room"};
+            "no job has this id, or the token may not follow its queue. The job may have been removed by its "
+            "ttl, keep_done, retention or a full room. To find a flow by its reference, list the flows"};
 }
 
 Result<std::optional<Flow>> QueueInspector::flowOfJob(Seq seq, const messaging::TokenPtr& principal)
@@ -79,26 +79,14 @@ Result<std::optional<Flow>> QueueInspector::flowOfJob(Seq seq, const messaging::
 Result<std::optional<Flow>> QueueInspector::findFlow(const JobName& job, const messaging::TokenPtr& principal,
                                                      const QueueTime& time)
 {
-    constexpr std::size_t looksMax = 100;
     time_ = time;
     const auto named = job.seq
                            ? Result<std::optional<Seq>>(job.seq)
                            : machine_.findId(messaging::hashMessageId(job.msgId, job.idSpace.value_or("")));
     if (!named)
         return named.error();
-    if (*named)
-        return flowOfJob(**named, principal);
-    const std::string list = queues_.options().listOfRef(job.msgId);
-    auto seq = queues_.options().hasLabels() ? queues_.rows().seqBefore(list, {}) : std::nullopt;
-    for (std::size_t left = looksMax; seq && left > 0; --left) {
-        const Seq flow = queues_.flows().flowOf(*seq);
-        for (const Seq one : {*seq, flow}) {
-            if (auto found = flowOfJob(one, principal); !found || *found)
-                return found;
-        }
-        seq = queues_.rows().seqBefore(list, flow ? flow : *seq);
-    }
-    return std::optional<Flow>();
+    // A reference names no flow: many may share it, and a cancellation must not meet another.
+    return *named ? flowOfJob(**named, principal) : std::optional<Flow>();
 }
 
 std::string QueueInspector::whyWaiting(const FlowMember& member, const Job& record) const

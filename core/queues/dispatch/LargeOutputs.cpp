@@ -102,7 +102,10 @@ Result<void> LargeOutputs::store(const StagedOutput& output, DecidedBatch& decid
         return unlinked.error();
     if (*unlinked)
         return {};
-    Joiners joiners{{.job = output.flow, .members = Enrolment(batch_, *part_).jobsAmong(0, sent.size())}};
+    auto jobs = Enrolment(batch_, *part_).jobsAmong(0, sent.size());
+    if (!jobs)
+        return jobs.error();
+    Joiners joiners{{.job = output.flow, .members = std::move(*jobs)}};
     for (FlowChange::Members& members : joiners.change.members)
         members.first += decided.messages.size();
     decided.joiners.push_back(std::move(joiners));

@@ -130,7 +130,19 @@ void OpenBatch::record(Decision& decision, Job job)
     ++used_.changes;
     used_.noteBytes += job.note.size();
     decision.touched.insert(job.seq);
+    if (job.state == JobState::Dead || job.state == JobState::Cancelled)
+        noteFailure(job.seq);
     decision.change.jobs.push_back(std::move(job));
+}
+
+/// Neither this batch nor the next may hand out a job of a flow that fails fast.
+void OpenBatch::noteFailure(Seq seq)
+{
+    const auto flow = queues_.flows().find(queues_.flows().flowOf(seq));
+    if (!flow || !flow->failsFast || flow->stop != Flow::Stop::None)
+        return;
+    used_.failingFlows.insert(flow->seq);
+    makeExclusive();
 }
 
 void OpenBatch::drop(Decision& decision, Seq seq)

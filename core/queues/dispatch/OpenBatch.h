@@ -33,6 +33,7 @@ public:
         bool ranDry = false;          ///< a take has found no job
         std::map<messaging::IdHash, messaging::Fingerprint> sent; ///< the messages that its requests send
         std::set<JobOptionTable::Name> flowNames;                 ///< the unique names that its graphs take
+        std::set<Seq> failingFlows;                               ///< those that its entry may make fail fast
     };
 
     /// One object serves all batches of a leadership. All arguments outlive it.
@@ -125,6 +126,7 @@ public:
     void setRule(Decision& decision, std::optional<QueueRule> rule);
 
 private:
+    void noteFailure(Seq seq);
     /// The queues that have a decision in this batch or the one before, and are not in the ledger.
     struct Arrivals
     {

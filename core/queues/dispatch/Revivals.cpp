@@ -7,7 +7,8 @@ std::optional<Error> whyNotRevive(OpenBatch& batch, const Flow& flow)
 {
     const QueueState& state = batch.state();
     if (flow.stop == Flow::Stop::Cancellation)
-        return Error{Error::Kind::Refused, "the flow was cancelled, and that is final; send it again"};
+        return Error{Error::Kind::Refused,
+                     "the flow was cancelled, and that is final; send it again, with new ids"};
     if (!state.options().find(flow.seq).value_or(JobOptions()).isUniqueForFlow())
         return std::nullopt;
     const Seq holder =
@@ -19,6 +20,14 @@ std::optional<Error> whyNotRevive(OpenBatch& batch, const Flow& flow)
                                            "; wait for the end of that flow, or cancel it"};
 }
 
+std::optional<Error> whyNotGoOn(OpenBatch& batch, const std::string& queue, Seq job)
+{
+    const FlowTable& flows = batch.state().flows();
+    const auto member = flows.member(queue, job);
+    const auto flow = member ? flows.find(member->flow) : std::nullopt;
+    return whyNotRevive(batch, flow.value_or(Flow{.seq = job, .queue = queue}));
+}
+
 std::optional<Error> whyNotRevive(OpenBatch& batch, const Decision& decision, const Job& job)
 {
     const QueueState& state = batch.state();
@@ -26,9 +35,7 @@ std::optional<Error> whyNotRevive(OpenBatch& batch, const Decision& decision, co
         return Error{Error::Kind::Refused,
                      "this job was replaced by seq " + std::to_string(replaced->successor().value) +
                          ", and would undo its work; rerun that job, or send a new one"};
-    const auto member = state.flows().member(decision.queue(), job.seq);
-    const auto flow = member ? state.flows().find(member->flow) : std::nullopt;
-    return flow ? whyNotRevive(batch, *flow) : std::nullopt;
+    return whyNotGoOn(batch, decision.queue(), job.seq);
 }
 
 bool passesOver(OpenBatch& batch, Decision& decision, const Job& job)

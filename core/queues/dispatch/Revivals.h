@@ -9,6 +9,8 @@ namespace dsmsg::queues {
 
 /// Why no job of the flow may run again; none: they may.
 std::optional<Error> whyNotRevive(OpenBatch& batch, const Flow& flow);
+/// The same for the flow of this job, which may be a flow of one.
+std::optional<Error> whyNotGoOn(OpenBatch& batch, const std::string& queue, Seq job);
 /// Why the job may not run again; none: it may. `job`: its record, or one with only its seq.
 std::optional<Error> whyNotRevive(OpenBatch& batch, const Decision& decision, const Job& job);
 

@@ -6,6 +6,7 @@
 #include "core/base/Utf8Prefix.h"
 #include "core/queues/dispatch/Enrolment.h"
 #include "core/queues/dispatch/Linker.h"
+#include "core/queues/dispatch/Revivals.h"
 #include "core/queues/dispatch/Transitions.h"
 
 namespace dsmsg::queues {
@@ -84,6 +85,10 @@ Result<std::string> Settlements::objection(const Decision& decision, const std::
         return std::string("the lease ended, and another worker has the job now");
     if (!isHolder && job->attempts == 0 && job->lease > result.lease.number)
         return std::string("the lease ended, and the job will run again");
+    if (result.action == SettleAction::Done && job->state == JobState::Dead &&
+        whyNotGoOn(batch_, decision.queue(), job->seq))
+        return std::string(
+            "the lease ended, and the job's flow was cancelled, or another has its unique name");
     if (result.action == SettleAction::Done || (isHolder && isFinal(result.action)))
         return std::string(); // late, but no other worker holds the message
     if (!isHolder)

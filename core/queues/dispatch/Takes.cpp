@@ -90,7 +90,8 @@ Result<Reply> Takes::serve(const TakeJobs& request, std::uint64_t parts)
     if (batch_.used().changes != changes) // it has found only expired or outdated jobs
         return Reply{When::Applied, {}, request};
     if (decision.head == nullptr ||
-        (allowed > 0 && (!queue.isExact() || batch_.state().graph().isRetracting())) ||
+        (allowed > 0 && (!queue.isExact() || batch_.state().graph().isRetracting() ||
+                         !batch_.used().failingFlows.empty())) ||
         decision.skippedLanes >= batch_.state().limits().slice)
         return Reply{When::NextBatch};
     if (queue.gates)
@@ -227,6 +228,7 @@ TakenJobs Takes::handOut(Decision& decision, const TakeJobs& request, std::size_
     const std::size_t bytesBefore = batch_.used().messageBytes;
     const std::size_t bytesMax = takenBytesMax(budget_->free() - std::min(budget_->free(), bytesBefore));
     const bool isRetracting = batch_.state().graph().isRetracting();
+    const std::set<Seq>& failing = batch_.used().failingFlows;
     TakenJobs taken;
     while (taken.messages.size() < most && batch_.used().messageBytes - bytesBefore < bytesMax &&
            batch_.hasRoom() && decision.skippedLanes < batch_.state().limits().slice) {
@@ -266,7 +268,8 @@ TakenJobs Takes::handOut(Decision& decision, const TakeJobs& request, std::size_
                                      .note = reasonOf(stop)});
             continue;
         }
-        if (isRetracting && batch_.state().graph().successor(next->seq))
+        if ((isRetracting && batch_.state().graph().successor(next->seq)) ||
+            (!failing.empty() && failing.contains(batch_.state().flows().flowOf(next->seq))))
             break;
         if (!before && cancelOutdated(decision, next->seq))
             continue;

@@ -206,11 +206,13 @@ void QueueState::stepThroughFlows(std::vector<JobChange>& cancelled)
         if (std::exchange(flow, member.flow) != member.flow)
             reason = reasonOf(flows_.find(flow).value_or(Flow()).stop);
         const QueueHead* head = ledger_.find(member.queue);
-        if (head == nullptr) { // a record would create the queue, so the first take cancels the job
+        // A record creates the queue. Without room for one, the first take cancels the job.
+        if (head == nullptr && ledger_.all().size() + byQueue.size() >= ownerlessRoom_ &&
+            !byQueue.contains(member.queue)) {
             flows_.set(std::move(member), MemberState::Cancelled);
             continue;
         }
-        const Job before = ledger_.job(*head, member.seq).value_or(Job());
+        const Job before = (head != nullptr ? ledger_.job(*head, member.seq) : std::nullopt).value_or(Job());
         byQueue[member.queue].push_back({.seq = member.seq,
                                          .state = JobState::Cancelled,
                                          .attempts = before.attempts,

@@ -97,7 +97,7 @@ JobsChange = exactly{do: 'cancel'|'rerun', ...JobLabels, reason?: text "only job
     state?: JobState|'cancelled'|'purged'|'done'|'failed' "default: ready, delayed and blocked for cancel; dead and failed for rerun"}
 Revival = exactly{seqs?: int[], ...JobLabels, reason?: text "only jobs whose reason contains this string",
     which?: 'dead'|'retrying' "default: dead. Jobs that await a retry become due, and keep their attempt count"}
-JobName = {id?: text "its msg_id, or else the ref of the newest job that has it", ...IdSpace, seq?: int}
+JobName = {id?: text "its msg_id; in a queue, also the ref of the newest job that has it", ...IdSpace, seq?: int}
 GroupsQuery = {limit?: int "page size, up to 1000; default: 1000", after?: text "next_after of the previous page",
     group?: text "only this group, with its state, even if it has no limits of its own"}
 GroupState = {...ShownGroup, leased?: int, limit?: 'paused'|'put_off'|'concurrency'|'rate'|null "why takes skip its jobs",

@@ -115,7 +115,7 @@ class Flow:
                 raise FlowFailed(flow)
             if flow.state != "done" and is_last:
                 raise Unavailable(f"flow {flow.id or flow.seq} is still {flow.state}; wait again")
-            # A reference may come to name a newer flow, and the named job may be removed.
+            # The named job may be removed before its flow.
             name = {"seq": flow.seq} if flow.queue else name
             return flow if flow.state == "done" else None
 
