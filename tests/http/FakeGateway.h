@@ -163,6 +163,14 @@ private:
         answer(wish.queue ? queues::QueueReport{{one}} : queueReport);
     }
     void handle(const queues::ShowJobs&, To<queues::ShowJobs> answer) { answer(queues::JobPage()); }
+    static void handle(const queues::ShowFlows&, const To<queues::ShowFlows>& answer)
+    {
+        answer(queues::FlowPage());
+    }
+    static void handle(const queues::ShowFlow&, const To<queues::ShowFlow>& answer)
+    {
+        answer(queues::FlowReport());
+    }
     void handle(const queues::ShowJob&, To<queues::ShowJob> answer)
     {
         answer(Error{Error::Kind::NotFound, "no such job"});
