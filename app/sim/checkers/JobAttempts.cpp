@@ -22,7 +22,7 @@ void JobAttempts::onChange(const ClusterView&, const Step& step)
             fail("entry ", step.entry.index, " hands out seq ", next.seq,
                  " in advance, for its last attempt");
         if (job->isStopping() && next.state != JobState::Cancelled &&
-            !(next.state == JobState::Leased && next.stopping))
+            (next.state != JobState::Leased || !next.stopping))
             fail("seq ", next.seq, " is being cancelled, and entry ", step.entry.index, " lets it go on");
         if (job->is(JobState::Leased) && next.state != JobState::Leased)
             checkEnd(step, *job, next);
