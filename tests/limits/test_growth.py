@@ -114,7 +114,7 @@ CASES = [
         /queue/backlog/names /queue/backlog/groups /queue/backlog/groups?group=g
         /queue/backlog/schedules /queue/backlog/job?id=rare /queue/backlog/job?seq={job}
         /queue/backlog/job?seq={job}&list=successors /queues /queues?search=b&sort=worst&idle=0
-        /flow?id=rare /flow?seq={job} /flows?state=running&ref=r&group=g
+        /flow?id={event} /flow?seq={job} /flows?state=running&ref=r&group=g
         /workers?search=w /endpoints?prefix=e /endpoints?search=e&sort=worst /endpoints/e
         /endpoints/e/secret /endpoints/e/attempts?failed=true /endpoints/e/attempts?id={event}
         /hooks/h?hub.verify_token=v&hub.challenge=c /bridges /mqtt/users /mqtt/sessions

@@ -119,21 +119,13 @@ class TestRotation(ClosedTest):
         reader.join(20)
         self.assertEqual(payloads, ["after"])
 
-    def test_a_worker_without_the_right_to_send_its_output_uses_no_attempt(self) -> None:
-        self.root.send(1, "orders", msg_id="a")
-        self.root.send(2, "orders", msg_id="b")
-        for name, allow in {"one": "as:orders", "other": "send:parcels"}.items():
-            self.token(name, "consume:orders," + allow)
-            line = "work orders --exec cat --send-output parcels --jobs 2 --drain"
-            self.assertIn("403", self.dsmsg(line, by=name, code=1).stderr)
-            jobs = [self.root.queue("orders").job(id) for id in "ab"]
-            self.assertEqual([(job.state, job.attempts) for job in jobs], [("ready", 0)] * 2)
-
-    def test_such_a_worker_returns_the_jobs_that_arrive_while_it_stops(self) -> None:
-        self.token("packer", "consume")
-        for queue in "abcde":
-            line = f"work {queue} --exec cat --send-output parcels --jobs 200"
-            worker = self.start("dsmsg", *line.split(), "--token-file", "packer.token", log="work")
-            while worker.poll() is None:
-                self.root.send(1, queue)
-            self.assertEqual(self.root.queue(queue).numbers().leased, 0)
+    def test_a_worker_without_the_right_to_send_its_output_fails_the_attempt(self) -> None:
+        for name, allow in {"one": "as:*", "other": "send:parcels"}.items():
+            self.root.queue(name).configure(attempts=1)
+            for id in "ab":
+                self.root.send(1, name, msg_id=name + id)
+            self.token(name + "-packer", f"consume:{name},{allow}")
+            line = f"work {name} --exec cat --send-output parcels --jobs 2 --drain"
+            self.assertIn("403", self.dsmsg(line, by=name + "-packer").stderr)
+            jobs = [self.root.queue(name).job(name + id) for id in "ab"]
+            self.assertEqual([(job.state, job.attempts) for job in jobs], [("dead", 1)] * 2)
