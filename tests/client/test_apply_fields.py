@@ -25,13 +25,15 @@ class EveryFieldTest(unittest.TestCase):
     # Names, options of one request, and what other tests cover.
     OTHERS = {"name", "group", "recipient", "filter", "from", "expires_in", "warning", "paused",
               "secret", "token", "verify_token", "headers", "message.recipient",
-              "message.job.after", "message.job.after_failure"}
+              "message.job.after", "message.job.after_failure", "message.job.flow"}
     # Where the type does not tell a valid value, or the field needs other settings.
     SAMPLES = {
         "schedule cron": {"cron": "0 0 1 1 *", "every": None},
         "schedule timezone": {"timezone": "Asia/Tokyo"},
         "schedule message.headers": {"message.headers": {"a": "b"}},
         "schedule message.job.replace": {"message.job.replace": True, "message.job.unique": "u"},
+        "schedule message.job.unique_for": {"message.job.unique_for": "flow",
+                                            "message.job.unique": "u"},
         "endpoint url": {"url": "https://b.example"}, "endpoint sign": {"sign": "github"},
         "hook id_from": {"id_from": "body:id"}, "hook key_from": {"key_from": "body:id"},
         "hook exclusive": {"exclusive": False},

@@ -24,7 +24,7 @@ NOUNS = (
     ("schedule list n0", "name", None), ("job list n0", "msg_id", None),
     ("messages list", "msg_id", None), ("mqtt user list", "name", None),
     ("mqtt session list", "id", None), ("mqtt client list", "client_id", None),
-    ("mqtt retained list", "recipient", None),
+    ("mqtt retained list", "recipient", None), ("flow list", "id", None),
 )
 ODD = "odd $(touch evaluated) a:b'ü"
 
@@ -41,7 +41,7 @@ class NounsTest(TeamsTest):
                          "hook create N --from github --not-exclusive --secret-file -",
                          "token create N --allow send", "retention set N --max-age 1h",
                          "endpoint create N --url https://shop.example --filter e",
-                         "schedule create n0 N --every 1d x",
+                         "schedule create n0 N --every 1d x", "send --to n1 --flow N x",
                          "mqtt user create N --password-file - --allow publish"):
                 cls.root.dsmsg(*line.replace("N", name).split(), stdin="a long secret", code=0)
             cls.root.ok("PUT", f"/bridges/{name}", {"engine": "test", "direction": "out"})
@@ -88,7 +88,7 @@ class NounsTest(TeamsTest):
 
     def test_names_are_completed_for_every_noun(self):
         lines = [line.replace("list", "remove") for line, *_ in NOUNS
-                 if not line.startswith(("job", "messages"))]  # these have ids
+                 if not line.startswith(("job", "messages", "flow"))]  # these have ids
         for line in (*lines, "job list", "schedule set", "work", "pub", "send --to", "queues ls -n",
                      "hook edit", "token revoke n0 --to", "mqtt close", "queue --json pause"):
             with self.subTest(line):

@@ -99,12 +99,15 @@ void writeValue(Writer& json, const Boxed<messaging::JobOptions>& job)
     for (const auto& [name, text] :
          {std::pair("name", &options.name), std::pair("ref", &options.ref),
           std::pair("summary", &options.summary), std::pair("unique", &options.unique),
+          std::pair("unique_for", &options.uniqueFor), std::pair("flow", &options.flow),
           std::pair("after_failure", &options.afterFailure)}) {
         if (!text->empty())
             json.field(name, *text);
     }
     if (options.replace)
         json.field("replace", true);
+    if (options.failFast)
+        json.field("fail_fast", true);
     if (options.attempts)
         json.field("attempts", *options.attempts);
     if (!options.backoff.empty()) {
