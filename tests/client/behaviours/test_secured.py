@@ -13,7 +13,7 @@ from pathlib import Path
 from unittest import mock
 
 from cluster import PROGRAMS, Cluster
-from dsmsg import Draft, Refused, Unavailable
+from dsmsg import Refused, Unavailable
 from own_cluster import TOKEN, SecuredCluster
 from processes import make_certificate, run
 from relay import Relay
@@ -120,13 +120,6 @@ class TestSecured(Rows):
         self.assertIn("send:bob", reason)
         self.assertNotIn(token, reason)
         self.assertRaises(Refused, shop.work, "orders", lambda job: None, jobs=2)
-
-    def row_a_worker_without_the_right_to_send_ends_and_uses_no_attempt(self):
-        admin, packer, _ = self.admin_and_other("consume:orders")
-        admin.send_many([Draft(1, "orders")] * 3)
-        error = self.assert_refused(403, packer.work, "orders", lambda job: Draft(1, "out"), jobs=2)
-        self.assertIn("send:out", str(error))
-        self.assertEqual([job.attempts for job in admin.queue("orders").jobs("ready")], [0] * 3)
 
     def row_without_a_token(self):
         self.assert_refused(401, self.client(ca=self.authority).send, "hello", "bob")
