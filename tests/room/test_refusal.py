@@ -94,5 +94,4 @@ class FilteredInboxTest(RoomTest):
         self.root.ok("DELETE", "/queue/packing")
         await_that(lambda: self.report()["largest"][0]["needed_by"]["kind"] == "inbox")
         self.assertEqual(self.report()["ids"], 0)
-        self.assertIn("dsmsg inbox purge 'audit'", await_that(
-            lambda: "inbox" in (status := self.root.dsmsg("status").stdout) and status))
+        await_that(lambda: "dsmsg inbox purge 'audit'" in self.root.dsmsg("status").stdout)
