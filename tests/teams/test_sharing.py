@@ -37,7 +37,7 @@ ONLY_FOR_ADMINISTRATORS = "tokens users accessBytes hooks retentionRules"
 OF_ONE_THING = """
     attemptReasonBytes branchLevels changes copiesPerRequest endpointConcurrency filterBytes
     forgettings headerBytes groupExceptions headers history jobNameBytes jobSummaryBytes
-    listedAttempts nameBytes
+    listedAttempts nameBytes entryMessages outputMessages
     pageMessages pauses payloadBytes predecessorBytes predecessors priority progressBytes relatives
     shortNameBytes smallBufferBytes topicBytes
     readTime reasonBytes removals reportedBytes resultBytes scheduleBytes scheduleBytesPerQueue
