@@ -32,8 +32,9 @@ dsmsg_layer(queues WITHOUT_MOC
           dispatch/JobSearch.cpp dispatch/JobSearch.h dispatch/QueueFigures.cpp
           dispatch/QueueRemoval.cpp dispatch/QueueRemoval.h state/JobEnds.cpp state/PurgeTable.cpp state/PurgeTable.h
           DecidedBatch.cpp OutputParts.cpp OutputParts.h
-          Flow.h state/FlowJobs.cpp state/FlowTable.cpp state/FlowTable.h state/StagedOutputs.cpp state/StagedOutputs.h
+          Flow.h state/FlowJobs.cpp state/FlowJobs.h state/FlowTable.cpp state/FlowTable.h state/StagedOutputs.cpp state/StagedOutputs.h
           dispatch/Enrolment.cpp dispatch/Enrolment.h dispatch/FlowChanges.cpp dispatch/FlowChanges.h dispatch/FlowReports.cpp
+          dispatch/FlowReports.h
           dispatch/LargeOutputs.cpp dispatch/LargeOutputs.h dispatch/Revivals.cpp dispatch/Revivals.h
           state/FormerConsumers.cpp state/FormerConsumers.h
   DEPENDS dsmsg_base dsmsg_messaging)

@@ -258,7 +258,7 @@ Result<void> StateMachine::applyBatch(TailEntry& added, AppliedState& state, App
     queues_.formerConsumers().beginCommand(state, batch->rules.keepsOwed);
     const auto effect = applySessions(*batch, state, out);
     order_.advance(watermarkOf(entry.data), state.delivery);
-    queues_.beginFlows(batch->orders);
+    queues_.flowJobs().beginFlows(batch->orders);
     Result<void> done = addMessages(*batch, effect ? &*effect : nullptr, added, state, out);
     added.deliveries = order_.takeRuns();
     // The tail refers to the entry's bytes, which do not include wills. So wills go straight to the store.
@@ -353,7 +353,7 @@ Result<void> StateMachine::addMessages(const Batch& batch, const SessionState::E
     }
     for (const std::size_t position : successors)
         queues_.link(read->messages, out.messages, position);
-    queues_.joinFlows(read->messages, out.messages, batch.orders);
+    queues_.flowJobs().joinFlows(read->messages, out.messages, batch.orders);
     for (std::size_t position = 0; queues_.options().wasUsed() && position < messages.size(); ++position) {
         if (!read->messages[position].job.empty() && !out.messages[position].duplicate)
             accounts_.addedOptions(read->messages[position].recipient, out.messages[position].seq);

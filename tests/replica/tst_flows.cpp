@@ -394,7 +394,7 @@ private Q_SLOTS:
         QCOMPARE(lastSeq(office), Seq(2));
         QCOMPARE(summary(office), "running: 1 done");
         idle(office, 1);
-        QCOMPARE(office.state().machine().queues().neededBy(Seq(3)), "plans");
+        QCOMPARE(office.state().machine().queues().flowJobs().neededBy(Seq(3)), "plans");
         for (int part = 0; part < 20; ++part) {
             part % 2 == 0 ? office.restore() : office.anotherLeads();
             idle(office, 2);

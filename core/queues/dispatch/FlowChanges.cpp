@@ -26,7 +26,7 @@ std::optional<FlowMember> FlowChanges::nextUnsuccessful(const Flow& flow, Seq af
 {
     using enum MemberState;
     if (flow.kept == 0 && after < flow.seq &&
-        isUnsuccessful(batch_.state().memberStateIn(flow.queue, flow.seq)))
+        isUnsuccessful(batch_.state().flowJobs().memberStateIn(flow.queue, flow.seq)))
         return FlowMember{flow.seq, flow.queue};
     std::optional<FlowMember> first;
     for (const MemberState state : {Dead, Failed, Cancelled}) {
@@ -104,7 +104,8 @@ Result<Reply> FlowChanges::retry(const Flow& flow, ChangeFlow request)
 
 Result<Reply> FlowChanges::serve(ChangeFlow request)
 {
-    auto found = inspector_.findFlow(request.job, batch_.principal(), batch_.time());
+    const FlowReports reports = inspector_.flows(batch_.time());
+    auto found = reports.find(request.job, batch_.principal());
     if (!found)
         return found.error();
     if (!*found)
@@ -114,7 +115,7 @@ Result<Reply> FlowChanges::serve(ChangeFlow request)
         return Reply{When::Now, std::move(*why)};
     const bool hasNothingToCancel = flow.stop == Flow::Stop::Cancellation || flow.state() == FlowState::Done;
     if (request.applied || (request.cancels && hasNothingToCancel)) {
-        FlowReport report = inspector_.reportOn(flow, batch_.principal(), true);
+        FlowReport report = reports.reportOn(flow, batch_.principal(), true);
         report.retried = request.sweep.jobs;
         return Reply{When::Now, std::move(report)};
     }

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-//
-// Finds a flow by any of its jobs, and reports on it. That reads a bounded number of rows, and no message of
-// a flow.
+#include "core/queues/dispatch/FlowReports.h"
+
 #include <algorithm>
 
 #include "core/queues/QueueRights.h"
 #include "core/queues/dispatch/GroupLimits.h"
-#include "core/queues/dispatch/QueueInspector.h"
 
 namespace dsmsg::queues {
 
@@ -39,7 +37,7 @@ Error noSuchFlow()
             "ttl, keep_done, retention or a full room. To find a flow by its reference, list the flows"};
 }
 
-Result<std::optional<Flow>> QueueInspector::flowOfJob(Seq seq, const messaging::TokenPtr& principal)
+Result<std::optional<Flow>> FlowReports::flowOfJob(Seq seq, const messaging::TokenPtr& principal) const
 {
     const FlowTable& flows = queues_.flows();
     if (auto flow = flows.find(flows.flowOf(seq))) {
@@ -72,14 +70,12 @@ Result<std::optional<Flow>> QueueInspector::flowOfJob(Seq seq, const messaging::
                message.receiveTs,
                options.failFast};
     alone.counts.push_back({queue, options.name});
-    alone.counts.back().of(queues_.memberStateIn(queue, seq)) = 1;
+    alone.counts.back().of(queues_.flowJobs().memberStateIn(queue, seq)) = 1;
     return std::optional(std::move(alone));
 }
 
-Result<std::optional<Flow>> QueueInspector::findFlow(const JobName& job, const messaging::TokenPtr& principal,
-                                                     const QueueTime& time)
+Result<std::optional<Flow>> FlowReports::find(const JobName& job, const messaging::TokenPtr& principal) const
 {
-    time_ = time;
     const auto named = job.seq
                            ? Result<std::optional<Seq>>(job.seq)
                            : machine_.findId(messaging::hashMessageId(job.msgId, job.idSpace.value_or("")));
@@ -89,7 +85,7 @@ Result<std::optional<Flow>> QueueInspector::findFlow(const JobName& job, const m
     return *named ? flowOfJob(**named, principal) : std::optional<Flow>();
 }
 
-std::string QueueInspector::whyWaiting(const FlowMember& member, const Job& record) const
+std::string FlowReports::whyWaiting(const FlowMember& member, const Job& record) const
 {
     constexpr std::chrono::seconds idleMax(5);
     const QueueHead* head = queues_.ledger().find(member.queue);
@@ -109,10 +105,12 @@ std::string QueueInspector::whyWaiting(const FlowMember& member, const Job& reco
         if (!limit.name.empty())
             return "its group is at a limit: " + std::string(limit.name);
     }
-    return idle(queue) >= idleMax ? "no worker asks for its queue" : "it waits for a worker";
+    const bool isIdle =
+        queue.count(JobStatus::Leased) == 0 && attendance_.idle(queue.name, time_.now) >= idleMax;
+    return isIdle ? "no worker asks for its queue" : "it waits for a worker";
 }
 
-Holdup QueueInspector::holdupOf(FlowMember member) const
+Holdup FlowReports::holdupOf(FlowMember member) const
 {
     const QueueHead* head = queues_.ledger().find(member.queue);
     const Job record =
@@ -135,7 +133,7 @@ Holdup QueueInspector::holdupOf(FlowMember member) const
         member.state, std::move(reason)};
 }
 
-FlowReport QueueInspector::reportOn(Flow flow, const messaging::TokenPtr& principal, bool hasHoldups) const
+FlowReport FlowReports::reportOn(Flow flow, const messaging::TokenPtr& principal, bool hasHoldups) const
 {
     using enum MemberState;
     FlowReport report{{}, flow.state()};
@@ -162,29 +160,18 @@ FlowReport QueueInspector::reportOn(Flow flow, const messaging::TokenPtr& princi
     return report;
 }
 
-Result<QueueInspector::Shown<ShowFlow>> QueueInspector::answer(const ShowFlow& request)
-{
-    auto found = findFlow(request.job, request.principal, time_);
-    if (!found)
-        return found.error();
-    if (!*found)
-        return Shown<ShowFlow>{noSuchFlow()};
-    return Shown<ShowFlow>{reportOn(std::move(**found), request.principal, true)};
-}
-
-/// A page may be short, or empty, when its search has used up the budget.
-Result<QueueInspector::Shown<ShowFlows>> QueueInspector::answer(const ShowFlows& request)
+FlowPage FlowReports::list(const ShowFlows& request, std::size_t budget) const
 {
     const FlowTable& flows = queues_.flows();
     const bool isUnfinished = request.isUnfinished || (request.state && *request.state <= FlowState::Failed);
     FlowPage page;
     for (Seq after = request.after; const Seq seq = flows.flowBefore(after, isUnfinished); after = seq) {
-        if (page.flows.size() == request.limit || budget_ == 0) {
+        if (page.flows.size() == request.limit || budget == 0) {
             page.next = after;
             break;
         }
         Flow flow = flows.find(seq).value_or(Flow());
-        budget_ -= std::min(budget_, flow.counts.size());
+        budget -= std::min(budget, flow.counts.size());
         if (!mayFollowJobs(queues_, flow.queue, request.principal) ||
             (!request.ref.empty() && flow.ref != request.ref) ||
             (!request.group.empty() && flow.group != request.group))
@@ -193,7 +180,7 @@ Result<QueueInspector::Shown<ShowFlows>> QueueInspector::answer(const ShowFlows&
         if (report.state == request.state.value_or(report.state))
             page.flows.push_back(std::move(report));
     }
-    return Shown<ShowFlows>{std::move(page)};
+    return page;
 }
 
 } // namespace dsmsg::queues

@@ -274,4 +274,19 @@ Result<QueueInspector::Shown<ShowSchedules>> QueueInspector::answer(const ShowSc
     return Shown<ShowSchedules>{std::move(all)};
 }
 
+Result<QueueInspector::Shown<ShowFlow>> QueueInspector::answer(const ShowFlow& request) const
+{
+    auto found = flows(time_).find(request.job, request.principal);
+    if (!found)
+        return found.error();
+    if (!*found)
+        return Shown<ShowFlow>{noSuchFlow()};
+    return Shown<ShowFlow>{flows(time_).reportOn(std::move(**found), request.principal, true)};
+}
+
+Result<QueueInspector::Shown<ShowFlows>> QueueInspector::answer(const ShowFlows& request) const
+{
+    return Shown<ShowFlows>{flows(time_).list(request, budget_)};
+}
+
 } // namespace dsmsg::queues

@@ -6,6 +6,7 @@
 
 #include "core/queues/QueueQueries.h"
 #include "core/queues/dispatch/Attendance.h"
+#include "core/queues/dispatch/FlowReports.h"
 #include "core/queues/dispatch/RunningLeases.h"
 #include "core/queues/dispatch/StateView.h"
 #include "core/queues/state/QueueState.h"
@@ -53,22 +54,12 @@ public:
         return shown;
     }
 
-    // --- FlowReports.cpp ---
-
-    /// None: there is no such job, or the principal may not follow it. For a job in no flow, Flow::kept is 0.
-    Result<std::optional<Flow>> findFlow(const JobName& job, const messaging::TokenPtr& principal,
-                                         const QueueTime& time);
-    FlowReport reportOn(Flow flow, const messaging::TokenPtr& principal, bool hasHoldups) const;
+    /// `time` outlives the result.
+    FlowReports flows(const QueueTime& time) const { return {machine_, queues_, reader_, attendance_, time}; }
 
 private:
-    Result<Shown<ShowFlow>> answer(const ShowFlow& request);
-    Result<Shown<ShowFlows>> answer(const ShowFlows& request);
-    Result<std::optional<Flow>> flowOfJob(Seq seq, const messaging::TokenPtr& principal);
-    Holdup holdupOf(FlowMember member) const;
-    std::string whyWaiting(const FlowMember& member, const Job& record) const;
-
-    // --- QueueInspector.cpp ---
-
+    Result<Shown<ShowFlow>> answer(const ShowFlow& request) const;
+    Result<Shown<ShowFlows>> answer(const ShowFlows& request) const;
     Result<Shown<ShowQueues>> answer(const ShowQueues& request);
     Result<Shown<ShowJob>> answer(const ShowJob& request);
     Result<Shown<ShowJobs>> answer(const ShowJobs& request);
@@ -148,6 +139,5 @@ Result<QueueInspector::Shown<Request>> QueueInspector::withQueue(const std::stri
 
 /// The error of a request that needs jobs which the index has not reached yet.
 Error stillReading();
-Error noSuchFlow();
 
 } // namespace dsmsg::queues

@@ -40,7 +40,7 @@ void QueueState::reindex(const Successor& job)
                             [&](const QueueHead& head) { index_.change(track(head.name), job); });
     if (TrackedQueue* queue = trackedByName(job.recipient))
         index_.change(*queue, job);
-    followInFlows(job);
+    flowJobs_.follow(job);
 }
 
 void QueueState::followInGraph(const JobChange& operation)

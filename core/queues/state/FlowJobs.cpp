@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-//
-// The jobs of flows: what the ledger and the JobGraph say of them is brought into the FlowTable, and the jobs
-// of a stopped flow are cancelled. That happens when an entry is applied, so it goes on through an election.
-#include <algorithm>
+#include "core/queues/state/FlowJobs.h"
 
-#include "core/queues/state/QueueState.h"
+#include <algorithm>
 
 namespace dsmsg::queues {
 
@@ -33,7 +30,7 @@ std::string reasonOf(Flow::Stop stop)
     return stop == Flow::Stop::Cancellation ? "its flow was cancelled" : "its flow has failed fast";
 }
 
-MemberState QueueState::memberStateIn(const std::string& queue, Seq seq) const
+MemberState FlowJobs::memberStateIn(const std::string& queue, Seq seq) const
 {
     const QueueHead* head = ledger_.find(queue);
     if (const auto record = head != nullptr ? ledger_.job(*head, seq) : std::nullopt)
@@ -45,7 +42,7 @@ MemberState QueueState::memberStateIn(const std::string& queue, Seq seq) const
     return state == LinkState::Done ? MemberState::Done : MemberState::Cancelled;
 }
 
-void QueueState::addMember(FlowMember member, std::string_view group)
+void FlowJobs::addMember(FlowMember member, std::string_view group)
 {
     const JobOptions options = options_.find(member.seq).value_or(JobOptions());
     if (member.flow == member.seq)
@@ -55,14 +52,14 @@ void QueueState::addMember(FlowMember member, std::string_view group)
 }
 
 /// A message counts in one queue. So the jobs that it returns in another queue are a flow of their own.
-Seq QueueState::flowOf(const FlowChange& change) const
+Seq FlowJobs::flowOf(const FlowChange& change) const
 {
     const auto member = flows_.member(change.job);
     return member && !change.queue.empty() && member->queue != change.queue ? Seq()
                                                                             : flows_.flowOf(change.job);
 }
 
-void QueueState::beginFlows(std::span<const messaging::Order> operations)
+void FlowJobs::beginFlows(std::span<const messaging::Order> operations)
 {
     for (const messaging::Order& operation : operations) {
         const auto* change = std::get_if<FlowChange>(&operation);
@@ -72,9 +69,9 @@ void QueueState::beginFlows(std::span<const messaging::Order> operations)
     }
 }
 
-void QueueState::joinFlows(std::span<const messaging::MessageView> messages,
-                           std::span<const messaging::AppliedMessage> outcomes,
-                           std::span<const messaging::Order> operations)
+void FlowJobs::joinFlows(std::span<const messaging::MessageView> messages,
+                         std::span<const messaging::AppliedMessage> outcomes,
+                         std::span<const messaging::Order> operations)
 {
     for (const messaging::Order& operation : operations) {
         if (const auto* step = std::get_if<OutputStep>(&operation);
@@ -102,8 +99,8 @@ void QueueState::joinFlows(std::span<const messaging::MessageView> messages,
 }
 
 /// A job that yields leaves no id, and a later part of its output may wait for it.
-void QueueState::noteHolders(const OutputStep& step, std::span<const messaging::MessageView> messages,
-                             std::span<const messaging::AppliedMessage> outcomes)
+void FlowJobs::noteHolders(const OutputStep& step, std::span<const messaging::MessageView> messages,
+                           std::span<const messaging::AppliedMessage> outcomes)
 {
     const StagedOutput* output = outputs_.find(step.queue, step.job);
     for (std::size_t i = 0; output != nullptr && i < messages.size(); ++i) {
@@ -113,7 +110,7 @@ void QueueState::noteHolders(const OutputStep& step, std::span<const messaging::
     }
 }
 
-Seq QueueState::flowJoinedBy(std::size_t position, std::span<const messaging::Order> operations) const
+Seq FlowJobs::flowJoinedBy(std::size_t position, std::span<const messaging::Order> operations) const
 {
     for (const messaging::Order& operation : operations) {
         if (const auto* change = std::get_if<FlowChange>(&operation);
@@ -123,7 +120,7 @@ Seq QueueState::flowJoinedBy(std::size_t position, std::span<const messaging::Or
     return {};
 }
 
-Seq QueueState::flowThatKeepsName(Seq seq) const
+Seq FlowJobs::flowThatKeepsName(Seq seq) const
 {
     const auto member = flows_.member(seq);
     if (!member || !options_.find(seq).value_or(JobOptions()).isUniqueForFlow())
@@ -131,21 +128,20 @@ Seq QueueState::flowThatKeepsName(Seq seq) const
     return flows_.find(member->flow).value_or(Flow()).state() <= FlowState::Stopping ? member->flow : Seq();
 }
 
-void QueueState::carryOut(const FlowChange& operation)
+void FlowJobs::carryOut(const FlowChange& operation)
 {
     if (const Seq flow = operation.cancels ? flowOf(operation) : Seq())
         flows_.cancel(flow);
 }
 
-void QueueState::carryOut(const OutputStep& operation)
+void FlowJobs::carryOut(const OutputStep& operation, UnixTime stamp)
 {
     using enum OutputStep::Kind;
-    hasFlowFields_ = true;
     if (operation.kind == Add || operation.kind == Commit) {
         const Seq flow = operation.kind == Commit ? flows_.flowOf(operation.job) : Seq();
         if (flow)
             flows_.countOutput(flow, true);
-        return outputs_.add(operation, flow, stamp_);
+        return outputs_.add(operation, flow, stamp);
     }
     const StagedOutput* found = outputs_.find(operation.queue, operation.job);
     if (found == nullptr || (operation.kind == Expire) == bool(found->flow))
@@ -157,13 +153,13 @@ void QueueState::carryOut(const OutputStep& operation)
         flows_.countOutput(output.flow, false);
 }
 
-void QueueState::followInFlows(const JobChange& operation)
+void FlowJobs::follow(const JobChange& operation)
 {
     if (operation.anew)
         flows_.purged(operation.queue, operation.through);
     // The ledger skips a job that has ended since the leader decided, so its record counts, not the change.
     const QueueHead& head = *ledger_.find(operation.queue);
-    const auto follow = [&](Seq seq, std::optional<MemberState> withoutRecord) {
+    const auto followOne = [&](Seq seq, std::optional<MemberState> withoutRecord) {
         auto member = flows_.member(operation.queue, seq);
         if (!member)
             return;
@@ -174,22 +170,22 @@ void QueueState::followInFlows(const JobChange& operation)
         flows_.set(std::move(*member), state);
     };
     for (const Seq seq : operation.settled)
-        follow(seq, MemberState::Done);
+        followOne(seq, MemberState::Done);
     for (const Seq seq : operation.dropped)
-        follow(seq, MemberState::Cancelled);
+        followOne(seq, MemberState::Cancelled);
     for (const Job& job : operation.jobs)
-        follow(job.seq, std::nullopt);
+        followOne(job.seq, std::nullopt);
 }
 
-void QueueState::followInFlows(const Successor& job)
+void FlowJobs::follow(const Successor& job)
 {
     if (auto member = flows_.member(job.seq); member && member->state < MemberState::Leased)
         flows_.set(std::move(*member), memberStateOf(job));
 }
 
-void QueueState::stepThroughFlows(std::vector<JobChange>& cancelled)
+std::vector<JobChange> FlowJobs::step(std::size_t most, std::size_t queueRoom, UnixTime stamp)
 {
-    std::size_t left = limits_.flowSteps;
+    std::size_t left = most;
     for (; left > 0; --left) {
         auto member = flows_.takePurged();
         if (!member)
@@ -207,7 +203,7 @@ void QueueState::stepThroughFlows(std::vector<JobChange>& cancelled)
             reason = reasonOf(flows_.find(flow).value_or(Flow()).stop);
         const QueueHead* head = ledger_.find(member.queue);
         // A record creates the queue. Without room for one, the first take cancels the job.
-        if (head == nullptr && ledger_.all().size() + byQueue.size() >= ownerlessRoom_ &&
+        if (head == nullptr && ledger_.all().size() + byQueue.size() >= queueRoom &&
             !byQueue.contains(member.queue)) {
             flows_.set(std::move(member), MemberState::Cancelled);
             continue;
@@ -216,24 +212,17 @@ void QueueState::stepThroughFlows(std::vector<JobChange>& cancelled)
         byQueue[member.queue].push_back({.seq = member.seq,
                                          .state = JobState::Cancelled,
                                          .attempts = before.attempts,
-                                         .at = stamp_,
+                                         .at = stamp,
                                          .note = reason});
     }
+    std::vector<JobChange> changes;
+    changes.reserve(byQueue.size());
     for (auto& [queue, jobs] : byQueue)
-        carryOut(cancelled.emplace_back(JobChange{queue, {}, false, {}, std::move(jobs), {}}));
+        changes.push_back({queue, {}, false, {}, std::move(jobs), {}});
+    return changes;
 }
 
-void QueueState::endCommand(messaging::AppliedEntry& entry)
-{
-    if (flows_.hasNews())
-        stepThroughFlows(entry.jobs);
-    if (graph_.wasUsed())
-        tellSuccessors(entry.jobs);
-    if (flows_.wasUsed())
-        entry.endedFlows = flows_.write();
-}
-
-std::string QueueState::neededBy(Seq seq) const
+std::string FlowJobs::neededBy(Seq seq) const
 {
     if (flowThatKeepsName(seq))
         return flows_.member(seq).value_or(FlowMember()).queue;

@@ -197,7 +197,7 @@ bool QueueState::carryOut(const JobChange& operation)
     if (graph_.wasUsed())
         followInGraph(operation);
     if (flows_.wasUsed())
-        followInFlows(operation);
+        flowJobs_.follow(operation);
     return true;
 }
 
@@ -212,6 +212,24 @@ bool QueueState::carryOut(const SetSchedule& operation)
     }
     schedules_.set(operation);
     return true;
+}
+
+void QueueState::carryOut(const OutputStep& operation)
+{
+    hasFlowFields_ = true;
+    flowJobs_.carryOut(operation, stamp_);
+}
+
+void QueueState::endCommand(messaging::AppliedEntry& entry)
+{
+    if (flows_.hasNews()) {
+        for (JobChange& change : flowJobs_.step(limits_.flowSteps, ownerlessRoom_, stamp_))
+            carryOut(entry.jobs.emplace_back(std::move(change)));
+    }
+    if (graph_.wasUsed())
+        tellSuccessors(entry.jobs);
+    if (flows_.wasUsed())
+        entry.endedFlows = flows_.write();
 }
 
 Result<void> QueueState::write()

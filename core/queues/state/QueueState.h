@@ -9,7 +9,7 @@
 
 #include "core/messaging/AppliedEntry.h"
 #include "core/messaging/Command.h"
-#include "core/queues/state/FlowTable.h"
+#include "core/queues/state/FlowJobs.h"
 #include "core/queues/state/FormerConsumers.h"
 #include "core/queues/state/GroupTable.h"
 #include "core/queues/state/JobGraph.h"
@@ -19,7 +19,6 @@
 #include "core/queues/state/OwnerLedger.h"
 #include "core/queues/state/QueueLimits.h"
 #include "core/queues/state/ScheduleTable.h"
-#include "core/queues/state/StagedOutputs.h"
 
 namespace dsmsg::queues {
 
@@ -51,6 +50,8 @@ public:
     const JobGraph& graph() const { return graph_; }
     const FlowTable& flows() const { return flows_; }
     const StagedOutputs& outputs() const { return outputs_; }
+    FlowJobs& flowJobs() { return flowJobs_; }
+    const FlowJobs& flowJobs() const { return flowJobs_; }
     const GroupTable& groups() const { return groups_; }
     FormerConsumers& formerConsumers() { return former_; }
     const FormerConsumers& formerConsumers() const { return former_; }
@@ -84,11 +85,6 @@ public:
                  Seq after = {}) const;
     /// The record of a job that has ended, if a later job has replaced it; else none.
     std::optional<Job> asReplaced(const Job& job, UnixTime now) const;
-    /// The state of a kept message as a job of the queue, by the ledger and the graph.
-    MemberState memberStateIn(const std::string& queue, Seq seq) const;
-    /// A queue that needs this message: for a successor, for one that a large output of its flow may have, or
-    /// for the unique name of its flow. Empty: there is none.
-    std::string neededBy(Seq seq) const;
     /// Whether endCommand() has work, which any entry lets it do.
     bool hasNews() const { return graph_.hasNews() || flows_.hasNews(); }
 
@@ -98,8 +94,6 @@ public:
     /// `position` and `operations` are those in the command that carries the message.
     Seq holderOfName(const messaging::MessageView& message, std::size_t position,
                      std::span<const messaging::Order> operations);
-    /// Begins the flows that begin with earlier jobs, before the messages of the command are added.
-    void beginFlows(std::span<const messaging::Order> operations);
     void added(const messaging::MessageView& message, Seq seq);
     /// Stores a message's job options, after added(). Appends the cancellations that its unique name causes.
     /// True: the job has predecessors, and needs link().
@@ -111,13 +105,9 @@ public:
     /// Makes the job at `position` wait for its predecessors, after all messages of its command are added.
     void link(std::span<const messaging::MessageView> messages,
               std::span<const messaging::AppliedMessage> outcomes, std::size_t position);
-    /// Adds the messages of a command to their flows, after link().
-    void joinFlows(std::span<const messaging::MessageView> messages,
-                   std::span<const messaging::AppliedMessage> outcomes,
-                   std::span<const messaging::Order> operations);
     /// Does a bounded part of the work on successors and stopped flows, and reports it in `entry`.
     void endCommand(messaging::AppliedEntry& entry);
-    void carryOut(const FlowChange& operation);
+    void carryOut(const FlowChange& operation) { flowJobs_.carryOut(operation); }
     void carryOut(const OutputStep& operation);
     void removed(const messaging::RemovedMessage& message);
     /// These three return false if the limit of queues is reached.
@@ -174,22 +164,6 @@ private:
     /// Tells some successors of their predecessors, and appends the jobs that this cancels.
     void tellSuccessors(std::vector<JobChange>& cancelled);
 
-    // --- FlowJobs.cpp ---
-
-    /// A member whose flow is its own seq begins that flow.
-    void addMember(FlowMember member, std::string_view group);
-    /// 0: a flow begins with its first member.
-    Seq flowOf(const FlowChange& change) const;
-    /// The flow that the message at that position of a command joins; 0: none, or a new one.
-    Seq flowJoinedBy(std::size_t position, std::span<const messaging::Order> operations) const;
-    /// The job's flow, if the job's unique name holds for it, and it has not ended; else 0.
-    Seq flowThatKeepsName(Seq seq) const;
-    void noteHolders(const OutputStep& step, std::span<const messaging::MessageView> messages,
-                     std::span<const messaging::AppliedMessage> outcomes);
-    void followInFlows(const JobChange& operation);
-    void followInFlows(const Successor& job);
-    void stepThroughFlows(std::vector<JobChange>& cancelled);
-
     void reopen(QueueHead& head, const messaging::Reopening& job);
     /// What the index tracks for the messages to this name; null: nothing.
     TrackedQueue* trackedByName(std::string_view recipient);
@@ -209,6 +183,7 @@ private:
     JobGraph graph_{replicated_, ledger_};
     FlowTable flows_{replicated_};
     StagedOutputs outputs_{replicated_};
+    FlowJobs flowJobs_{flows_, outputs_, options_, ledger_, graph_};
     GroupTable groups_{replicated_};
     ScheduleTable schedules_{replicated_};
     OwnerLedger owners_{replicated_, limits_.shared};
@@ -232,9 +207,6 @@ private:
     bool hasMark20_ = false;
     bool hasFlowFields_ = false;
 };
-
-/// The reason of the jobs that a stopped flow cancels.
-std::string reasonOf(Flow::Stop stop);
 
 /// The IndexedJob::expires of a message that is cancelled instead of handed out: see messaging::Token::reach.
 inline constexpr UnixTime notForWorkers{Duration(1)};

@@ -55,7 +55,7 @@ QueueState::Namesakes QueueState::namesakesOf(const messaging::MessageView& mess
     for (auto named = options_.next(name); named && found.jobs.size() < namesakesMax;
          named = options_.next(name, named->seq)) {
         if (named->seq > removed && std::ranges::any_of(found.queues, [&](const QueueHead* queue) {
-                return liveJob(queue, named->seq).has_value() || flowThatKeepsName(named->seq);
+                return liveJob(queue, named->seq).has_value() || flowJobs_.flowThatKeepsName(named->seq);
             }))
             found.jobs.push_back(*named);
         else
@@ -71,7 +71,8 @@ Seq QueueState::holderIn(const QueueHead* queue, const Namesakes& namesakes, std
                          std::span<const messaging::Order> operations) const
 {
     for (const auto& [seq, expires] : namesakes.jobs) {
-        if (const Seq flow = flowThatKeepsName(seq); flow && flow != flowJoinedBy(position, operations))
+        if (const Seq flow = flowJobs_.flowThatKeepsName(seq);
+            flow && flow != flowJobs_.flowJoinedBy(position, operations))
             return seq;
         const auto job = liveJob(queue, seq);
         if (job &&
@@ -89,7 +90,7 @@ Seq QueueState::holderOf(const JobOptionTable::Name& name, const std::string& qu
     for (std::size_t left = namesakesMax; named && left > 0;
          --left, named = options_.next(name, named->seq)) {
         const auto job = liveJob(ledger_.find(queue), named->seq);
-        if (flowThatKeepsName(named->seq) ||
+        if (flowJobs_.flowThatKeepsName(named->seq) ||
             (job &&
              (job->state == JobState::Leased ? !job->stopping : std::max(now, job->at) < named->expires)))
             return named->seq;

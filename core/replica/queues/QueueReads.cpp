@@ -12,7 +12,7 @@ queues::QueueTime queueTime(const Engine& engine, const Leadership& leadership)
             false,
             leadership.certainNow(),
             isMetBy(messaging::needOfOwners, engine.core().configuration()),
-            allKnow(Release::V2_0, engine)};
+            isMetBy(queues::ChangeFlow::need(), engine.core().configuration())};
 }
 
 /// If too many requests wait already, this one is answered at once, as if its time were over.

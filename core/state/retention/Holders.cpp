@@ -118,7 +118,7 @@ Hold Holders::of(Seq seq, const std::string& recipient)
 
 Hold Holders::successorOf(Seq seq) const
 {
-    std::string queue = machine_.queues().neededBy(seq);
+    std::string queue = machine_.queues().flowJobs().neededBy(seq);
     return queue.empty() ? Hold() : Hold{{Holder::Kind::Queue, std::move(queue)}};
 }
 
