@@ -13,7 +13,8 @@ _TIMES = {
     "applied_offset", "magnitude", "confidence_interval", "lower_bound", "upper_bound", "expires",
     "expires_in", "since", "died", "oldest_age", "oldest", "newest", "created", "reported",
     "remaining_s", "original_timestamp", "due", "overlap_ends", "idle", "last_stored",
-    "began", "ended", "changed", "last_attempt", "last_success", "revoked", "last_asked", "now", "mean",
+    "changed",
+    "began", "ended", "last_attempt", "last_success", "revoked", "last_asked", "now", "mean",
     "p50", "p95", "until",
 }
 # Timers add entries to the log, so positions in it are treated like ids.

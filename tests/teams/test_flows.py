@@ -93,5 +93,6 @@ class FlowsTest(TeamsTest):
         self.assertIn("3 jobs run again", root.dsmsg("flow", "retry", "e", code=0).stdout)
         root.dsmsg("send", "--to", "e.rows", "--flow", "e", "more", code=0)
         self.assertIn("4 unfinished jobs", root.dsmsg("flow", "cancel", "e", code=2).stderr)
-        self.assertRegex(root.dsmsg("flow", "cancel", "e", "--yes", code=0).stdout, "state +cancelled")
+        cancelled = root.dsmsg("flow", "cancel", "e", "--yes", code=0)
+        self.assertRegex(cancelled.stdout, "state +cancelled")
         self.assertIn("final", root.dsmsg("flow", "retry", "e", code=1).stderr)
