@@ -44,8 +44,6 @@ def forms_of(schema):
 
 def wrong_values(field):
     if field.place == "query":
-        if "enum" in field.schema:
-            return ("none-of-them",)
         return WRONG_IN_QUERY.get(field.schema.get("type"), ())
     if "anyOf" in field.schema:
         return (True,) if all(form.get("type") not in (None, "boolean")
@@ -132,6 +130,12 @@ class Slips(unittest.TestCase):
                 word = re.sub("(ie)?s$", "", field.word) if is_element else field.word
                 self.expect_refusal(sample, word, (field, value))
         self.assert_all_refused(400)
+
+    def test_a_word_outside_the_choices_is_refused(self):
+        for sample, field in self.named_fields():
+            if any("enum" in form for form in forms_of(field.schema)):
+                self.expect_refusal(sample, field.word, (field, "none-of-them"))
+        self.assert_all_refused(50)
 
     def test_a_second_value_is_refused(self):
         ask = self.run_.cluster.ask

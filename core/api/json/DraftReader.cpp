@@ -287,9 +287,6 @@ std::optional<Refusal> readJobOptions(std::string_view object, const HttpLimits&
         return Refusal{400, R"(job: unique must be a name, such as "sync-anna", and replace needs unique)"};
     if (options.backoff.empty() && given.gives(options.backoff))
         options.backoff = {Duration::zero()}; // as for a queue, an empty list means no pause
-    if (const std::string& policy = options.afterFailure;
-        given.gives(policy) && policy != "hold" && policy != "cancel" && policy != "run")
-        return Refusal{400, R"(job: after_failure must be "hold", "cancel" or "run")"};
     if (options.after.empty())
         options.afterFailure.clear();
     if (options != messaging::JobOptions())

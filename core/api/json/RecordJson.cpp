@@ -35,16 +35,30 @@ struct FieldReader
             return std::nullopt;
         return mustBe(form.expected);
     }
+    /// `word` must be among the field's choices, if it has any.
+    std::optional<Refusal> checkChoice(std::string_view word) const
+    {
+        const std::vector<std::string_view> words = choicesOf(field.form);
+        if (words.empty() || std::ranges::find(words, word) != words.end())
+            return std::nullopt;
+        std::string listed;
+        for (const std::string_view choice : words) {
+            if (!listed.empty())
+                listed += choice == words.back() ? " or " : ", ";
+            listed += '"' + std::string(choice) + '"';
+        }
+        return mustBe(listed);
+    }
 
     std::optional<Refusal> read(const JsonValue& json, bool& value) const
     {
-        const std::vector<std::string_view> words = choicesOf(field.form);
-        const std::string no = words.empty() ? "false" : '"' + std::string(words.front()) + '"';
-        const std::string yes = words.empty() ? "true" : '"' + std::string(words.back()) + '"';
-        value = json.raw == yes;
-        if (value || json.raw == no)
-            return std::nullopt;
-        return mustBe(words.empty() ? "true or false" : no + " or " + yes);
+        if (field.form.choices.empty()) {
+            value = json.raw == "true";
+            return json.kind == JsonKind::Boolean ? std::nullopt : std::optional(mustBe("true or false"));
+        }
+        const auto word = json.kind == JsonKind::String ? decodeString(json.raw) : std::nullopt;
+        value = word == choicesOf(field.form).back();
+        return checkChoice(word.value_or(""));
     }
     template <std::unsigned_integral Number>
     std::optional<Refusal> read(const JsonValue& json, Number& value) const
@@ -62,8 +76,10 @@ struct FieldReader
     }
     std::optional<Refusal> read(const JsonValue& json, std::string& value) const
     {
-        return readText(field.name, json, field.form.most != 0 ? field.form.most : limits.nameBytesMax,
-                        value);
+        const std::size_t bytesMax = field.form.most != 0 ? field.form.most : limits.nameBytesMax;
+        if (auto refusal = readText(field.name, json, bytesMax, value))
+            return refusal;
+        return checkChoice(value);
     }
     std::optional<Refusal> read(const JsonValue& json, std::optional<messaging::TopicFilter>& value) const
     {
