@@ -211,6 +211,9 @@ def graphs(s: Session) -> None:
 def flows(s: Session) -> None:
     options = {"ref": "r", "unique": "u", "unique_for": "flow", "fail_fast": True}
     s.ask("POST /send", {"recipient": "plans", "msg_id": "plan", "key": "k", "job": options})
+    for line, body in (("POST /send", again := {"recipient": "plans", "job": options}),
+                       ("POST /send/batch", {"messages": [again]})):
+        s.ask(line, body, headers={"Prefer": "return=minimal"})
     lease = s.ask("POST /queue/plans/take", {"wait": 10})["messages"][0]["lease"]
     s.ask("POST /queue/plans/settle", {"results": [{"lease": lease, "do": "stopping"}]})
     done = {"results": [{"lease": lease, "do": "done", "sends": 2}]}

@@ -41,7 +41,7 @@ Correction = {applied_offset magnitude: num, method: CorrectionMethod, accuracy:
     client_clock: 'verified'|'unverified'}
 AlreadyOpen = {already_open?: bool "nothing was stored, because a job with this unique name is open; seq is that job"}
 Accepted = {...Ok, seq: int, committed: bool, duplicate: bool "the msg_id was stored before, or a job of its unique name is open",
-    msg_id~: text, corrected_ts~: num, receipt~: Receipt,
+    msg_id?: text "absent only after Prefer: return=minimal, unless already_open", corrected_ts~: num, receipt~: Receipt,
     expired?: bool "the first message with this msg_id has been removed",
     content_differs?: bool "with keep_first: the first message with this msg_id has other content", ...AlreadyOpen}
 Sent = {...Accepted, original_ts~: num, correction~: Correction, leader_url?: text}
