@@ -109,6 +109,7 @@ struct Flow
             return FlowState::Failed;
         return moves || count(Awaiting) > 0 ? FlowState::Running : FlowState::Done;
     }
+    bool hasEnded() const { return state() > FlowState::Stopping; }
 };
 
 } // namespace dsmsg::queues

@@ -296,6 +296,45 @@ private Q_SLOTS:
         QCOMPARE(office.sendJob(unique, "plans"), 0U);
     }
 
+    void theNameOfAnyJobKeepsTwoFlowsApart_data()
+    {
+        QTest::addColumn<bool>("isOnFirst");
+        QTest::newRow("the first job") << true;
+        QTest::newRow("a later job") << false;
+    }
+
+    void theNameOfAnyJobKeepsTwoFlowsApart()
+    {
+        QFETCH(const bool, isOnFirst);
+        Office office;
+        const JobOptions unique{.unique = "acme", .uniqueFor = "flow"};
+        const auto sendGraph = [&](const std::string& id) {
+            Drafts graph{job("plans", id + "-plan", unique), job("rows", id, {.name = "row"})};
+            if (!isOnFirst)
+                std::ranges::reverse(graph);
+            return !send(office, graph).sent.at(0).yielded;
+        };
+        const auto isRefused = [&](const std::string& id) {
+            return refusal(office, retry(id)).contains("unique name now belongs to seq");
+        };
+        QVERIFY(sendGraph("old"));
+        end(office, "plans");
+        end(office, "rows", SettleAction::Dead);
+        QVERIFY(sendGraph("new"));
+        QVERIFY(isRefused("old"));
+
+        end(office, "plans");
+        end(office, "rows", SettleAction::Dead);
+        QCOMPARE(office.ask<FlowReport>(retry("old")).value().retried, 1U);
+        QVERIFY(isRefused("new"));
+        QVERIFY(!sendGraph("third"));
+
+        end(office, "rows", SettleAction::Dead);
+        QVERIFY(office.ask<JobCount>(ReviveJobs{"rows", {}}));
+        QCOMPARE(summary(office, "old"), "running: 1 waiting, 1 done");
+        QCOMPARE(summary(office, "new"), "failed: 1 dead, 1 done");
+    }
+
     void aSuccessorWaitsForARerunAlsoBeforeItIsTold()
     {
         QueueLimits limits;

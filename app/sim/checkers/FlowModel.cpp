@@ -62,10 +62,10 @@ void FlowModel::add(Seq flow, Seq job, MemberState state, bool failsFast, LogInd
     changed.failsFast = changed.failsFast || failsFast;
 }
 
-bool FlowModel::follow(Seq job, MemberState state, LogIndex index)
+void FlowModel::follow(Seq job, MemberState state, LogIndex index)
 {
     if (!flowOf(job))
-        return false;
+        return;
     ModelFlow& flow = edit(flowOf(job), index);
     const bool hadEnded = std::exchange(flow.jobs[job], state) > MemberState::Leased;
     const bool fails =
@@ -74,7 +74,6 @@ bool FlowModel::follow(Seq job, MemberState state, LogIndex index)
         flow.stop = Stop::None;
     else if (!hadEnded && fails && flow.failsFast && !flow.isStopped())
         flow.stop = Stop::Failure;
-    return hadEnded && state <= MemberState::Leased;
 }
 
 void FlowModel::remove(Seq job, LogIndex index)

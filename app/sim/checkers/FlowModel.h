@@ -38,8 +38,8 @@ public:
 
     ModelFlow& edit(Seq flow, LogIndex index);
     void add(Seq flow, Seq job, queues::MemberState state, bool failsFast, LogIndex index);
-    /// Ignores a job that is in no flow. True: the job had ended, and runs again.
-    bool follow(Seq job, queues::MemberState state, LogIndex index);
+    /// Ignores a job that is in no flow.
+    void follow(Seq job, queues::MemberState state, LogIndex index);
     void remove(Seq job, LogIndex index);
 
 private:

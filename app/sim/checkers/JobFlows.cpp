@@ -116,7 +116,7 @@ void JobFlows::onLedger(const ClusterView&, const NodeView& node, const LedgerVi
                      queues::memberStateNames.at(number), " in the flow of seq ", first, " after entry ",
                      index, "; the model has ", expected.count(state));
         }
-        if (flow.stop != expected.stop || (flow.state() > queues::FlowState::Stopping) != expected.hasEnded())
+        if (flow.stop != expected.stop || flow.hasEnded() != expected.hasEnded())
             fail(nameOfSlot(node.slot), " has another state of the flow of seq ", first, " after entry ",
                  index);
     }

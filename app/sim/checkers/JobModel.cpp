@@ -408,6 +408,7 @@ void JobModel::applyOrders(const messaging::Batch& batch, LogIndex index)
     }
     stopFlows(index);
     tellSuccessors(batch.stamp, index);
+    retakeNames(index);
 }
 
 } // namespace dsmsg::sim

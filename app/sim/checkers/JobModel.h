@@ -155,6 +155,8 @@ private:
     Seq flowThatKeepsName(Seq seq, LogIndex index) const;
     void addToFlow(Seq flow, Seq seq, LogIndex index);
     void followInFlow(Seq seq, LogIndex index);
+    /// The flows that this entry lets go on have their unique names again.
+    void retakeNames(LogIndex index);
     void changeFlow(const messaging::Order& order, LogIndex index);
     void purgeMembers(const std::string& queue, Seq through, LogIndex index);
     /// Cancels the jobs of the stopped flows.

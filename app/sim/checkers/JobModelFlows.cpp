@@ -32,11 +32,21 @@ MemberState JobModel::memberStateOf(Seq seq, LogIndex index) const
 
 void JobModel::followInFlow(Seq seq, LogIndex index)
 {
-    if (!flows_.flowOf(seq) || removed_.contains(seq) ||
-        !flows_.follow(seq, memberStateOf(seq, index), index))
-        return;
-    if (const Seq first = flows_.flowOf(seq); !removed_.contains(first))
-        listName(first);
+    if (flows_.flowOf(seq) && !removed_.contains(seq))
+        flows_.follow(seq, memberStateOf(seq, index), index);
+}
+
+void JobModel::retakeNames(LogIndex index)
+{
+    for (const auto& [first, history] : flows_.all()) {
+        const auto& [changed, flow] = *history.rbegin();
+        if (changed != index || flow.hasEnded() || !flows_.at(first, LogIndex(index.value - 1)).hasEnded())
+            continue;
+        for (const auto& [seq, state] : flow.jobs) {
+            if (!removed_.contains(seq) && message(seq).job && message(seq).job->isUniqueForFlow())
+                listName(seq);
+        }
+    }
 }
 
 /// A job that is removed is in no flow, but its flow is still named after it.

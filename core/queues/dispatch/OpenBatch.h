@@ -34,6 +34,9 @@ public:
         std::map<messaging::IdHash, messaging::Fingerprint> sent; ///< the messages that its requests send
         std::set<JobOptionTable::Name> flowNames;                 ///< the unique names that its graphs take
         std::set<Seq> failingFlows;                               ///< those that its entry may make fail fast
+        /// For each ended flow that it has checked: the job that has the flow's unique name; 0: none.
+        std::map<Seq, Seq> nameHolders;
+        std::map<JobOptionTable::Name, Seq> retakenNames; ///< of the ended flows that it lets go on
     };
 
     /// One object serves all batches of a leadership. All arguments outlive it.

@@ -3,17 +3,43 @@
 
 namespace dsmsg::queues {
 
-std::optional<Error> whyNotRevive(OpenBatch& batch, const Flow& flow)
+namespace {
+
+/// Reserves the flow's unique names within the batch. Returns the job of another flow that has one; 0: none.
+Seq retakeNames(OpenBatch& batch, const Flow& flow)
 {
     const QueueState& state = batch.state();
+    auto& retaken = batch.used().retakenNames;
+    std::map<JobOptionTable::Name, Seq> names;
+    for (const Seq job : state.flowJobs().nameKeepersOf(flow.seq)) {
+        const JobOptionTable::Name name = state.options().nameOf(job);
+        if (!names.emplace(name, job).second)
+            continue;
+        if (const auto other = retaken.find(name); other != retaken.end())
+            return other->second;
+        const auto member = state.flows().member(job);
+        if (const Seq holder =
+                state.holderOf(name, member ? member->queue : flow.queue, batch.time().stamp, flow.seq))
+            return holder;
+    }
+    retaken.merge(names);
+    return {};
+}
+
+} // namespace
+
+std::optional<Error> whyNotRevive(OpenBatch& batch, const Flow& flow)
+{
     if (flow.stop == Flow::Stop::Cancellation)
         return Error{Error::Kind::Refused,
                      "the flow was cancelled, and that is final; send it again, with new ids"};
-    if (!state.options().find(flow.seq).value_or(JobOptions()).isUniqueForFlow())
+    if (!flow.hasEnded())
         return std::nullopt;
-    const Seq holder =
-        state.holderOf(state.options().nameOf(flow.seq), flow.queue, batch.time().stamp, flow.seq);
-    if (!holder || state.flows().flowOf(holder) == flow.seq)
+    const auto [checked, isNew] = batch.used().nameHolders.try_emplace(flow.seq);
+    Seq& holder = checked->second;
+    if (isNew)
+        holder = retakeNames(batch, flow);
+    if (!holder)
         return std::nullopt;
     return Error{Error::Kind::Refused, "the flow's unique name now belongs to seq " +
                                            std::to_string(holder.value) +

@@ -125,7 +125,25 @@ Seq FlowJobs::flowThatKeepsName(Seq seq) const
     const auto member = flows_.member(seq);
     if (!member || !options_.find(seq).value_or(JobOptions()).isUniqueForFlow())
         return {};
-    return flows_.find(member->flow).value_or(Flow()).state() <= FlowState::Stopping ? member->flow : Seq();
+    return flows_.find(member->flow).value_or(Flow()).hasEnded() ? Seq() : member->flow;
+}
+
+std::vector<Seq> FlowJobs::nameKeepersOf(Seq flow) const
+{
+    std::vector<Seq> jobs;
+    if (options_.find(flow).value_or(JobOptions()).isUniqueForFlow())
+        jobs.push_back(flow);
+    for (auto job = flows_.nameKeeperAfter(flow, {}); job; job = flows_.nameKeeperAfter(flow, *job))
+        jobs.push_back(*job);
+    return jobs;
+}
+
+void FlowJobs::retakeNames()
+{
+    for (const Seq flow : flows_.started()) {
+        for (const Seq job : nameKeepersOf(flow))
+            options_.list(job);
+    }
 }
 
 void FlowJobs::carryOut(const FlowChange& operation)
@@ -165,8 +183,6 @@ void FlowJobs::follow(const JobChange& operation)
             return;
         const MemberState state =
             withoutRecord && !ledger_.job(head, seq) ? *withoutRecord : memberStateIn(operation.queue, seq);
-        if (!isLive(member->state) && isLive(state)) // the flow may have given up its unique name
-            options_.list(member->flow);
         flows_.set(std::move(*member), state);
     };
     for (const Seq seq : operation.settled)

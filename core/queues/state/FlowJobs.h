@@ -32,6 +32,8 @@ public:
     Seq flowJoinedBy(std::size_t position, std::span<const messaging::Order> operations) const;
     /// The job's flow, if the job's unique name holds for it, and it has not ended; else 0.
     Seq flowThatKeepsName(Seq seq) const;
+    /// The kept jobs of the flow whose unique names hold for all of it. A lone job counts as a flow.
+    std::vector<Seq> nameKeepersOf(Seq flow) const;
     /// A queue that needs this message: for a successor, for one that a large output of its flow may have, or
     /// for the unique name of its flow. Empty: there is none.
     std::string neededBy(Seq seq) const;
@@ -46,6 +48,8 @@ public:
     void carryOut(const OutputStep& operation, UnixTime stamp);
     void follow(const JobChange& operation);
     void follow(const Successor& job);
+    /// An ended flow may have given up its unique names. Lists them again for those that go on.
+    void retakeNames();
     /// Looks at up to `most` members that were purged, or whose flow is stopped. Returns the changes that
     /// cancel the latter. They create queues only while there are fewer than `queueRoom`.
     std::vector<JobChange> step(std::size_t most, std::size_t queueRoom, UnixTime stamp);

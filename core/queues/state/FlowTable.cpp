@@ -12,6 +12,7 @@ namespace {
 // The lists, with their keys and values. Flows are listed by the complement of their seq, the newest first.
 constexpr char flowRows = '1';        // flow: Flow
 constexpr char unfinishedFlows = '2'; // flow
+constexpr char nameKeepers = '3';     // flow, seq
 constexpr char memberRows = '4';      // seq: FlowMember
 constexpr char membersByState = '5';  // flow, state, seq
 constexpr char membersByQueue = '6';  // shortName() of the queue, seq; only open members
@@ -73,6 +74,7 @@ std::string rowOf(const Flow& flow)
 void FlowTable::load()
 {
     changed_.clear();
+    wereUnderway_.clear();
     wasUsed_ = rows_.first(rows_.key(0, flowRows)) || rows_.first(rows_.key(0, purgeNotes));
 }
 
@@ -171,6 +173,11 @@ std::optional<FlowMember> FlowTable::memberAfter(Seq flow, MemberState state, Se
     return seq ? member(*seq) : std::nullopt;
 }
 
+std::optional<Seq> FlowTable::nameKeeperAfter(Seq flow, Seq after) const
+{
+    return wasUsed_ ? rows_.seqAfter(rows_.key(0, nameKeepers, flow.value), after) : std::nullopt;
+}
+
 Seq FlowTable::flowBefore(Seq before, bool isUnfinished) const
 {
     const auto next = rows_.seqAfter(rows_.key(0, isUnfinished ? unfinishedFlows : flowRows),
@@ -181,8 +188,11 @@ Seq FlowTable::flowBefore(Seq before, bool isUnfinished) const
 Flow& FlowTable::edit(Seq flow)
 {
     auto place = changed_.find(flow);
-    if (place == changed_.end())
+    if (place == changed_.end()) {
         place = changed_.emplace(flow, find(flow).value_or(Flow{.seq = flow})).first;
+        if (!place->second.hasEnded())
+            wereUnderway_.insert(flow);
+    }
     return place->second;
 }
 
@@ -220,6 +230,8 @@ void FlowTable::add(FlowMember member, const JobOptions& options)
     list(member, true);
     if (isOpen(member.state))
         rows_.put(withSeq(openListOf(member.queue), member.seq), {});
+    if (options.isUniqueForFlow() && member.seq != member.flow)
+        rows_.put(withSeq(rows_.key(0, nameKeepers, member.flow.value), member.seq), {});
     flow.failsFast = flow.failsFast || options.failFast;
     stop(flow, flow.stop);
 }
@@ -272,6 +284,7 @@ void FlowTable::removed(Seq seq)
         found->state = MemberState::Cancelled;
     }
     list(*found, false);
+    rows_.erase(withSeq(rows_.key(0, nameKeepers, found->flow.value), seq));
     rows_.erase(rows_.key(0, memberRows, seq.value));
     --edit(found->flow).kept;
 }
@@ -327,17 +340,27 @@ std::vector<FlowMember> FlowTable::toCancel(std::size_t most)
     return members;
 }
 
+std::vector<Seq> FlowTable::started() const
+{
+    std::vector<Seq> flows;
+    for (const auto& [seq, flow] : changed_) {
+        if (!wereUnderway_.contains(seq) && !flow.hasEnded())
+            flows.push_back(seq);
+    }
+    return flows;
+}
+
 std::vector<Seq> FlowTable::write()
 {
+    wereUnderway_.clear();
     std::vector<Seq> ended;
     for (const auto& [seq, flow] : std::exchange(changed_, {})) {
         const bool stays = flow.kept + flow.outputs > 0;
-        const FlowState state = flow.state();
         const std::string key = rows_.key(0, flowRows, ~seq.value);
         stays ? rows_.put(key, rowOf(flow)) : rows_.erase(key);
         const std::string listed = rows_.key(0, unfinishedFlows, ~seq.value);
-        stays&& state <= FlowState::Failed ? rows_.put(listed, {}) : rows_.erase(listed);
-        if (state > FlowState::Stopping)
+        stays&& flow.state() <= FlowState::Failed ? rows_.put(listed, {}) : rows_.erase(listed);
+        if (flow.hasEnded())
             ended.push_back(seq);
         if (!stays)
             rows_.erase(rows_.key(0, flowNotes, seq.value));

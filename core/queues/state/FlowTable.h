@@ -5,6 +5,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 
 #include "core/queues/Flow.h"
 #include "core/queues/JobTypes.h"
@@ -45,6 +46,8 @@ public:
     Flow::Stop stopOf(std::string_view queue, Seq seq) const;
     /// The next member in that state. Done and replaced ones are not listed.
     std::optional<FlowMember> memberAfter(Seq flow, MemberState state, Seq after) const;
+    /// The next member with `unique_for` "flow". The flow's first job is not listed.
+    std::optional<Seq> nameKeeperAfter(Seq flow, Seq after) const;
     /// The next older flow; for 0, the newest. `isUnfinished`: only one that is neither done nor cancelled.
     Seq flowBefore(Seq before, bool isUnfinished) const;
 
@@ -66,6 +69,8 @@ public:
     /// Up to `most` members that wait in a stopped flow, or are dead in a cancelled one.
     std::vector<FlowMember> toCancel(std::size_t most);
 
+    /// The flows that have begun since write(), or that had ended and go on.
+    std::vector<Seq> started() const;
     /// Puts the changed flows into the rows, and returns those that have ended.
     std::vector<Seq> write();
 
@@ -81,6 +86,8 @@ private:
     QueueRows& rows_;
     /// The flows that differ from their rows, until write().
     std::map<Seq, Flow> changed_;
+    /// Those of them whose rows say that they have not ended.
+    std::set<Seq> wereUnderway_;
     UnixTime stamp_{};
     /// False only while the table has no row, so plain jobs need no lookup.
     bool wasUsed_ = false;

@@ -228,8 +228,10 @@ void QueueState::endCommand(messaging::AppliedEntry& entry)
     }
     if (graph_.wasUsed())
         tellSuccessors(entry.jobs);
-    if (flows_.wasUsed())
+    if (flows_.wasUsed()) {
+        flowJobs_.retakeNames();
         entry.endedFlows = flows_.write();
+    }
 }
 
 Result<void> QueueState::write()

@@ -80,9 +80,9 @@ public:
     /// Enforces unique names among jobs that were sent before their queue existed. Call it before `seq` is
     /// first handed out. Returns Cancelled records for the jobs of its name that lose, perhaps `seq` itself.
     std::vector<Job> outdatedNamesakes(const QueueHead* queue, Seq seq, UnixTime now) const;
-    /// The first job after `after` that holds this name, by itself or for its flow; 0: none.
+    /// The first job that holds this name, by itself or for its flow, and is not of `ownFlow`; 0: none.
     Seq holderOf(const JobOptionTable::Name& name, const std::string& queue, UnixTime now,
-                 Seq after = {}) const;
+                 Seq ownFlow = {}) const;
     /// The record of a job that has ended, if a later job has replaced it; else none.
     std::optional<Job> asReplaced(const Job& job, UnixTime now) const;
     /// Whether endCommand() has work, which any entry lets it do.

@@ -84,11 +84,13 @@ Seq QueueState::holderIn(const QueueHead* queue, const Namesakes& namesakes, std
 }
 
 Seq QueueState::holderOf(const JobOptionTable::Name& name, const std::string& queue, UnixTime now,
-                         Seq after) const
+                         Seq ownFlow) const
 {
-    auto named = options_.next(name, std::max(after, ledger_.removedThrough(queue)));
+    auto named = options_.next(name, ledger_.removedThrough(queue));
     for (std::size_t left = namesakesMax; named && left > 0;
          --left, named = options_.next(name, named->seq)) {
+        if (ownFlow && (named->seq == ownFlow || flows_.flowOf(named->seq) == ownFlow))
+            continue;
         const auto job = liveJob(ledger_.find(queue), named->seq);
         if (flowJobs_.flowThatKeepsName(named->seq) ||
             (job &&
