@@ -299,7 +299,7 @@ class HooksTest(HookTest):
 
     def test_wrong_settings_are_refused_in_words(self):
         for asked, words in (
-            ({"from": "unknown"}, "github, stripe"),
+            ({"from": "unknown"}, '"github", "stripe"'),
             ({"secret": ""}, "give the secret"),
             ({"from": "stripe", "secret": "sk_live_1"}, "API key"),
             ({"name": "a/b"}, "letters"),
