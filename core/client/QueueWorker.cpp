@@ -189,6 +189,7 @@ void QueueWorker::gather()
         const QByteArray verdict = resultBody(result.lease, result.what, result.progress, acceptsFlows_);
         Settling alone{.isLarge = isLarge(result.what)};
         Settling& own = alone.isLarge ? alone : request;
+        // NOLINTNEXTLINE(clang-analyzer-cplusplus.Move): `alone` is a new object in each round
         own.results.splice(own.results.end(), results_, results_.begin());
         for (const Draft& draft : result.what.send)
             own.body += (own.body.isEmpty() ? "\"send\":[" : ",") +
