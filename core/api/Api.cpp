@@ -3,6 +3,7 @@
 
 #include "core/api/Consistency.h"
 #include "core/api/Parameters.h"
+#include "core/api/json/ArgumentReader.h"
 #include "core/api/json/OutcomeJson.h"
 #include "core/http/Credentials.h"
 #include "core/http/MethodName.h"
@@ -12,15 +13,6 @@
 namespace dsmsg::api {
 
 namespace {
-
-/// Joins names for a sentence, as in "GET, POST or DELETE".
-std::string inWords(const std::vector<std::string_view>& names)
-{
-    std::string text;
-    for (std::size_t i = 0; i < names.size(); ++i)
-        text.append(i == 0 ? "" : i + 1 == names.size() ? " or " : ", ").append(names[i]);
-    return text;
-}
 
 std::vector<http::RoutePattern> patternsOf(const front::Front& front)
 {

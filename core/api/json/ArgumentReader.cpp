@@ -64,6 +64,16 @@ std::optional<Refusal> readText(std::string_view name, const JsonValue& value, s
     return std::nullopt;
 }
 
+std::string inWords(const std::vector<std::string_view>& names, std::string_view quote)
+{
+    std::string text;
+    for (std::size_t i = 0; i < names.size(); ++i) {
+        text.append(i == 0 ? "" : i + 1 == names.size() ? " or " : ", ");
+        text.append(quote).append(names[i]).append(quote);
+    }
+    return text;
+}
+
 std::optional<Refusal> checkPlainName(std::string_view name)
 {
     constexpr std::size_t bytesMax = 100;

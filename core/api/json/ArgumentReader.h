@@ -8,6 +8,7 @@
 #include <optional>
 #include <span>
 #include <string_view>
+#include <vector>
 
 #include "core/api/Names.h"
 #include "core/base/Json.h"
@@ -32,5 +33,8 @@ std::optional<Refusal> readText(std::string_view name, const JsonValue& value, s
 /// Refuses a name for a hook or an endpoint that would need encoding in a URL. A source that signs its URL
 /// then signs exactly what the node sees.
 std::optional<Refusal> checkPlainName(std::string_view name);
+
+/// Joins names for a sentence, as in "GET, POST or DELETE".
+std::string inWords(const std::vector<std::string_view>& names, std::string_view quote = {});
 
 } // namespace dsmsg::api

@@ -41,13 +41,7 @@ struct FieldReader
         const std::vector<std::string_view> words = choicesOf(field.form);
         if (words.empty() || std::ranges::find(words, word) != words.end())
             return std::nullopt;
-        std::string listed;
-        for (const std::string_view choice : words) {
-            if (!listed.empty())
-                listed += choice == words.back() ? " or " : ", ";
-            listed += '"' + std::string(choice) + '"';
-        }
-        return mustBe(listed);
+        return mustBe(inWords(words, "\""));
     }
 
     std::optional<Refusal> read(const JsonValue& json, bool& value) const
